@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { partitionNetwork, scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { partitionNetwork, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import {
   actionBar,
   clusterStage,

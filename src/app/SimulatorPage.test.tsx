@@ -7,9 +7,9 @@ import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
 import { millis } from '#core/base/ids.ts'
+import { BUG_DESCRIPTIONS } from '#core/scenario/bugs/descriptions.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { crashServer, scriptItemAtMs } from '#core/scenario/script-builders.ts'
-import { BREAKABLE_RULE_TEXT } from '#core/scenario/settings/breakable-rules.ts'
+import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { button, clickButton, expectText, region, runCommand, server } from './testing/controls.ts'
@@ -111,7 +111,7 @@ describe('settings', () => {
   })
 
   test('broken rules travel with a link, and are flagged until they are enforced', async () => {
-    const ownTerm = BREAKABLE_RULE_TEXT.commitOldTerms.requirement
+    const ownTerm = BUG_DESCRIPTIONS.commitOldTerms.requirement
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), ownTerm)

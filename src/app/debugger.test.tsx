@@ -15,7 +15,7 @@ import {
   isolateServer,
   scriptItemAtMs,
   setDiskLatency,
-} from '#core/scenario/script-builders.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { button, clickButton, expectText, region, server } from './testing/controls.ts'
 import { click, playUntil, press, renderScenario } from './testing/render-app.tsx'

@@ -5,10 +5,10 @@ import {
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
 } from '#analysis/search/bugs.ts'
-import type { RuleHarm } from '#core/raft/model/breakable-rules.ts'
+import type { BugHarm } from '#core/bugs/bugs.ts'
 import { UsageError } from './command.ts'
 
-const HEADINGS: Readonly<Record<RuleHarm, string>> = {
+const HEADINGS: Readonly<Record<BugHarm, string>> = {
   safety: 'Mistakes that harm safety:',
   progress: 'Mistakes that harm only progress:',
   none: 'Harmless mistakes:',

@@ -1,7 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
+import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { type Configuration, isLearner } from '#core/raft/model/configuration.ts'
-import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
@@ -36,7 +36,7 @@ export interface ElectionForecast extends ElectionTrial {
    * The reasons for refusal that arise only during the simulated election, at one voter or more. The other
    * reasons in `refusals` can be seen in the present state.
    */
-  readonly futureReasons: readonly VoteRefusalReason['kind'][]
+  readonly futureReasons: readonly AmendedRefusalReason['kind'][]
   /** Whether each voter that refuses because of its log is ahead already, or has entries on their way to it. */
   readonly areEntriesInFlight: boolean
   /** Whether the server wins the vote of a server whose log is, at present, more up-to-date than its own. */
@@ -59,7 +59,7 @@ interface ElectionTrial {
   readonly waitedForDisk: boolean
   /** The other servers that voted for the candidate in `term`. */
   readonly voters: readonly ServerId[]
-  readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusalReason }[]
+  readonly refusals: readonly { readonly voter: ServerId; readonly why: AmendedRefusalReason }[]
   /** The term of the election that this result describes, or `null` if the server started none. */
   readonly term: Term | null
 }
@@ -120,7 +120,7 @@ function compareWithPresent(
 }
 
 /** Whether a refusal is due to the candidate's log, which a later term does not change. */
-const isAboutLog = ({ kind }: VoteRefusalReason): boolean => kind === 'LogBehind' || kind === 'LogShorter'
+const isAboutLog = ({ kind }: AmendedRefusalReason): boolean => kind === 'LogBehind' || kind === 'LogShorter'
 
 function tryCandidate(
   setup: SimulationConfig,

@@ -129,8 +129,6 @@ export class MessageLog implements ReplayObserver {
     readonly answer: 'Counted' | 'SplitVote' | 'Refused'
     readonly event: number
   }[] = []
-  /** The leaders' requests that a candidate discarded because of the `ignoreElectedLeader` bug. */
-  readonly ignored: { readonly server: ServerId; readonly event: number }[] = []
   readonly stops: {
     readonly kind: 'Crashed' | 'Paused'
     readonly server: ServerId
@@ -142,8 +140,6 @@ export class MessageLog implements ReplayObserver {
     for (const fact of executed?.facts ?? []) {
       if (fact.kind === 'ServerCrashed') this.stops.push({ kind: 'Crashed', server: fact.server, event })
       else if (fact.kind === 'ServerPaused') this.stops.push({ kind: 'Paused', server: fact.server, event })
-      else if (fact.kind === 'RuleBroken' && fact.broken === 'ignoreElectedLeader')
-        this.ignored.push({ server: fact.server, event })
       else if (fact.kind === 'VoteCounted' || fact.kind === 'PreVoteCounted')
         this.votes.push({ candidate: fact.server, voter: fact.voter, answer: 'Counted', event })
       else if (fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused') {

@@ -31,8 +31,6 @@ export type TimeoutCause = { readonly event: number } & (
   | { readonly kind: 'StaleLeader'; readonly leader: ServerId; readonly term: Term }
   | { readonly kind: 'Removed'; readonly leader: ServerId; readonly follower: ServerId }
   | { readonly kind: 'JustElected' | 'SkippedHeartbeats'; readonly leader: ServerId }
-  /** A broken rule made the candidate discard the heartbeats that reached it. */
-  | { readonly kind: 'IgnoredLeader'; readonly leader: ServerId }
   | { readonly kind: 'RareHeartbeats'; readonly leader: ServerId; readonly interval: Micros }
   | { readonly kind: 'FastClock' | 'SlowClock'; readonly server: ServerId }
   /** `voters` refused the candidate because they had voted for other candidates. */

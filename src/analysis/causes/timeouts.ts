@@ -136,11 +136,7 @@ function explainMissedHeartbeats(
   const event = timeout.event - 1
   const speedOf = (id: ServerId) => hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
   const weighted: Weighted[] = []
-  const ignored = messages.ignored.filter(({ server }) => server === follower)
-  for (const { leader, term, electedAt, pause, skips, end } of periods) {
-    const lastIgnored = term === hostOf(world, follower).server.currentTerm ? ignored.at(-1) : undefined
-    if (lastIgnored !== undefined)
-      weighted.push([{ kind: 'IgnoredLeader', leader, event: lastIgnored.event }, ignored.length])
+  for (const { leader, electedAt, pause, skips, end } of periods) {
     const own = faults.filter(({ from }) => from === leader)
     weighted.push(...weighMessageFaults(own, 'heartbeat', interval))
     const [skip] = skips
@@ -153,11 +149,7 @@ function explainMissedHeartbeats(
     if (end !== null) weighted.push([end.timeoutCause, end.duration / interval])
     else if (findPeer(hostOf(world, leader).server, follower) === undefined)
       weighted.push([{ kind: 'Removed', leader, follower, event }, duration / interval])
-    else if (
-      electedAt >= 0 &&
-      (skip ?? lastIgnored) === undefined &&
-      own.every(({ fate }) => fate === 'InFlight')
-    )
+    else if (electedAt >= 0 && skip === undefined && own.every(({ fate }) => fate === 'InFlight'))
       weighted.push([{ kind: 'JustElected', leader, event: electedAt }, 0.9])
     else if (speedOf(leader) < 1)
       weighted.push([

@@ -8,6 +8,9 @@ import { violatesRaftGuarantee } from '#core/check/properties.ts'
 import { brokenRuleFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -17,10 +20,7 @@ import {
   restartWithDataLoss,
   restartWithoutTail,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
-import type { RunPosition } from '#core/simulation/history/position.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { listViolations, summarizeSafetyChecks } from '../queries/safety.ts'
 import { READ_AFTER_POWER_CUT, RETRIED_WRITE } from './testing/cases.ts'

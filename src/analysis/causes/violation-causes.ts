@@ -1,6 +1,7 @@
 // Finds what to blame for a safety violation: the point at which the run left what Raft allows or assumes.
 
 import type { ServerId } from '#core/base/ids.ts'
+import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
 import type { ObservedClientOperation } from '#core/check/linearizability/client-operation.ts'
 import type {
   NonFatalCheckerFinding,
@@ -8,7 +9,6 @@ import type {
   SafetyPropertyId,
   SafetyViolation,
 } from '#core/check/properties.ts'
-import { BREAKABLE_RULE_TRAITS } from '#core/raft/model/breakable-rules.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
@@ -118,9 +118,7 @@ function findCauseOfWrongReply(
 const blameLease = (breaches: readonly Breach[], use: FactRecord): Breach =>
   breaches.findLast(
     ({ record: { event, fact } }) =>
-      event <= use.event &&
-      fact.kind === 'RuleBroken' &&
-      BREAKABLE_RULE_TRAITS[fact.broken].needs === 'lease',
+      event <= use.event && fact.kind === 'RuleBroken' && BUG_DEFINITIONS[fact.broken].needs === 'lease',
   ) ?? { kind: 'OutlivedLease', record: use }
 
 const ENTRY_LOSSES: readonly NonFatalCheckerFinding['kind'][] = ['LeaderCompleteness', 'StateMachineSafety']
@@ -281,7 +279,7 @@ function isEditElsewhere(fact: Fact, violation: SafetyViolation): boolean {
 
 /** Returns the properties that the broken rule in a fact can violate by itself. Other facts have none. */
 const listViolable = (fact: Fact): readonly SafetyPropertyId[] =>
-  (fact.kind === 'RuleBroken' && BREAKABLE_RULE_TRAITS[fact.broken].violates) || []
+  (fact.kind === 'RuleBroken' && BUG_DEFINITIONS[fact.broken].violates) || []
 
 const canViolate = (fact: Fact, property: SafetyPropertyId, server?: ServerId): boolean =>
   fact.kind === 'RuleBroken' &&

@@ -3,14 +3,14 @@
 
 import { AssertionFailedError } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
-import { type BreakableRule, NO_BROKEN_RULES } from '#core/raft/model/breakable-rules.ts'
+import { type BugId, type BugSettings, NO_BUGS, type ServerFact } from '#core/bugs/bugs.ts'
+import { stepServerWithBugs } from '#core/bugs/step-with-bugs.ts'
+import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
 import { InvariantViolationError } from '#core/raft/model/effects.ts'
-import type { RaftFact } from '#core/raft/model/facts.ts'
 import type { Message, PeerMessage } from '#core/raft/model/messages.ts'
-import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
+import { type RuleEvaluation, type RuleId, toRuleEvaluation } from '#core/raft/model/rules.ts'
 import { copyServer, currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { RaftSettings } from '#core/raft/model/settings.ts'
-import { stepServer } from '#core/raft/step.ts'
 import type { DecisionKind } from '#core/scenario/tour-step.ts'
 import {
   APPEND_ANSWERS,
@@ -26,7 +26,7 @@ export interface Delivery {
   /** The receiver, before it handles the message. */
   readonly server: Server
   readonly message: PeerMessage
-  readonly settings: RaftSettings
+  readonly settings: RaftSettings & BugSettings
   /** The time on the receiver's clock. */
   readonly now: Micros
 }
@@ -44,18 +44,18 @@ export interface Decision extends Delivery {
  * decision of this kind, or if that depends on more than the terms, the vote, the log, commitIndex and matchIndex.
  */
 export function decide(kind: DecisionKind, delivery: Delivery): Decision | null {
-  const outcome = handleMessage(delivery, NO_BROKEN_RULES)
+  const outcome = handleMessage(delivery, NO_BUGS)
   const { isPosed, readAnswer } = DECISIONS[kind]
   if (outcome === null || !isPosed(delivery, outcome)) return null
   return { ...delivery, kind, answer: readAnswer(outcome), evaluations: outcome.evaluations }
 }
 
 /** Finds a rule whose breaking makes the core give a wrong answer to the same message, or returns `null`. */
-export function findMistake(decision: Decision, answer: DecisionAnswer): BreakableRule | null {
+export function findMistake(decision: Decision, answer: DecisionAnswer): BugId | null {
   if (answer === decision.answer) return null
   const { mistakes, readAnswer } = DECISIONS[decision.kind]
-  const givesAnswer = (rule: BreakableRule) => {
-    const outcome = handleMessage(decision, { ...NO_BROKEN_RULES, [rule]: true })
+  const givesAnswer = (rule: BugId) => {
+    const outcome = handleMessage(decision, { ...NO_BUGS, [rule]: true })
     return outcome !== null && readAnswer(outcome) === answer
   }
   return mistakes.find(givesAnswer) ?? null
@@ -77,7 +77,7 @@ export const findEvaluation = <Id extends RuleId>(
 interface Outcome {
   readonly after: Server
   readonly sent: readonly Message[]
-  readonly facts: readonly RaftFact[]
+  readonly facts: readonly ServerFact[]
   readonly evaluations: readonly RuleEvaluation[]
 }
 
@@ -85,7 +85,7 @@ interface DecisionTraits {
   readonly isPosed: (delivery: Delivery, outcome: Outcome) => boolean
   readonly readAnswer: (outcome: Outcome) => DecisionAnswer
   /** The broken rules that can change the answer. Of two that give the same one, the likelier slip comes first. */
-  readonly mistakes: readonly BreakableRule[]
+  readonly mistakes: readonly BugId[]
 }
 
 const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
@@ -134,7 +134,8 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       return !isIgnored(outcome)
     },
     readAnswer(outcome) {
-      if (outcome.facts.some(({ kind }) => kind === 'TermAdopted')) return REPLY_ANSWERS.stepDown
+      if (outcome.facts.some((fact) => fact.kind === 'TermAdopted' && fact.role !== null))
+        return REPLY_ANSWERS.stepDown
       return isIgnored(outcome) ? REPLY_ANSWERS.ignore : REPLY_ANSWERS.use
     },
     mistakes: ['countLateVotes', 'acceptStaleReplies', 'ignoreTermsInReplies'],
@@ -148,7 +149,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       facts.some((fact) => fact.kind === 'SnapshotInstalled' && fact.kept > 0)
         ? SNAPSHOT_ANSWERS.keep
         : SNAPSHOT_ANSWERS.discard,
-    mistakes: ['discardLogOnSnapshot', 'matchSnapshotByIndex', 'keepLogOnSnapshot'],
+    mistakes: ['discardLogOnSnapshot', 'keepLogOnSnapshot'],
   },
 }
 
@@ -176,26 +177,27 @@ function acknowledgesUncommittedEntries({ server, message }: Delivery): boolean 
 /** Returns `null` if the message contradicts the server's state, which only a broken rule can bring about. */
 function handleMessage(
   { server, message, settings, now }: Delivery,
-  changes: Partial<RaftSettings>,
+  changes: Partial<BugSettings>,
 ): Outcome | null {
   const after = copyServer(server)
   const sent: Message[] = []
-  const facts: RaftFact[] = []
+  const facts: ServerFact[] = []
   const evaluations: RuleEvaluation[] = []
   try {
-    stepServer(
+    stepServerWithBugs(
       after,
       { kind: 'Message', message },
       {
         now,
         settings: { ...settings, ...changes },
         electionTimeout: () => settings.electionTimeoutMin,
-        out: { send: (reply) => sent.push(reply), fact: (fact) => facts.push(fact), persist() {} },
-        rules: {
-          report: (rule, tookEffect, values) =>
-            evaluations.push({ rule, outcome: tookEffect ? 'effect' : 'none', values } as RuleEvaluation),
-          markBroken() {},
+        out: {
+          send: (reply) => sent.push(reply),
+          fact: (fact: ServerFact) => facts.push(fact),
+          persist() {},
         },
+        steps: CORRECT_STEPS,
+        rules: { report: (...report) => evaluations.push(toRuleEvaluation(...report)) },
       },
     )
   } catch (error) {

@@ -36,7 +36,7 @@ const MAX_EVENTS = 100_000
 /** The part of its way that the message still has to go, so that it is not hidden by the server. */
 const REMAINING_WAY = 0.25
 
-const NO_REPORTER: RuleReporter = { report() {}, markBroken() {} }
+const NO_REPORTER: RuleReporter = { report() {} }
 
 /** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
 export function findNextDecision(

@@ -1,25 +1,27 @@
 import { describe, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
+import {
+  buildScenario,
+  buildScenarioViewState,
+  LONG_CLIENT_TIMEOUTS,
+  type ScenarioOptions,
+} from '#core/scenario/build-scenario.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   buildGetCommand,
   buildPutCommand,
-  buildScenario,
-  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  LONG_CLIENT_TIMEOUTS,
   membershipChange,
   partitionNetwork,
   restartServer,
-  type ScenarioOptions,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import type { Intervention } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { findGoalOutcome, findNextPause, withGoalMoves } from './attempt.ts'
 import { findGoalProblems } from './check-goal.ts'
 import { buildGoal, buildMoves } from './testing/build-goal.ts'

@@ -6,7 +6,7 @@ import {
   isolateServer,
   partitionNetwork,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { findGoalOutcome } from './attempt.ts'
 
 // With this seed, S3 leads from 183 ms.

@@ -1,13 +1,14 @@
 // Shared definitions of who leads, who the members are, what is committed, and who can be elected. A `Frame`
 // satisfies these types directly; `summarizeCluster` builds them from a simulation's state.
+
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { quorumSize } from '#core/bugs/bugs.ts'
 import {
   type Configuration,
   hasQuorum,
   isLearner,
   listLearners,
   NO_CONFIGURATION,
-  quorumSize,
 } from '#core/raft/model/configuration.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import type { RaftPeerState, Role } from '#core/raft/model/server.ts'
@@ -146,14 +147,14 @@ export interface QuorumCount {
  */
 export function countVotersTowardQuorum(
   { voters, next, learners }: Configuration,
-  { countMinority }: Settings,
+  settings: Settings,
   agrees: (id: ServerId) => boolean,
 ): QuorumCount {
   const countIn = (set: QuorumCount['set'], ids: readonly ServerId[]): QuorumCount => ({
     set,
     size: ids.length,
     count: ids.filter(agrees).length,
-    needed: quorumSize(ids, countMinority ? 1 : 0),
+    needed: quorumSize(ids, settings),
     ...(learners !== undefined && { hasLearners: true }),
   })
   if (next === null) return countIn('only', voters)
@@ -208,7 +209,6 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
   if (
     servers.some(isRunningLeader) ||
-    settings.keepOldVotes ||
     settings.countLateVotes ||
     inFlightMessages.length < cluster.inFlightCount
   )

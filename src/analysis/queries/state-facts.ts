@@ -9,6 +9,8 @@ import {
   type Term,
   term as toTerm,
 } from '#core/base/ids.ts'
+import type { ServerFact } from '#core/bugs/bugs.ts'
+import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
 import { InvariantViolationError, type RaftContext } from '#core/raft/model/effects.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { type Log, sampleEntriesFrom, termAt } from '#core/raft/model/log.ts'
@@ -48,7 +50,7 @@ export interface ObservedStep {
  * state an unknown value.
  * @param decisions Facts about the message, which come before those about the log.
  */
-export const deriveStateFacts = (step: ObservedStep, decisions: readonly RaftFact[]): RaftFact[] => [
+export const deriveStateFacts = (step: ObservedStep, decisions: readonly ServerFact[]): ServerFact[] => [
   ...termFacts(step),
   ...roleFacts(step),
   ...decisions,
@@ -62,6 +64,7 @@ export function listReferenceFacts(state: Server, message: ServerMessage): RaftF
   const context: RaftContext = {
     now: 0 as Micros,
     settings: BASIC_RAFT_SETTINGS,
+    steps: CORRECT_STEPS,
     out: { send: () => {}, persist: () => {}, fact: (fact) => facts.push(fact) },
     electionTimeout: () => BASIC_RAFT_SETTINGS.electionTimeoutMin,
   }

@@ -6,8 +6,8 @@ import {
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { BUG_IDS } from '#core/bugs/bugs.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
-import { BREAKABLE_RULES } from '#core/raft/model/breakable-rules.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
@@ -89,7 +89,7 @@ function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): v
   const setup = withRuleRestored(bug, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
   expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
-  const rules = BREAKABLE_RULES.filter((rule) => bug.settings[rule] === true)
+  const rules = BUG_IDS.filter((rule) => bug.settings[rule] === true)
   const reported = reportedBrokenRules(minimized)
   for (const rule of rules) expect(reported).toContain(rule)
 }
@@ -123,8 +123,7 @@ const CASES: readonly (readonly [string, number, readonly SearchableViolationKin
   ['read-before-own-entry', 2000, ['Linearizability']],
   ['ignore-snapshot-boundary', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
   ['accept-stale-snapshot', 5000, ['CommitRises', 'CommittedStays', 'LeaderCompleteness']],
-  ['keep-old-votes', 20_000, CORE_PROPERTIES, 8],
-  ['ignore-terms-in-replies', 20_000, ['Linearizability'], 4],
+  ['lead-in-higher-term', 5000, ['ElectionSafety']],
   ['snapshot-without-sessions', 200, ['StoreFollowsLog']],
   ['install-partial-snapshot', 200, ['StoreFollowsLog']],
   ['discard-log-on-snapshot', 2000, ['CommittedStays', 'LeaderCompleteness'], 2],
@@ -202,7 +201,6 @@ describe('in a cluster without sessions', () => {
     ['read-before-own-entry', 1],
     ['read-locally', 3],
     ['read-locally', 4],
-    ['ignore-terms-in-replies', 2],
   ]
   test.for(splitByTestSize(cases, 4))(
     'does not blame %s for a duplicate command (seed %i)',

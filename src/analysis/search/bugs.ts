@@ -1,5 +1,6 @@
 import { millis } from '#core/base/ids.ts'
-import type { RuleHarm } from '#core/raft/model/breakable-rules.ts'
+import type { BugHarm } from '#core/bugs/bugs.ts'
+import type { PaperSection } from '#core/raft/model/facts.ts'
 import {
   isUnsafeVariantActive,
   listActiveUnsafeVariants,
@@ -34,7 +35,7 @@ export interface InjectableRaftBug extends SearchHints {
   readonly name: string
   /** A short label for display. */
   readonly title: string
-  readonly harm: RuleHarm
+  readonly harm: BugHarm
   /** The settings that enable the bug. */
   readonly settings: Partial<Settings>
 }
@@ -77,8 +78,14 @@ const briefStaleRead = (
  */
 export const NO_CLIENT_SESSIONS_VARIANT_ID = 'no-sessions'
 
-/** How to search for a counterexample to each unsafe Raft variant, keyed by `UnsafeRaftVariant.id`. */
-const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<UnsafeVariantId, SearchHints>> = {
+/** How to search for a bug that has no hints of its own, going by the section that it violates. */
+function defaultHints(section: PaperSection): SearchHints {
+  if (section === '§7') return hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] })
+  return hints(section === '§5.1' || section === '§5.2' ? 'votes' : 'replication')
+}
+
+/** How to search for the unsafe Raft variants for which the default is not good enough. */
+const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Partial<Record<UnsafeVariantId, SearchHints>>> = {
   'vote-without-comparing': hints('commitment'),
   'vote-twice': hints('votes', TWO_LEADERS),
   'forget-vote': hints('votes', TWO_LEADERS),
@@ -91,12 +98,9 @@ const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<UnsafeVariantId, SearchHin
   'reset-timer-on-refusal': hints('votes', null, {
     preferredSettings: [{ electionTimeoutMin: millis(150), electionTimeoutMax: millis(160) }],
   }),
-  'vote-in-old-term': hints('votes'),
   'skip-recording-vote': hints('votes', TWO_LEADERS),
   'skip-recording-own-vote': hints('votes', TWO_LEADERS),
-  'retry-in-same-term': hints('votes'),
-  'ignore-election-timeout': hints('votes'),
-  'ignore-elected-leader': hints('votes'),
+  'lead-in-higher-term': hints('votes', TWO_LEADERS),
   'commit-old-terms': hints('commitment', LOST_ENTRY, { preferredSettings: [{ noOp: false }] }),
   'truncate-always': hints('replication', LOST_ENTRY),
   'skip-consistency-check': hints('commitment', ['LogMatching', ...LOST_ENTRY]),
@@ -108,51 +112,26 @@ const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<UnsafeVariantId, SearchHin
   'append-duplicates': hints('replication', ['LogMatching', ...LOST_ENTRY]),
   'match-own-last-index': hints('replication', LOST_ENTRY),
   'reply-before-commit': hints('reads', WRONG_RESPONSE, { requiredSettings: SESSIONS }),
-  'assume-logs-match': hints('replication'),
-  'never-back-up': hints('replication'),
-  'skip-heartbeats': hints('votes'),
   // The next heartbeat carries lost entries again, unless they still occupy the pipeline.
   'never-retry': hints('replication', null, { preferredSettings: [{ pipeline: 4 }, { loss: 150_000 }] }),
-  'wait-for-heartbeat': hints('replication'),
   'never-redirect': hints('retries'),
   'lower-commit-index': hints('commitment', ['CommitRises']),
-  'back-up-on-stale-rejection': hints('replication'),
   'clear-vote-on-append': hints('votes', ['OneVote', ...TWO_LEADERS]),
   'clear-vote-on-lost-quorum': hints('votes', ['OneVote', ...TWO_LEADERS], {
     requiredSettings: { checkQuorum: true },
   }),
   'stop-commit-at-old-term': hints('commitment'),
-  'lower-match-index': hints('replication'),
-  // One server has to miss two elections, and then be needed for a majority.
-  'drop-lower-term-pre-votes': hints('votes', null, {
-    preferredSettings: [{ preVote: true }],
-    extraActions: ['Bounce', 'Wait'],
-  }),
   'read-before-own-entry': hints('reads', WRONG_RESPONSE, {
     preferredSettings: [{ reads: 'readIndex' }, { noOp: false }],
-    requiredSettings: SESSIONS,
-  }),
-  'ignore-snapshot-boundary': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'accept-stale-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'keep-old-votes': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
-  'ignore-terms-in-replies': hints('reads', WRONG_RESPONSE, {
-    preferredSettings: [{ reads: 'readIndex' }],
     requiredSettings: SESSIONS,
   }),
   'snapshot-without-sessions': hints('snapshots', null, {
     preferredSettings: [{ snapshotAt: 2 }],
     requiredSettings: SESSIONS,
   }),
-  'never-send-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'keep-next-index-after-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'accept-old-term-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
   'install-partial-snapshot': hints('snapshots', null, {
     preferredSettings: [{ snapshotAt: 2 }, { snapshotChunk: 20 }],
   }),
-  'discard-log-on-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'keep-log-on-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'match-snapshot-by-index': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
-  'keep-state-on-snapshot': hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] }),
   'reuse-heartbeat-round': briefStaleRead(
     { reads: 'readIndex', heartbeatInterval: millis(100) },
     'Isolate',
@@ -163,8 +142,6 @@ const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<UnsafeVariantId, SearchHin
   'lead-without-quorum': hints('commitment', null, { preferredSettings: [{ checkQuorum: true }] }),
   'vote-despite-leader': briefStaleRead({ reads: 'lease' }, 'Cut'),
   'keep-lease-during-transfer': briefStaleRead({ reads: 'lease' }, 'LateTransfer', 'LateTransfer'),
-  'accept-commands-during-transfer': hints('members', null, { extraActions: ['Transfer'] }),
-  'transfer-before-catch-up': hints('members', null, { extraActions: ['Transfer'] }),
   'obey-stale-timeout-now': briefStaleRead(
     { reads: 'lease' },
     'LateTransfer',
@@ -211,12 +188,12 @@ const FAULTY_DISKS: InjectableRaftBug = {
 /** Every bug that the counterexample search can target: the unsafe Raft variants, plus disks that lose data. */
 export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
   ...UNSAFE_RAFT_VARIANTS.map(
-    ({ id, label, harm, unsafeSettings }): InjectableRaftBug => ({
+    ({ id, label, harm, rule, unsafeSettings }): InjectableRaftBug => ({
       name: id,
       title: label,
       harm,
       settings: unsafeSettings,
-      ...SEARCH_HINTS_BY_UNSAFE_VARIANT[id],
+      ...(SEARCH_HINTS_BY_UNSAFE_VARIANT[id] ?? defaultHints(rule)),
     }),
   ),
   FAULTY_DISKS,
@@ -264,7 +241,7 @@ export const settingsWithBugs = (bugs: readonly InjectableRaftBug[]): Settings =
   ) as Settings
 
 /** Whether these bugs can harm progress but not safety, so that a search should look for a failure to recover. */
-export const isOnlyProgressAtRisk = (bugs: readonly { readonly harm: RuleHarm }[]): boolean =>
+export const isOnlyProgressAtRisk = (bugs: readonly { readonly harm: BugHarm }[]): boolean =>
   bugs.some(({ harm }) => harm === 'progress') && bugs.every(({ harm }) => harm !== 'safety')
 
 /** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */

@@ -108,8 +108,6 @@ function eventsForHalt(records: Records, server: ServerId, violation: InvariantV
         ...latest(leads(violation.other, violation.term)),
         ...bothVotes(records, server, violation.other, violation.term),
       ]
-    case 'LeaderOverwrites':
-      return latest(leads(server, violation.term), appends(server, violation.index))
     case 'CommitMovesBack':
       return latest(commits(server, violation.from))
     case 'VouchesForMore':
@@ -276,7 +274,7 @@ function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Te
     for (const { event, fact } of records) {
       if (fact.kind === 'BecameCandidate' && fact.server === candidate && fact.term === term)
         found.set(candidate, event)
-      // With `keepOldVotes` or `countLateVotes`, a vote from an earlier term may have been counted.
+      // With `countLateVotes`, a vote from an earlier term may have been counted.
       if (fact.kind === 'VoteGranted' && fact.candidate === candidate && fact.term <= term)
         found.set(fact.server, event)
     }

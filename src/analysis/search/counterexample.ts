@@ -35,7 +35,6 @@ export const SEARCHABLE_VIOLATION_KINDS = Object.keys({
   CommittedStays: true,
   ExactlyOnce: true,
   TwoLeaders: true,
-  LeaderOverwrites: true,
   CommitMovesBack: true,
   VouchesForMore: true,
   ErasesCommitted: true,

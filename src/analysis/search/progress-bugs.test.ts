@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { NO_BROKEN_RULES } from '#core/raft/model/breakable-rules.ts'
+import { NO_BUGS } from '#core/bugs/bugs.ts'
 import type { UnsafeVariantId } from '#core/scenario/settings/unsafe-variants.ts'
 import {
   findInjectableBugByName,
@@ -16,26 +16,23 @@ import { finishShrinking, shrinkRecoveryFailureStepwise } from './shrink.ts'
 const BLOCKING: readonly UnsafeVariantId[] = [
   'reset-timer-on-refusal',
   'retry-in-same-term',
+  'skip-own-vote',
   'ignore-election-timeout',
   'assume-logs-match',
   'never-back-up',
   'skip-heartbeats',
   'never-retry',
-  'drop-lower-term-pre-votes',
   'stop-commit-at-old-term',
   'never-send-snapshot',
   'keep-next-index-after-snapshot',
-  'match-snapshot-by-index',
   'never-abort-transfer',
 ]
 
 /** The mistakes that only delay progress, or that block it only until the network heals. */
 const DELAYING: readonly UnsafeVariantId[] = [
   'vote-in-old-term',
-  'ignore-elected-leader',
+  'ignore-terms-in-replies',
   'lead-without-quorum',
-  'accept-commands-during-transfer',
-  'transfer-before-catch-up',
 ]
 
 function prepareSearch(name: UnsafeVariantId) {
@@ -60,7 +57,7 @@ test.for(BLOCKING)(
     const leavesMinorityDown = failure.leftDown.length > 0
     expect(checkRecovery(setup, { leavesMinorityDown }).kind).toBe('stuck')
     if (leavesMinorityDown) expect(checkRecovery(setup).kind).toBe('recovered')
-    const intact = { ...setup, settings: { ...setup.settings, ...NO_BROKEN_RULES } }
+    const intact = { ...setup, settings: { ...setup.settings, ...NO_BUGS } }
     expect(checkRecovery(intact, { leavesMinorityDown }).kind).toBe('recovered')
   },
 )

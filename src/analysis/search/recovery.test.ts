@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -13,8 +14,7 @@ import {
   setClockRate,
   setDiskLatency,
   stallDisk,
-} from '#core/scenario/script-builders.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { checkRecovery, RECOVERY_COMMAND_KEY, type RecoveryFailure } from './recovery.ts'

@@ -2,7 +2,7 @@
 import { act, renderHook } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { crashServer } from '#core/scenario/script-builders.ts'
+import { crashServer } from '#core/simulation/model/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention } from '#services/actions/edit.ts'

@@ -10,7 +10,7 @@ import {
   clientRequest,
   expireElectionTimer,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
+} from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback, resumePlayback, seekToTime, setPlaybackSpeed } from '#services/actions/playback.ts'

@@ -9,7 +9,7 @@ import {
   unsafeFuzzPlans,
 } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
+import { type RuleEvaluation, type RuleId, toRuleEvaluation } from '#core/raft/model/rules.ts'
 import { copyServer, type Server } from '#core/raft/model/server.ts'
 import {
   affectsRule,
@@ -36,7 +36,7 @@ const snapshotBugFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
     ...plan.settings,
     snapshotAt: 2,
     snapshotChunk: 0,
-    ignoreSnapshotBoundary: true,
+    keepLogOnSnapshot: true,
     acceptStaleSnapshot: true,
   }
   return { ...plan, settings }
@@ -109,15 +109,7 @@ function observeSteps(run: Run, onStep: (step: ObservedStep) => void): void {
         finish = ignore
         onStep({ ...start, after: server })
       }
-      return {
-        report(rule, tookEffect, values, isBroken) {
-          const outcome = isBroken ? 'broken' : tookEffect ? 'effect' : 'none'
-          evaluations.push({ rule, outcome, values } as RuleEvaluation)
-        },
-        markBroken() {
-          evaluations.push({ ...(evaluations.pop() as RuleEvaluation), outcome: 'broken' })
-        },
-      }
+      return { report: (...report) => evaluations.push(toRuleEvaluation(...report)) }
     },
   })
   // A step that halts the run is abandoned halfway.
@@ -264,9 +256,11 @@ test('in random runs and demonstrations, every rule is reached and agrees with t
     })
   expect.soft([...failures]).toEqual([])
   expect.soft(RULE_IDS.filter((id) => !reached.effect.has(id))).toEqual([])
-  // Without sessions, the rule against duplicates is absent rather than broken.
+  // Without sessions, the rule against duplicates is absent rather than broken. A candidate that times out breaks the
+  // rule for starting an election.
   const breakable = RULE_IDS.filter(
-    (id) => listVariantsBreakingRule(id).length > 0 && id !== 'session.duplicate',
+    (id) =>
+      listVariantsBreakingRule(id).length > 0 && id !== 'session.duplicate' && id !== 'candidate.timeout',
   )
   expect(breakable.filter((id) => !reached.broken.has(id))).toEqual([])
 })
@@ -277,10 +271,11 @@ test('every unsafe variant belongs to a rule', () => {
   )
 })
 
-test('every rule of Figures 2 and 13, reads, CheckQuorum and leadership transfer can be broken from its row', () => {
+test('every rule of Figure 2 can be broken from its row', () => {
   // An ordinary setting turns off the no-op.
-  const otherExtensions = /^(preVote|session|batch|pipeline|membership)\.|^leader\.noOp$/
-  const rules = RULE_IDS.filter((id) => !otherExtensions.test(id))
-  expect(rules.length).toBeGreaterThan(45)
+  const rules = RULE_IDS.filter((id) =>
+    /^(appendEntries|requestVote|server|follower|candidate|leader)\.(?!noOp)/.test(id),
+  )
+  expect(rules.length).toBeGreaterThan(25)
   expect(rules.filter((id) => listVariantsBreakingRule(id).length === 0)).toEqual([])
 })

@@ -1,4 +1,5 @@
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
+import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import { BASIC_RULE_DESCRIPTIONS } from './evaluations/basic-rules.ts'
 import { EXTENSION_RULE_DESCRIPTIONS } from './evaluations/extension-rules.ts'
 import type { RuleDescriptions } from './evaluations/notation.ts'
@@ -16,8 +17,9 @@ export function describeEvaluation<Id extends RuleId>({
   rule,
   outcome,
   values,
+  brokenBy,
 }: RuleEvaluation<Id>): EvaluationText {
-  const [condition, actions] = DESCRIPTIONS[rule](values)
+  const [condition, actions] = DESCRIPTIONS[rule](values, brokenBy as SettingKey | undefined)
   return { condition, action: typeof actions === 'string' ? actions : (actions[outcome] ?? '') }
 }
 

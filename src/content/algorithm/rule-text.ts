@@ -99,11 +99,6 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'installSnapshot.load': rule(t('5, 8. Save the snapshot and load its state.'), '§7', SNAPSHOTS),
 
   'preVote.start': rule(t('Ask for pre-votes before starting a new term.'), 'Thesis §9.6', PRE_VOTE),
-  'preVote.lowerTerm': rule(
-    t('Answer a request and count a reply even if its term is lower.'),
-    'Thesis §9.6',
-    PRE_VOTE,
-  ),
   'preVote.leaderContact': rule(
     t('Refuse pre-votes while a leader is known to be active.'),
     'Thesis §9.6',

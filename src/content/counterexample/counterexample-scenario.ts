@@ -96,7 +96,6 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
   CommittedStays: t('A committed entry on too few disks'),
   ExactlyOnce: t('A command applied twice'),
   TwoLeaders: t('Two leaders in one term'),
-  LeaderOverwrites: t('A leader would change its log'),
   CommitMovesBack: t('A commit would be undone'),
   VouchesForMore: t('A leader’s entries are gone'),
   ErasesCommitted: t('A committed entry would be erased'),

@@ -8,6 +8,10 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
   changeSettingsIntervention,
@@ -22,11 +26,7 @@ import {
   scriptItemAtMs,
   setClockRate,
   setDiskLatency,
-} from '#core/scenario/script-builders.ts'
-import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
-import { SimulationHistory } from '#core/simulation/history/history.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { formatSentenceForSnapshot } from '../narration/facts/testing/format-sentence.ts'
 import { captionCausalEvents } from './captions.ts'
@@ -245,25 +245,4 @@ test('a timeout under a leader that skips heartbeats is blamed on the first one 
   expect(timeout && explainTimeout(history, timeout)?.timeoutCauses).toEqual([
     { kind: 'SkippedHeartbeats', leader: S1, event: skip },
   ])
-})
-
-test('a candidate that ignores the leader does not blame its timeout on missing heartbeats', () => {
-  const history = simulate(
-    configure(
-      [
-        [1, expireElectionTimer(1)],
-        [2, expireElectionTimer(2)],
-      ],
-      { ignoreElectedLeader: true, latencyMin: millis(10), latencyMax: millis(10) },
-    ),
-  )
-  history.goTo({ kind: 'time', at: millis(400), skip: null })
-  const timeout = replayEvent(
-    history,
-    history.recording.facts.find(({ fact }) => isTimeout(fact))?.event ?? 0,
-  )
-  expect(timeout && explainTimeout(history, timeout)).toMatchObject({
-    server: 2,
-    timeoutCauses: [{ kind: 'IgnoredLeader', leader: 1 }],
-  })
 })

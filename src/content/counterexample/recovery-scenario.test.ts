@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { type RecoveryOptions, reproduceRecoveryFailure } from '#analysis/search/recovery.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   crashServer,
   expireElectionTimer,
   restartWithDataLoss,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { highlightServers } from '#core/scenario/tour-step.ts'
-import { validateScenario } from '#core/scenario/validate.ts'
-import type { ScriptItem } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildRecoveryScenario } from './recovery-scenario.ts'

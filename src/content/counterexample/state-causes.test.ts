@@ -13,6 +13,8 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -26,9 +28,7 @@ import {
   restartWithoutTail,
   scriptItemAtMs,
   stallDisk,
-} from '#core/scenario/script-builders.ts'
-import type { FactKind } from '#core/simulation/model/facts.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'

@@ -1,17 +1,16 @@
 import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { highlightEntry, highlightServers, type TourStep } from '#core/scenario/tour-step.ts'
 import {
   buildPutCommand,
-  buildScenario,
-  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   partitionNetwork,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { highlightEntry, highlightServers, type TourStep } from '#core/scenario/tour-step.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
 /** Two majorities of a cluster of at least three servers, each in ascending order. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { summarizeCluster } from '#analysis/queries/world.ts'
 import { serverId } from '#core/base/ids.ts'
-import { crashServer, isolateServer } from '#core/scenario/script-builders.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
+import { crashServer, isolateServer } from '#core/simulation/model/script-builders.ts'
 import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,

@@ -1,8 +1,8 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
+import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { BreakableRule } from '#core/raft/model/breakable-rules.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
@@ -12,7 +12,7 @@ type Name = keyof Settings
 type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
 /** The display name of each setting, except the switches that break a Raft rule. */
-const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
+const SETTING_NAMES: Readonly<Record<Exclude<Name, BugId>, string>> = {
   electionTimeoutMin: t('shortest election timeout'),
   electionTimeoutMax: t('longest election timeout'),
   heartbeatInterval: t('heartbeat interval'),

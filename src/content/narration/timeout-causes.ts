@@ -46,11 +46,6 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
       })
     case 'SkippedHeartbeats':
       return t('{leader} skipped heartbeats that were due.', { leader: formatNodeName(timeoutCause.leader) })
-    case 'IgnoredLeader':
-      return t('{waiting} broke a rule by ignoring heartbeats from {leader}.', {
-        leader: formatNodeName(timeoutCause.leader),
-        waiting,
-      })
     case 'RareHeartbeats':
       return t('{leader} sends a heartbeat only every {interval}.', {
         leader: formatNodeName(timeoutCause.leader),

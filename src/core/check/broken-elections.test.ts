@@ -1,7 +1,6 @@
 // Whole runs in which a rule of elections is broken, each next to the same run with the rule intact.
 
 import { describe, expect, it } from 'vitest'
-import type { Settings } from '../simulation/model/settings.ts'
 import { type Act, cut, ELECT_S1, type Step, shortRun, timeOut } from '../simulation/testing/short-scripts.ts'
 import { runChecked } from './testing/checked-run.ts'
 
@@ -39,8 +38,8 @@ describe('a vote from term 1 arrives in term 2 (§5.2)', () => {
     })
   })
 
-  it.for<Partial<Settings>>([{}, { keepOldVotes: true }])('is ignored with %j', (settings) => {
-    expect(play({ settings }, steps, 71)).toEqual({
+  it('is ignored by correct Raft', () => {
+    expect(play({}, steps, 71)).toEqual({
       servers: [
         ['candidate', 2, 1],
         ['leader', 2, 2],

@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Micros } from '../base/ids.ts'
+import type { Fact } from '../simulation/model/facts.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
 import {
   addLearner,
   buildGetCommand,
@@ -10,9 +12,7 @@ import {
   expireElectionTimer,
   isolateServer,
   setDiskLatency,
-} from '../scenario/script-builders.ts'
-import type { Fact } from '../simulation/model/facts.ts'
-import type { ScriptItem } from '../simulation/model/script.ts'
+} from '../simulation/model/script-builders.ts'
 import type { Settings } from '../simulation/model/settings.ts'
 import {
   scriptItemAt as at,

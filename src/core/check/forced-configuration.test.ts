@@ -3,6 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { logIndex } from '../base/ids.ts'
 import { entriesBetween, type LogEntry } from '../raft/model/log.ts'
 import { currentConfiguration } from '../raft/model/server.ts'
+import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
+import { previewForcedConfiguration } from '../simulation/interventions/forced-configuration.ts'
+import type { Fact } from '../simulation/model/facts.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
 import {
   addLearner,
   crashServer,
@@ -11,11 +15,7 @@ import {
   isolateServer,
   partitionNetwork,
   restartServer,
-} from '../scenario/script-builders.ts'
-import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
-import { previewForcedConfiguration } from '../simulation/interventions/forced-configuration.ts'
-import type { Fact } from '../simulation/model/facts.ts'
-import type { ScriptItem } from '../simulation/model/script.ts'
+} from '../simulation/model/script-builders.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,

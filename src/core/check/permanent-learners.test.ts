@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { currentConfiguration } from '../raft/model/server.ts'
+import { LONG_CLIENT_TIMEOUTS } from '../scenario/build-scenario.ts'
+import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
+import type { ScriptItem } from '../simulation/model/script.ts'
 import {
   addLearner,
   buildGetCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
-  LONG_CLIENT_TIMEOUTS,
   membershipChange,
   promoteLearner,
   restartServer,
   setDiskLatency,
   transferLeadershipTo,
-} from '../scenario/script-builders.ts'
-import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
-import type { ScriptItem } from '../simulation/model/script.ts'
+} from '../simulation/model/script-builders.ts'
 import type { Settings } from '../simulation/model/settings.ts'
 import {
   scriptItemAt as at,

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
 import { InvariantViolationError } from './model/effects.ts'
 import { setCommitIndex } from './replication/commit.ts'
-import { eraseConflictingEntries } from './replication/erase-entries.ts'
 import {
   buildAppendEntries,
   buildAppendEntriesReply,
@@ -56,16 +55,6 @@ describe('invariant violations throw (Figure 3)', () => {
 })
 
 describe('guards that are unreachable in a correct server', () => {
-  it('a leader that would overwrite its own entry: Leader Append-Only', () => {
-    const bench = createLeaderBench({ term: 4, log: '1144' })
-    const request = buildAppendEntries({ from: 3, term: 4, log: '1133', prev: 2 })
-    const { what } = impossible(() =>
-      eraseConflictingEntries(bench.server, request, logIndex(3), bench.context),
-    )
-    expect(what).toEqual({ kind: 'LeaderOverwrites', term: 4, index: 3 })
-    expect(bench.log).toBe('1144')
-  })
-
   it('a decreasing commitIndex', () => {
     const bench = createFollowerBench({ term: 4, log: '1122' })
     setCommitIndex(bench.server, logIndex(3))

@@ -1,52 +1,29 @@
 import { unreachable } from '../base/assert.ts'
-import { type LogIndex, logIndex, micros, NEVER, type ServerId, type Term } from '../base/ids.ts'
+import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import { abandonMembershipChange, continueMembershipChange } from './clients/change-members.ts'
 import { flushCommandBatch, onClientRequest } from './clients/clients.ts'
 import { answerFollowerReads, onReadIndex, onReadIndexReply } from './clients/follower-reads.ts'
 import { answerPendingReads, invalidateLease } from './clients/reads.ts'
-import {
-  checkQuorum,
-  mustWaitForLeaderLease,
-  scheduleQuorumCheck,
-  shouldDisregardVoteRequest,
-} from './election/check-quorum.ts'
-import {
-  countOwnVote,
-  disregardVoteRequest,
-  onRequestVote,
-  onRequestVoteReply,
-  sendRequestVote,
-  startElection,
-} from './election/election.ts'
-import { findReasonNotToStartElection, setElectionTimer } from './election/election-timer.ts'
-import {
-  forgetsLease,
-  ignoresElectedLeader,
-  ignoresElectionTimeout,
-  injectStateLossOnRestart,
-} from './election/injected-bugs.ts'
-import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './election/pre-vote.ts'
-import { adoptHigherTerm } from './election/terms.ts'
-import {
-  abandonLeadershipTransfer,
-  continueLeadershipTransfer,
-  onTimeoutNow,
-  startLeadershipTransfer,
-} from './election/transfer.ts'
+import { checkQuorum, scheduleQuorumCheck } from './election/check-quorum.ts'
+import { onOwnVoteWritten, onRequestVoteReply } from './election/election.ts'
+import { onElectionTimeout } from './election/election-timeout.ts'
+import { onStart } from './election/election-timer.ts'
+import { onPreVote, onPreVoteReply } from './election/pre-vote.ts'
+import { onRequestVote } from './election/request-vote.ts'
+import { continueLeadershipTransfer, startLeadershipTransfer } from './election/transfer.ts'
 import type { RaftContext } from './model/effects.ts'
-import { lastIndex } from './model/log.ts'
 import type { PeerMessage, ServerMessage } from './model/messages.ts'
-import { findPeer, queueAppendEntries, type RaftPeerState, type Server } from './model/server.ts'
+import { findPeer, queueAppendEntries, type Server } from './model/server.ts'
 import type { RaftSettings } from './model/settings.ts'
 import { onAppendEntries } from './replication/append-entries.ts'
-import { advanceCommitIndex, applyCommitted } from './replication/commit.ts'
+import { onAppendEntriesReply } from './replication/append-replies.ts'
+import { advanceCommitIndex } from './replication/commit.ts'
 import { compactLog } from './replication/compaction.ts'
-import { abandonRequest, skipDueHeartbeats } from './replication/injected-bugs.ts'
-import { onInstallSnapshot, onInstallSnapshotReply, sendSnapshot } from './replication/install-snapshot.ts'
+import { onInstallSnapshot } from './replication/install-snapshot.ts'
 import { forceConfiguration } from './replication/membership.ts'
 import { stopPipelining } from './replication/pipeline.ts'
-import { onAppendEntriesReply, resendUnacknowledgedEntries } from './replication/replication.ts'
 import { sendQueuedAppendEntries } from './replication/send-entries.ts'
+import { onInstallSnapshotReply } from './replication/send-snapshot.ts'
 
 /** An input to `stepServer`: a message, a timer, a finished disk write or a user action. */
 export type ServerInput =
@@ -85,8 +62,9 @@ export function stepServer(server: Server, input: ServerInput, context: RaftCont
  */
 function settle(server: Server, context: RaftContext): void {
   do {
-    if (server.role === 'leader') advanceCommitIndex(server, context)
-    applyCommitted(server, context)
+    if (server.role === 'leader' && server.commitIndex < server.log.length)
+      advanceCommitIndex(server, context)
+    context.steps.applyCommitted(server, context)
     // A membership change may add an entry that the leader can commit alone.
   } while (server.role === 'leader' && continueMembershipChange(server, context))
   if (server.followerReads.length > 0) answerFollowerReads(server, context)
@@ -101,7 +79,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      return onRestart(server, context)
+      return context.steps.onRestart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
     case 'Tick':
@@ -109,13 +87,13 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Written':
       return onWriteDone(server, input, context)
     case 'ElectionTimeout':
-      return onElectionTimeout(server, context, true)
+      return onElectionTimeout(server, true, context)
     case 'Heartbeat':
       if (server.role === 'leader') queueAppendEntries(server.peers, 'Heartbeat')
       return
     case 'Retry': {
       const peer = findPeer(server, input.peer)
-      if (peer !== undefined) retry(server, peer, context)
+      if (peer !== undefined && server.role !== 'follower') context.steps.retry(server, peer, context)
       return
     }
     case 'Transfer':
@@ -129,50 +107,30 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
   }
 }
 
-function onStart(server: Server, context: RaftContext): void {
-  // Assume that this server extended a leader's lease just before it went down (Thesis §6.4.1).
-  if (context.settings.reads === 'lease') server.heardAt = context.now
-  setElectionTimer(server, context)
-}
-
-/** Resumes from the persistent state (Figure 2, "State"), unless an injected bug loses part of it. */
-function onRestart(server: Server, context: RaftContext): void {
-  const stored = { currentTerm: server.currentTerm, votedFor: server.votedFor }
-  injectStateLossOnRestart(server, context)
-  const { currentTerm, votedFor, log } = server
-  context.rules?.report(
-    'server.restart',
-    true,
-    { stored, restored: { currentTerm, votedFor }, lastIndex: lastIndex(log) },
-    currentTerm !== stored.currentTerm || votedFor !== stored.votedFor,
-  )
-  if (forgetsLease(server, context)) setElectionTimer(server, context)
-  else onStart(server, context)
-}
-
 function onMessage(server: Server, message: ServerMessage, context: RaftContext): void {
-  if (message.kind === 'ClientRequest') {
-    onClientRequest(server, message, context)
-    return
-  }
-  if (message.kind === 'RequestVote' && shouldDisregardVoteRequest(server, message, context)) {
-    disregardVoteRequest(server, message, context)
-    return
-  }
-  adoptHigherTerm(server, message, context)
-  if (!ignoresElectedLeader(server, message, context)) onPeerMessage(server, message, context)
+  const { steps } = context
+  if (message.kind === 'ClientRequest') return onClientRequest(server, message, context)
+
+  // Two extensions keep a request's term from being adopted: PreVote only proposes it (Thesis §9.6), and a server
+  // that has a leader may disregard candidates (Thesis §4.2.3).
+  if (message.kind === 'PreVote') return onPreVote(server, message, context)
+  if (message.kind === 'RequestVote' && steps.shouldDisregardVoteRequest(server, message, context))
+    return steps.refuseVote(server, message, 'HearsLeader', context)
+
+  steps.adoptHigherTerm(server, message, context)
+  dispatch(server, message, context)
 }
 
-function onPeerMessage(server: Server, message: PeerMessage, context: RaftContext): void {
+function dispatch(
+  server: Server,
+  message: Exclude<PeerMessage, { kind: 'PreVote' }>,
+  context: RaftContext,
+): void {
   switch (message.kind) {
     case 'RequestVote':
       return onRequestVote(server, message, context)
     case 'RequestVoteReply':
       return onRequestVoteReply(server, message, context)
-    case 'PreVote':
-      return onPreVote(server, message, context)
-    case 'PreVoteReply':
-      return onPreVoteReply(server, message, context)
     case 'AppendEntries':
       return onAppendEntries(server, message, context)
     case 'AppendEntriesReply':
@@ -181,8 +139,11 @@ function onPeerMessage(server: Server, message: PeerMessage, context: RaftContex
       return onInstallSnapshot(server, message, context)
     case 'InstallSnapshotReply':
       return onInstallSnapshotReply(server, message, context)
+    // Extensions
+    case 'PreVoteReply':
+      return onPreVoteReply(server, message, context)
     case 'TimeoutNow':
-      return onTimeoutNow(server, message, context)
+      return context.steps.onTimeoutNow(server, message, context)
     case 'ReadIndex':
       return onReadIndex(server, message, context)
     case 'ReadIndexReply':
@@ -193,90 +154,25 @@ function onPeerMessage(server: Server, message: PeerMessage, context: RaftContex
 }
 
 function onTick(server: Server, context: RaftContext): void {
-  const { now } = context
-  if (server.compactDue <= now) {
-    compactLog(server, context)
-    return
-  }
-  if (server.electionDue <= now) {
-    onElectionTimeout(server, context, false)
-    return
-  }
-  if (server.role === 'leader') onLeaderTick(server, context)
+  const { now, steps } = context
+  if (server.compactDue <= now) return compactLog(server, context)
+  if (server.electionDue <= now) return onElectionTimeout(server, false, context)
+  if (server.role === 'leader') fireExtensionTimers(server, context)
+  if (server.role === 'leader') steps.queueDueHeartbeats(server, context)
   if (server.role === 'follower') return
-  if (server.role === 'leader' && context.settings.skipHeartbeats) skipDueHeartbeats(server, context)
-  for (const peer of server.peers) {
-    if (peer.sendReason !== null) continue // a batch is already queued
-    if (peer.heartbeatDue <= now) peer.sendReason = 'Heartbeat'
-    else if (peer.retryDue <= now) retry(server, peer, context)
-  }
+  for (const peer of server.peers)
+    if (peer.retryDue <= now && peer.sendReason === null) steps.retry(server, peer, context)
 }
 
-/**
- * Starts an election or pre-vote if the server is eligible (§5.2; Figure 2). `forced` means the user fired
- * the timer.
- */
-function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
-  const { id, currentTerm: term } = server
-  if (server.role === 'leader') {
-    context.out.fact({ kind: 'LeaderHasNoElectionTimer', server: id, rule: '§5.2', term })
-    return
-  }
-  const why =
-    findReasonNotToStartElection(server) ??
-    (forced && mustWaitForLeaderLease(server, context) ? 'Lends' : null)
-  context.rules?.report(server.role === 'follower' ? 'follower.timeout' : 'candidate.timeout', why === null, {
-    waited: micros(Math.max(0, context.now - server.electionSetAt)),
-    isForced: forced,
-    obstacle: why,
-  })
-  if (why === 'Lends') {
-    context.out.fact({ kind: 'NotStanding', server: id, rule: 'Thesis §6.4.1', why })
-  } else if (why !== null) {
-    server.electionDue = NEVER
-    context.out.fact({
-      kind: 'NotStanding',
-      server: id,
-      rule: why === 'Learner' ? 'Thesis §4.2.1' : 'Thesis §4.2.2',
-      why,
-    })
-  } else if (ignoresElectionTimeout(server, forced, context)) setElectionTimer(server, context)
-  else if (context.settings.preVote) startPreVote(server, context, forced)
-  else startElection(server, context, forced ? 'Forced' : 'TimedOut')
-}
-
-/** Fires the leader-only timers. The quorum check comes first because it may make the leader step down. */
-function onLeaderTick(server: Server, context: RaftContext): void {
+/** Fires a leader's timers beyond Figure 2. The quorum check comes first because it may make the leader step down. */
+function fireExtensionTimers(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.quorumDue <= now) checkQuorum(server, context)
   else if (server.quorumDue === NEVER) scheduleQuorumCheck(server, context) // the setting may have been turned on
   if (server.batchDue <= now) flushCommandBatch(server, context)
-  if (server.transfer !== null && server.transfer.due <= now) abandonLeadershipTransfer(server, context)
+  if (server.transfer !== null && server.transfer.due <= now)
+    context.steps.abandonLeadershipTransfer(server, context)
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
-}
-
-/** Resends an RPC that `peer` did not answer in time (§5.1). */
-function retry(server: Server, peer: RaftPeerState, context: RaftContext): void {
-  const { id: to } = peer
-  const { id, currentTerm: term } = server
-  if (server.role === 'follower' || abandonRequest(server, peer, context)) return
-  context.rules?.report('server.retry', true, { peer: to })
-  switch (server.role) {
-    case 'leader':
-      if (peer.mode === 'snapshot') sendSnapshot(server, peer, 'Unanswered', context)
-      else resendUnacknowledgedEntries(server, peer, context)
-      return
-    case 'candidate':
-      sendRequestVote(server, peer, context)
-      context.out.fact({ kind: 'VoteRetried', server: id, rule: '§5.1', to, term })
-      return
-    case 'pre-candidate':
-      sendPreVote(server, peer, context)
-      context.out.fact({ kind: 'VoteRetried', server: id, rule: 'Thesis §9.6', to, term })
-      return
-    default:
-      unreachable(server.role)
-  }
 }
 
 /**
@@ -301,7 +197,7 @@ function onWriteDone(
   context.rules?.report('server.persist', true, { term, lastIndex: upTo, isSynced: true })
   if (term > server.durableTerm) {
     server.durableTerm = term
-    countOwnVote(server, context)
+    onOwnVoteWritten(server, context)
   }
   // If the log was truncated after the write began, the written entries may no longer be the current ones.
   if (logVersion !== server.logVersion || upTo <= server.durableIndex) return

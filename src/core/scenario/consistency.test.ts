@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { millis, serverId } from '../base/ids.ts'
+import { initialDiskState } from '../simulation/model/script-builders.ts'
 import type { Scenario } from './scenario.ts'
 import { DEFAULT_SCENARIO } from './scenario.ts'
-import { initialDiskState } from './script-builders.ts'
 import { findScenarioInconsistency } from './validate.ts'
 
 /** Builds a scenario from each server's initial term and log. */

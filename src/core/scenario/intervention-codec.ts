@@ -10,8 +10,8 @@ import {
   type Term,
 } from '../base/ids.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
+import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
-import { BREAKABLE_RULE_TRAITS, BREAKABLE_RULES } from '../raft/model/breakable-rules.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import {
   EDITABLE_VARIABLES,
@@ -57,11 +57,18 @@ import {
 } from './encoding/codec.ts'
 import { diffSettings, type SettingRow } from './settings/definition.ts'
 import { NETWORK_LINK_SETTING_KEYS, SETTING_TABLE } from './settings/table.ts'
+import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 
 /** Every setting with its tag and codec, in the order in which links list them. */
 const ENCODED_SETTINGS = [
   ...SETTING_TABLE.map((row) => ({ key: row.key, number: row.number, codec: codecForSetting(row) })),
-  ...BREAKABLE_RULES.map((key) => ({ key, number: BREAKABLE_RULE_TRAITS[key].number, codec: booleanCodec })),
+  ...BUG_IDS.map((key) => ({ key, number: BUGS[key].number, codec: booleanCodec })),
+]
+
+/** Removed bugs are still read, so that `validateScenario` can say what a link needs. */
+const READABLE_SETTINGS = [
+  ...ENCODED_SETTINGS,
+  ...Object.entries(REMOVED_BUG_NUMBERS).map(([key, number]) => ({ key, number, codec: booleanCodec })),
 ]
 
 const settingCodecs = Object.fromEntries(
@@ -87,9 +94,9 @@ const partialSettingsCodec: Codec<Partial<Settings>> = {
     const settings: Record<string, unknown> = {}
     for (let left = reader.varint(); left > 0; left--) {
       const number = reader.varint()
-      const row = ENCODED_SETTINGS.find((definition) => definition.number === number)
+      const row = READABLE_SETTINGS.find((definition) => definition.number === number)
       if (row === undefined) throw new DecodeError('newer')
-      settings[row.key] = settingCodecs[row.key].read(reader)
+      settings[row.key] = row.codec.read(reader)
     }
     return settings
   },

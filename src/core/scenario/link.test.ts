@@ -7,7 +7,7 @@ import type { ServerId } from '../base/ids.ts'
 import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
-import { BREAKABLE_RULE_TRAITS, BREAKABLE_RULES } from '../raft/model/breakable-rules.ts'
+import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
 import type { Edit, Intervention } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import {
@@ -325,7 +325,7 @@ describe('links from the first version', () => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
     if (!opened.ok) throw new Error(opened.sentence)
     expect(opened.scenario.settings).toEqual({ ...BASIC_CLUSTER_SETTINGS, noOp: true })
-    for (const rule of BREAKABLE_RULES) expect(opened.scenario.settings[rule]).toBe(false)
+    for (const rule of BUG_IDS) expect(opened.scenario.settings[rule]).toBe(false)
   })
 
   it('decode a selected message', async () => {
@@ -430,11 +430,11 @@ describe('link length in characters', () => {
     expect(link.length).toBeLessThanOrEqual(500)
   })
 
-  it.each(BREAKABLE_RULES)(
+  it.each(BUG_IDS)(
     'breaking the rule %s adds at most 6, or 8 with a two-byte number',
     { tags: 'slow' },
     async (rule) => {
-      const limit = BREAKABLE_RULE_TRAITS[rule].number < 128 ? 6 : 8
+      const limit = BUGS[rule].number < 128 ? 6 : 8
       for (const entry of SCENARIO_LIBRARY) {
         // Drop the tour, because how well its text compresses depends on the preceding bytes.
         const scenario = { ...entry.scenario, stops: [] }
@@ -491,7 +491,7 @@ test('the defaults that links omit never change (bump the link version instead)'
     replyBeforeFsync: false,
     flushDelay: 1_000_000,
     retainedEntries: 0,
-    ...Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, false])),
+    ...Object.fromEntries(BUG_IDS.map((rule) => [rule, false])),
   })
 })
 

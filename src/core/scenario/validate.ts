@@ -10,7 +10,6 @@ import {
 import type { SiteLayout } from '../simulation/model/topology.ts'
 import {
   formatValidationIssue,
-  isJsonObject,
   type ValidationIssue,
   validateFields,
   withErrorLocation,
@@ -18,6 +17,7 @@ import {
 import { interventionCodec } from './intervention-codec.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './scenario-codec.ts'
+import { describeRemovedBug, upgradeScenario } from './upgrade.ts'
 
 /** A valid scenario, or an error message to show to the user. */
 export type ScenarioValidationResult =
@@ -25,7 +25,9 @@ export type ScenarioValidationResult =
 
 /** Validates untrusted data as a scenario. All external input must pass this check before it is simulated. */
 export function validateScenario(input: unknown): ScenarioValidationResult {
-  const value = dropFixedSpeed(input)
+  const value = upgradeScenario(input)
+  const removed = describeRemovedBug(value)
+  if (removed !== null) return { ok: false, sentence: removed }
   const found = validateFields(value, SCENARIO_FIELD_CODECS, Object.keys(SCENARIO_FIELD_CODECS))
   if (found !== null) return { ok: false, sentence: formatValidationIssue(found) }
   const scenario = value as Scenario
@@ -33,13 +35,6 @@ export function validateScenario(input: unknown): ScenarioValidationResult {
   if (problem !== null) return { ok: false, sentence: problem }
   // Sanitize the name rather than rejecting the whole scenario over it.
   return { ok: true, scenario: { ...scenario, name: sanitizeDisplayName(scenario.name) } }
-}
-
-/** Removes `view.slowdown`, the fixed playback speed that older files and saved scenarios have. */
-function dropFixedSpeed(scenario: unknown): unknown {
-  if (!isJsonObject(scenario) || !isJsonObject(scenario['view'])) return scenario
-  const { slowdown, ...view } = scenario['view']
-  return slowdown === undefined ? scenario : { ...scenario, view }
 }
 
 /**

@@ -1,8 +1,9 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
+import type { ServerFact } from '../bugs/bugs.ts'
+import type { ContextWithBugs } from '../bugs/step-with-bugs.ts'
+import { CORRECT_STEPS } from '../raft/correct-steps.ts'
 import { isSamePayload } from '../raft/model/commands.ts'
-import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
-import type { RaftFact } from '../raft/model/facts.ts'
 import { entryAt, type Log, lastIndex, termAt } from '../raft/model/log.ts'
 import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
@@ -14,10 +15,11 @@ import type { Fact, FactAnnotations } from './model/facts.ts'
 import type { Settings } from './model/settings.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
-export class SimulatedRaftContext implements RaftContext {
+export class SimulatedRaftContext implements ContextWithBugs {
   now = 0 as Micros
   settings: Settings
-  readonly out: RaftEffects
+  readonly steps = CORRECT_STEPS
+  readonly out: ContextWithBugs['out']
   rules: RuleReporter | undefined = undefined
   private readonly world: SimulationEventContext
   private host: Host | null = null
@@ -31,9 +33,9 @@ export class SimulatedRaftContext implements RaftContext {
         const host = world.hosts[server.id - 1] as Host
         if (persistServerState(host, server, world.settings, world.now, world.event)) return
         const unsynced = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced: false }
-        this.rules?.report('server.persist', true, unsynced, true)
+        this.rules?.report('server.persist', true, unsynced, 'replyBeforeFsync')
       },
-      fact: (fact) => world.observer?.fact(annotateFact(fact, world)),
+      fact: (fact: ServerFact) => world.observer?.fact(annotateFact(fact, world)),
     }
   }
 
@@ -70,7 +72,7 @@ export class SimulatedRaftContext implements RaftContext {
  * keeps the narration from presenting a server's belief as the truth. Returns the same object if there is
  * nothing to add.
  */
-function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
+function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)
@@ -84,7 +86,7 @@ function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
 }
 
 /** The facts whose usual explanation assumes that logs, messages and matchIndex came about by the rules. */
-const TRUSTS_LOGS: readonly RaftFact['kind'][] = [
+const TRUSTS_LOGS: readonly ServerFact['kind'][] = [
   'NoOpAppended',
   'HeartbeatAccepted',
   'EntriesKnown',
@@ -103,7 +105,7 @@ const NOBODY: readonly ServerId[] = []
  * write.
  */
 function heldRecipients(
-  fact: RaftFact,
+  fact: ServerFact,
   { writing, server }: Host,
   { settings }: SimulationEventContext,
 ): readonly ServerId[] {
@@ -148,7 +150,7 @@ const VOTE_FORGETTING_RULES = [
 const ALREADY_COMMITTED = { alreadyCommitted: true } as const
 
 function correctBelief(
-  fact: RaftFact,
+  fact: ServerFact,
   { server, diskFailureCount, unsafeEditCount }: Host,
   world: SimulationEventContext,
 ): FactAnnotations | null {

@@ -10,12 +10,13 @@ import {
   serverId,
   type Term,
 } from '../base/ids.ts'
+import { type ContextWithBugs, stepServerWithBugs } from '../bugs/step-with-bugs.ts'
 import { NO_CONFIGURATION } from '../raft/model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../raft/model/effects.ts'
 import { entriesBetween } from '../raft/model/log.ts'
 import type { Message } from '../raft/model/messages.ts'
 import { initialConfiguration, type Server } from '../raft/model/server.ts'
-import { type ServerInput, stepServer } from '../raft/step.ts'
+import type { ServerInput } from '../raft/step.ts'
 import {
   type Client,
   type ClientContext,
@@ -64,11 +65,11 @@ import { SimulatedRaftContext } from './server-context.ts'
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
-/** An implementation of Raft, which handles one input. The built-in one, `stepServer`, does not see the host. */
+/** An implementation of Raft, which handles one input. The built-in one, `stepServerWithBugs`, does not see the host. */
 export type RaftImplementation = (
   server: Server,
   input: ServerInput,
-  context: RaftContext,
+  context: ContextWithBugs,
   host: Host,
 ) => void
 
@@ -117,7 +118,11 @@ export class World {
     staleReads: StaleReadDetector
   }
 
-  constructor(setup: SimulationConfig, limits = DEFAULT_RUN_LIMITS, step: RaftImplementation = stepServer) {
+  constructor(
+    setup: SimulationConfig,
+    limits = DEFAULT_RUN_LIMITS,
+    step: RaftImplementation = stepServerWithBugs,
+  ) {
     this.step = step
     this.setup = setup
     this.limits = limits

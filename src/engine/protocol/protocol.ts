@@ -234,6 +234,8 @@ export interface ServerViewModel {
   readonly role: Role
   readonly currentTerm: Term
   readonly votedFor: ServerId | null
+  /** Set for a candidate that a bug has kept from voting for itself. */
+  readonly lacksOwnVote?: true
   readonly leaderId: ServerId | null
   readonly commitIndex: LogIndex
   readonly lastApplied: LogIndex

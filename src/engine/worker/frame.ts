@@ -1,6 +1,7 @@
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
+import { stepsFor } from '#core/bugs/step-with-bugs.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
 import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
@@ -135,6 +136,7 @@ export function buildSimulatedServerViewModel(
     role: server.role,
     currentTerm: server.currentTerm,
     votedFor: server.votedFor,
+    ...(server.role === 'candidate' && !server.hasOwnVote && { lacksOwnVote: true }),
     leaderId: server.leaderId,
     commitIndex: server.commitIndex,
     lastApplied: server.lastApplied,
@@ -226,7 +228,14 @@ function diskWriteFrame({ writing, server, disk, up, paused }: Host): DiskWriteV
 function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
   const leaseUntil = () =>
-    hostClockToSimulationTime(clock, leaseExpiryTime(server, settings, simulationTimeToHostClock(clock, now)))
+    hostClockToSimulationTime(
+      clock,
+      leaseExpiryTime(server, {
+        settings,
+        steps: stepsFor(settings),
+        now: simulationTimeToHostClock(clock, now),
+      }),
+    )
   return {
     transfer: transfer === null ? null : { ...transfer, due: hostClockToSimulationTime(clock, transfer.due) },
     change: change === null ? null : changeFrame(change, clock),

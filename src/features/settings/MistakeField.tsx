@@ -1,8 +1,8 @@
 import { Play } from 'lucide-react'
 import { useId } from 'react'
+import type { BugHarm } from '#core/bugs/bugs.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { RuleHarm } from '#core/raft/model/breakable-rules.ts'
 import { isUnsafeVariantActive, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import { findSettingsWarnings } from '#core/scenario/settings/warnings.ts'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
@@ -14,7 +14,7 @@ import '#ui/components/dialog.css'
 import './settings-dialog.css'
 import './mistakes.css'
 
-const HARM_LABELS: Readonly<Record<RuleHarm, string>> = {
+const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
   safety: t('Needed for safety'),
   progress: t('Needed for progress'),
   none: t('Harmless if broken'),

@@ -29,7 +29,11 @@ test('a mistake is found by its description and by the text of its rules', () =>
 })
 
 test('hyphens make no difference', () => {
-  expect(search('pre-vote')).toContain('drop-lower-term-pre-votes')
+  expect(search('pre-vote')).toContain('clear-vote-on-step-down')
   expect(search('pre-vote')).toEqual(search('PreVote'))
   expect(search('commit-index')).toEqual(search('commitIndex'))
+})
+
+test('"longest log" finds the comparison of logs', () => {
+  expect(search('longest log')).toEqual(['compare-length-only'])
 })

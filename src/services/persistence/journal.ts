@@ -2,6 +2,7 @@ import { t } from '#core/i18n/translate.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
 import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/intervention-codec.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import { upgradeScenario } from '#core/scenario/upgrade.ts'
 import { type ScenarioValidationResult, validateScenario } from '#core/scenario/validate.ts'
 import {
   applyEditOperation,
@@ -42,16 +43,19 @@ export function parseEditJournal(text: string, view: ScenarioViewState): EditJou
 function applyJournalLine(edits: EditHistory, line: string): EditHistory | null {
   try {
     const operation: unknown = JSON.parse(line)
-    return isEditOperation(operation) ? withDefaultNotes(applyEditOperation(edits, operation)) : null
+    return isEditOperation(operation) ? upgrade(applyEditOperation(edits, operation)) : null
   } catch {
     return null
   }
 }
 
-function withDefaultNotes(edits: EditHistory): EditHistory {
-  const { scenario } = edits
+/** An edit can replace any part of the scenario with one that an older version wrote. */
+function upgrade(edits: EditHistory): EditHistory {
+  const scenario = upgradeScenario(edits.scenario) as Scenario
   const stops = fillMissingSpeakerNotes(scenario.stops) as Scenario['stops']
-  return stops === scenario.stops ? edits : { ...edits, scenario: { ...scenario, stops } }
+  return stops === scenario.stops && scenario === edits.scenario
+    ? edits
+    : { ...edits, scenario: { ...scenario, stops } }
 }
 
 /**

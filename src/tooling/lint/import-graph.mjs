@@ -91,7 +91,7 @@ function checkWorkers() {
 function checkCycles() {
   /** @type {Map<string, Map<string, Import>>} */
   const graph = new Map()
-  for (const edge of imports) {
+  for (const edge of imports.filter((edge) => !isStepsTypeImport(edge))) {
     const [from, to] = [graphNode(edge.from, edge.to), graphNode(edge.to, edge.from)]
     graph.set(from, (graph.get(from) ?? new Map()).set(to, edge))
   }
@@ -105,6 +105,15 @@ function checkCycles() {
     for (const [next, edge] of graph.get(node) ?? []) visit(next, [...ancestors, node], [...edges, edge])
   }
   for (const node of graph.keys()) visit(node, [], [])
+}
+
+/**
+ * The one cycle that is allowed: the Raft core's context takes the type of its steps from their implementations, so that
+ * an editor's "Go to Definition" leads to the code.
+ * @param {Import} edge
+ */
+function isStepsTypeImport({ from, to, kind }) {
+  return kind === 'type' && from === 'core/raft/model/effects.ts' && to === 'core/raft/correct-steps.ts'
 }
 
 /**

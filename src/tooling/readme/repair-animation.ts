@@ -10,7 +10,7 @@ import {
   HEAL_NETWORK,
   partitionNetwork,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
 

@@ -15,8 +15,8 @@ const ON_DEMAND_MODULES = [
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,
-  /\/src\/core\/scenario\/settings\/(breakable-rules|setting-text)\.ts/,
-  /\/src\/core\/simulation\/world\.ts/,
+  /\/src\/core\/scenario\/(bugs\/|settings\/setting-text\.ts)/,
+  /\/src\/core\/(simulation\/world|bugs\/definitions)\.ts/,
 ]
 
 /** Fails the build if the home page downloads too much before it runs, or imports something that should load on demand. */

@@ -15,11 +15,12 @@ export function listRandomDecisions(numRuns: number): Decision[] {
         step(id, input) {
           if (input.kind === 'Message' && input.message.kind !== 'ClientRequest') {
             const host = world.hostOf(id) as Host
-            const { now, settings } = world.forServer(host)
+            const { now } = world.forServer(host)
+            const { settings } = world
             const delivery = { server: copyServer(host.server), message: input.message, settings, now }
             decisions.push(...DECISION_KINDS.flatMap((kind) => decide(kind, delivery) ?? []))
           }
-          return { report() {}, markBroken() {} }
+          return { report() {} }
         },
         event() {},
         fact() {},

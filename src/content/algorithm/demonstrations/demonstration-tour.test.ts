@@ -4,11 +4,10 @@ import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts
 import { validateScenario } from '#core/scenario/validate.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationTour } from './demonstration-tour.ts'
-import { DEMONSTRATIONS } from './demonstrations.ts'
 
 test.for(UNSAFE_RAFT_VARIANTS)('the tour of $id leads from the mistake to the outcome', (variant) => {
   const scenario = buildDemonstrationTour(variant)
-  const { outcome } = DEMONSTRATIONS[variant.id]
+  const { outcome } = variant.demonstration
   const subject =
     outcome.kind === 'violation' ? SAFETY_PROPERTY_TEXT[outcome.property].name : `${outcome.atMs} ms`
   expect(validateScenario(scenario)).toMatchObject({ ok: true })

@@ -2,16 +2,16 @@ import { unreachable } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/description.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
-import type { DemonstrationOutcome, ProgressFactKind } from './demonstration.ts'
-import { buildDemonstrationScenario, DEMONSTRATIONS } from './demonstrations.ts'
+import { buildDemonstrationScenario } from './demonstrations.ts'
 
 /** Builds a variant's demonstration with a tour of two steps: the mistake, and what has come of it. */
 export function buildDemonstrationTour(variant: UnsafeRaftVariant): Scenario {
-  const { outcome } = DEMONSTRATIONS[variant.id]
+  const { outcome } = variant.demonstration
   const { label, requirement, about } = variant
   const [claim, comparison] = describeOutcome(outcome)
   return {

@@ -4,15 +4,12 @@ import { findViolationCause } from '#analysis/causes/violation-causes.ts'
 import { listViolations, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { BUG_IDS, BUGS, type BugId } from '#core/bugs/bugs.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { runChecked } from '#core/check/testing/checked-run.ts'
 import { breakRulesInPlan, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import {
-  BREAKABLE_RULE_TRAITS,
-  BREAKABLE_RULES,
-  type BreakableRule,
-} from '#core/raft/model/breakable-rules.ts'
+import type { DemonstrationOutcome } from '#core/scenario/bugs/description.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
@@ -21,8 +18,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { RecordingTestSimulation } from '#core/simulation/testing/observed-run.ts'
-import type { DemonstrationOutcome } from './demonstration.ts'
-import { buildDemonstrationScenario, DEMONSTRATIONS } from './demonstrations.ts'
+import { buildDemonstrationScenario } from './demonstrations.ts'
 
 const MAX_PLANS_TO_REACH_RULE = 1000
 const HARM_SHOWN = { violation: 'safety', stall: 'progress', disruption: 'progress', harmless: 'none' }
@@ -53,7 +49,7 @@ function withSettings(setup: SimulationConfig, settings: Partial<Settings>): Sim
 }
 
 /** Asserts that breaking a rule changes no message and no state before the event that reports it. */
-function expectSameUntilReported(setup: SimulationConfig, rule: BreakableRule, maxEvents: number): void {
+function expectSameUntilReported(setup: SimulationConfig, rule: BugId, maxEvents: number): void {
   const start = (isBroken: boolean) => new RecordingTestSimulation(withSettings(setup, { [rule]: isBroken }))
   const scout = start(true)
   let events = 0
@@ -64,15 +60,13 @@ function expectSameUntilReported(setup: SimulationConfig, rule: BreakableRule, m
   const [broken, intact] = [start(true), start(false)].map(({ world, flights }) => {
     while (world.events < events && world.advance());
     const state = world.snapshot()
-    // A pre-candidate only sets its old votes aside. It breaks the rule once it counts them.
-    for (const { server } of state.hosts) server.oldVotes = []
     return [hashWorldState({ ...state, settings: setup.settings }), JSON.stringify(flights)]
   })
   expect(broken).toEqual(intact)
 }
 
 /** Whether a server reports breaking the rule in the plan's run. */
-function isReported(plan: FuzzPlan, rule: BreakableRule): boolean {
+function isReported(plan: FuzzPlan, rule: BugId): boolean {
   let isFound = false
   const ignore = () => undefined
   const observer: SimulationObserver = {
@@ -90,7 +84,7 @@ function isReported(plan: FuzzPlan, rule: BreakableRule): boolean {
 
 describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
   const scenario = buildDemonstrationScenario(variant)
-  const { outcome } = DEMONSTRATIONS[variant.id]
+  const { outcome } = variant.demonstration
 
   it('is a valid scenario that shows the stated harm', () => {
     expect(validateScenario(scenario)).toMatchObject({ ok: true })
@@ -104,7 +98,7 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
     expect(runChecked(intact, outcome.atMs + 500).violations).toEqual([])
   })
 
-  const rule = BREAKABLE_RULES.find((key) => key === variant.key)
+  const rule = BUG_IDS.find((key) => key === variant.key)
   if (rule === undefined) return
   it('reports the broken rule, and follows Raft until then', () => {
     const { run } = runChecked(scenario, outcome.atMs)
@@ -125,13 +119,13 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
 
 describe('in random runs', { tags: 'slow' }, () => {
   const numRuns = byTestSize({ quick: 6, long: 60 })
-  const plansFor = (rule: BreakableRule) =>
-    fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BREAKABLE_RULE_TRAITS[rule].number })
+  const plansFor = (rule: BugId) =>
+    fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BUGS[rule].number })
 
   // Some rules take hundreds of plans to reach. At the smaller sizes, their demonstrations show that they are reported.
-  const rulesToReach = byTestSize<readonly BreakableRule[]>({
+  const rulesToReach = byTestSize<readonly BugId[]>({
     quick: ['voteTwice', 'countMinority'],
-    long: BREAKABLE_RULES,
+    long: BUG_IDS,
   })
   it.for(rulesToReach)('%s is reached', (rule) => {
     const seeds = Array.from({ length: MAX_PLANS_TO_REACH_RULE }, (_, i) => i + 1)
@@ -140,14 +134,11 @@ describe('in random runs', { tags: 'slow' }, () => {
     expect(seeds.some(reaches)).toBe(true)
   })
 
-  it.for(BREAKABLE_RULES)(
-    '%s changes nothing until it is reported, and is unsafe only if it says so',
-    (rule) => {
-      const mayBreak = BREAKABLE_RULE_TRAITS[rule].harm === 'safety'
-      for (const plan of plansFor(rule)) {
-        const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
-        expectSameUntilReported(setup, rule, world.events)
-      }
-    },
-  )
+  it.for(BUG_IDS)('%s changes nothing until it is reported, and is unsafe only if it says so', (rule) => {
+    const mayBreak = BUGS[rule].harm === 'safety'
+    for (const plan of plansFor(rule)) {
+      const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
+      expectSameUntilReported(setup, rule, world.events)
+    }
+  })
 })

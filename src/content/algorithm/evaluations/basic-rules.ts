@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, formatNodeName as name, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { BasicRuleId, ElectionTimeout, RuleValues } from '#core/raft/model/rules.ts'
+import type { BasicRuleId, ElectionTimeout } from '#core/raft/model/rules.ts'
 import { describeDuration, formatEntryRange, formatNodeList } from '../../narration/sentence.ts'
 import {
   compare,
@@ -30,26 +30,12 @@ const OBSTACLES = {
   Learner: t('no election: this server is a learner'),
   Lends: t('no election: a lease may still be valid'),
 }
-const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout, broken: string): Description => [
+const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout): Description => [
   isForced
     ? t('forced after {duration}', { duration: describeDuration(waited) })
     : t('expired after {duration}', { duration: describeDuration(waited) }),
-  obstacle === null ? { broken } : OBSTACLES[obstacle],
+  obstacle === null ? { broken: t('keep waiting') } : OBSTACLES[obstacle],
 ]
-
-function describeBrokenStart({
-  currentTerm,
-  to,
-  votedFor,
-  keptVotes,
-}: RuleValues['candidate.start']): string {
-  if (to === currentTerm) return SAME_TERM
-  if (votedFor === null) return t('currentTerm ← {term}, votedFor ← null', { term: to })
-  return t(
-    'currentTerm ← {term}, but keep the old {count, plural, one {vote} other {votes}} from {servers}',
-    { term: to, count: keptVotes.length, servers: formatNodeList(keptVotes) },
-  )
-}
 
 /** Describes the evaluations of the rules in Figure 2. */
 export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
@@ -106,7 +92,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       : `votedFor ${name(rival)} ≠ candidateId ${name(candidateId)}`,
     { effect: REFUSE, broken: SKIP },
   ],
-  'requestVote.upToDate': ({ own, candidate, isByLength }) => [
+  'requestVote.upToDate': ({ own, candidate }, brokenBy) => [
     own.term === candidate.term
       ? t('same last term, {comparison}', {
           comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
@@ -114,11 +100,12 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       : compare('lastLogTerm', candidate.term, t('own last term'), own.term),
     {
       effect: REFUSE,
-      broken: isByLength
-        ? t('decide by length instead: {comparison}', {
-            comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
-          })
-        : SKIP,
+      broken:
+        brokenBy === 'compareLengthOnly'
+          ? t('decide by length instead: {comparison}', {
+              comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
+            })
+          : SKIP,
     },
   ],
   'requestVote.grant': ({ candidateId, isRepeated }) =>
@@ -132,7 +119,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
           },
         ],
 
-  'server.higherTerm': ({ term, currentTerm, role }) => [
+  'server.higherTerm': ({ term, currentTerm, role }, brokenBy) => [
     compareTerms({ term, currentTerm }),
     {
       effect:
@@ -144,7 +131,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
           ? t('clear votedFor anyway')
           : t(
               'remain {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}',
-              { role, term: currentTerm },
+              { role, term: brokenBy === 'leadInHigherTerm' ? term : currentTerm },
             ),
     },
   ],
@@ -198,17 +185,17 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
 
-  'follower.resetTimer': ({ peer, cause, timeout }) => [
+  'follower.resetTimer': ({ peer, cause, timeout }, brokenBy) => [
     cause === 'leader'
       ? t('heard from {leader}', { leader: name(peer) })
-      : cause === 'vote'
+      : brokenBy === undefined
         ? t('voted for {candidate}', { candidate: name(peer) })
         : t('refused to vote for {candidate}', { candidate: name(peer) }),
     timeout === null
       ? t('no timer: not a voter')
       : t('election timer ← {timeout}', { timeout: describeDuration(timeout) }),
   ],
-  'follower.timeout': (timeout) => describeTimeout(timeout, t('keep waiting')),
+  'follower.timeout': describeTimeout,
   'follower.redirect': ({ leaderId }) =>
     leaderId === null
       ? [t('no known leader'), { effect: t('tell the client to retry'), broken: IGNORE_CLIENT }]
@@ -218,23 +205,24 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     `currentTerm = ${values.currentTerm}`,
     {
       effect: t('currentTerm ← {term}, votedFor ← self', { term: values.to }),
-      broken: describeBrokenStart(values),
+      broken:
+        values.to === values.currentTerm
+          ? SAME_TERM
+          : t('currentTerm ← {term}, votedFor ← null', { term: values.to }),
     },
   ],
   'candidate.majority': (quorum) => [
     t('votes from {servers} ({tally})', formatQuorum(quorum)),
     { effect: t('become leader'), broken: t('become leader without a majority') },
   ],
-  'candidate.yield': ({ leaderId, isIgnored, ...terms }) => [
+  'candidate.yield': ({ leaderId, ...terms }) => [
     compareTerms(terms),
     {
       effect: t('become a follower of {leader}', { leader: name(leaderId) }),
-      broken: isIgnored
-        ? t('ignore {leader} and remain a candidate', { leader: name(leaderId) })
-        : t('become a follower of {leader}, votedFor ← null', { leader: name(leaderId) }),
+      broken: t('become a follower of {leader}, votedFor ← null', { leader: name(leaderId) }),
     },
   ],
-  'candidate.timeout': (timeout) => describeTimeout(timeout, SAME_TERM),
+  'candidate.timeout': describeTimeout,
 
   'leader.initialize': ({ nextIndex }) => [
     '',
@@ -300,14 +288,14 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       none: index > commitIndex ? t('but entry {index} is from an earlier term', { index }) : '',
     },
   ],
-  'leader.ownTerm': ({ index, entryTerm, currentTerm, committable }) => [
+  'leader.ownTerm': ({ index, entryTerm, currentTerm }, brokenBy) => [
     compareEntryTerm(index, entryTerm, currentTerm),
     {
       effect: t(/* id: doNotCommitYet */ 'do not advance commitIndex to {index} yet', { index }),
       broken:
-        committable === undefined
+        brokenBy === 'commitOldTerms'
           ? t('commit entry {index} anyway', { index })
-          : t('stop here instead of committing entry {index}', { index: committable }),
+          : t('stop here, although a later entry could be committed'),
     },
   ],
 }

@@ -68,10 +68,7 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     t('{peer} has everything through index {index}', { peer: name(peer), index: lastIncludedIndex }),
     { broken: t('leave nextIndex unchanged') },
   ],
-  'installSnapshot.term': (terms) => [
-    compareTerms(terms),
-    { effect: t('reject the chunk'), broken: t('accept it anyway') },
-  ],
+  'installSnapshot.term': (terms) => [compareTerms(terms), { effect: t('reject the chunk') }],
   'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }) => [
     compare('lastIncludedIndex', lastIncludedIndex, 'commitIndex', commitIndex),
     { effect: t('reply without installing the snapshot'), broken: t('accept it anyway') },
@@ -90,10 +87,7 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
       : match(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
     {
       effect: t('keep any entries after {index}', { index }),
-      broken:
-        ownTerm === term
-          ? t('discard the log anyway')
-          : t('keep any entries after {index} anyway', { index }),
+      broken: t('discard the log anyway'),
     },
   ],
   'installSnapshot.discardLog': ({ entryCount }) => [
@@ -117,10 +111,6 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     `currentTerm = ${currentTerm}`,
     t('propose term {term}', { term: proposedTerm }),
   ],
-  'preVote.lowerTerm': (terms) => [
-    compareTerms(terms),
-    { effect: t('handle the message'), broken: t('drop the message') },
-  ],
   'preVote.leaderContact': (contact) => [formatLeaderContact(contact), { effect: REFUSE }],
   'preVote.grant': ({ candidateId, proposedTerm }) => [
     t('{candidate} proposes term {term}', { candidate: name(candidateId), term: proposedTerm }),
@@ -131,11 +121,12 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     { effect: t('become a candidate'), broken: t('become a candidate without a majority') },
   ],
 
-  'checkQuorum.stepDown': (quorum) => [
+  'checkQuorum.stepDown': (quorum, brokenBy) => [
     t('counted {servers} ({tally})', formatQuorum(quorum)),
     {
       effect: t('step down'),
-      broken: quorum.clearsVote ? t('also clear votedFor') : t('stay leader without a majority'),
+      broken:
+        brokenBy === 'clearVoteOnLostQuorum' ? t('also clear votedFor') : t('stay leader without a majority'),
     },
   ],
   'checkQuorum.disregard': (contact) => [
@@ -278,13 +269,12 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   ],
   'transfer.rejectCommand': ({ target }) => [
     t('transferring to {target}', { target: name(target) }),
-    { effect: t('tell the client to retry'), broken: t('accept it anyway') },
+    { effect: t('tell the client to retry') },
   ],
   'transfer.timeoutNow': ({ target, matchIndex, lastIndex }) => [
     compare(formatPeerVariable('matchIndex', target), matchIndex, LAST_INDEX, lastIndex),
     {
       effect: t('send TimeoutNow to {target}', { target: name(target) }),
-      broken: t('send TimeoutNow to {target} anyway', { target: name(target) }),
     },
   ],
   'transfer.elect': (values) => [

@@ -3,14 +3,15 @@
 import { type LogIndex, formatNodeName as name, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { QuorumCount, RuleId, RuleOutcome, RuleValues, TermComparison } from '#core/raft/model/rules.ts'
+import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import { formatNodeList } from '../../narration/sentence.ts'
 
 /** The condition, and either the only possible action or the action for each outcome. */
 export type Description = readonly [condition: string, actions: string | Partial<Record<RuleOutcome, string>>]
 
-/** For each of the given rules, a function that describes the values that it reports. */
+/** For each of the given rules, a function that describes the values that it reports, and the setting that broke it, if any. */
 export type RuleDescriptions<Ids extends RuleId> = {
-  readonly [Id in Ids]: (values: RuleValues[Id]) => Description
+  readonly [Id in Ids]: (values: RuleValues[Id], brokenBy: SettingKey | undefined) => Description
 }
 
 /** The action of refusing a vote or a pre-vote. */

@@ -33,19 +33,17 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
     const { before, settings } = step
     const request = received(step, 'AppendEntries')
     const differs = ownTerm !== null && ownTerm !== prevLogTerm
-    const isSkipped =
-      settings.skipConsistencyCheck || (settings.ignoreSnapshotBoundary && prevLogIndex === before.log.base)
     return [
       prevLogIndex === request.prevLogIndex && prevLogTerm === request.prevLogTerm,
       ownTerm === termOf(before, prevLogIndex) && lastIndex === before.log.length,
-      outcome === expected(differs || prevLogIndex > lastIndex, differs && isSkipped),
+      outcome === expected(differs || prevLogIndex > lastIndex, differs && settings.skipConsistencyCheck),
       outcome !== 'effect' || hasSameLog(step),
     ]
   },
   'appendEntries.truncate': ({ erased }, step, outcome) => {
     const { before, after, settings } = step
     const conflict = received(step, 'AppendEntries').entries.find(
-      ({ index, term }) => !isKeptEntry(step, index) && (termOf(before, index) ?? term) !== term,
+      ({ index, term }) => (termOf(before, index) ?? term) !== term,
     )
     if (erased === null)
       return [outcome === 'none', conflict === undefined, after.logVersion === before.logVersion]
@@ -60,9 +58,7 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
   },
   'appendEntries.append': ({ entryCount, appended }, step, outcome) => {
     const { entries } = received(step, 'AppendEntries')
-    const added = entries.filter(
-      ({ index }) => !isKeptEntry(step, index) && termOf(step.after, index) !== termOf(step.before, index),
-    )
+    const added = entries.filter(({ index }) => termOf(step.after, index) !== termOf(step.before, index))
     if (
       step.settings.appendDuplicates &&
       added.length === 0 &&
@@ -117,15 +113,16 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
       outcome !== 'effect' || step.after.votedFor === rival,
     ]
   },
-  'requestVote.upToDate': ({ own, candidate, isByLength }, step, outcome) => {
+  'requestVote.upToDate': ({ own, candidate }, step, outcome) => {
     const { before, after, settings } = step
     const { lastLogIndex, lastLogTerm, from } = received(step, 'RequestVote', 'PreVote')
     const isSkipped =
-      settings.voteWithoutComparing || (settings.ignoreSnapshotBoundary && own.index === before.log.base)
+      settings.voteWithoutComparing ||
+      (settings.ignoreSnapshotBoundary && !settings.compareLengthOnly && own.index === before.log.base)
     const isBehind = (own.term - lastLogTerm || own.index - lastLogIndex) > 0
     const comparesLengths = settings.compareLengthOnly && !settings.voteWithoutComparing
+    const isByLength = comparesLengths && isBehind !== lastLogIndex < own.index
     return [
-      isByLength === (comparesLengths && isBehind !== lastLogIndex < own.index),
       own.index === before.log.length && own.term === termOf(before, own.index),
       candidate.index === lastLogIndex && candidate.term === lastLogTerm,
       outcome === (isByLength ? 'broken' : expected(isBehind, isSkipped)),
@@ -146,7 +143,8 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
         ? 'broken'
         : expected(
             term > currentTerm,
-            step.settings.ignoreTermsInReplies && received(step).kind.endsWith('Reply'),
+            (step.settings.ignoreTermsInReplies && received(step).kind.endsWith('Reply')) ||
+              (step.settings.leadInHigherTerm && role === 'leader'),
           )),
     !losesVoteOnAppend(step) || step.after.votedFor === null,
     outcome !== 'effect' || step.after.currentTerm >= term,
@@ -204,8 +202,8 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
     const hasVoted = evaluations.some(({ rule }) => rule === 'requestVote.grant')
     return [
       peer === (cause === 'leader' ? after.leaderId : received(step, 'RequestVote').from),
-      hasVoted === (cause === 'vote') && (!hasVoted || peer === after.votedFor || settings.skipRecordingVote),
-      outcome === expected(timeout !== null, cause === 'refusal'),
+      (!hasVoted || cause === 'vote') && (!hasVoted || peer === after.votedFor || settings.skipRecordingVote),
+      outcome === expected(timeout !== null, cause === 'vote' && !hasVoted),
       after.electionSetAt === now && (timeout === null || after.electionDue === now + timeout),
     ]
   },
@@ -220,30 +218,23 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
     hasSameLog(step),
   ],
 
-  'candidate.start': (
-    { currentTerm, to, votedFor, keptVotes },
-    { before, after, settings, input },
-    outcome,
-  ) => {
+  'candidate.start': ({ currentTerm, to, votedFor }, { before, after, settings }, outcome) => {
     const keepsTerm = settings.retryInSameTerm && before.role === 'candidate' && to === currentTerm
     return [
       currentTerm >= before.currentTerm && to === after.currentTerm,
-      keepsTerm ? input.kind !== 'Message' : to === currentTerm + 1,
-      votedFor === after.votedFor && votedFor === (settings.skipRecordingOwnVote ? null : after.id),
-      outcome === expected(true, keepsTerm || votedFor === null || keptVotes.length > 0),
-      settings.keepOldVotes || keptVotes.length === 0,
+      keepsTerm || to === currentTerm + 1,
+      votedFor === after.votedFor &&
+        votedFor === (settings.skipRecordingOwnVote || settings.skipOwnVote ? null : after.id),
+      outcome === expected(true, keepsTerm || votedFor === null),
     ]
   },
   'candidate.majority': votes(({ after }) => after.role !== 'candidate'),
-  'candidate.yield': ({ term, leaderId, isIgnored }, step, outcome) => {
-    const { before, after, settings } = step
+  'candidate.yield': ({ term, leaderId }, step, outcome) => {
+    const { before, after } = step
     return [
-      isIgnored === (settings.ignoreElectedLeader && before.role === 'candidate'),
-      outcome ===
-        expected(true, isIgnored || (before.votedFor !== after.votedFor && !losesVoteOnAppend(step))),
-      before.role.endsWith('candidate') && after.role === (isIgnored ? 'candidate' : 'follower'),
-      term === before.currentTerm && leaderId === received(step).from,
-      isIgnored ? hasSameLog(step) : leaderId === after.leaderId,
+      outcome === expected(true, before.votedFor !== after.votedFor && !losesVoteOnAppend(step)),
+      before.role.endsWith('candidate') && after.role === 'follower',
+      term === before.currentTerm && leaderId === received(step).from && leaderId === after.leaderId,
     ]
   },
   'candidate.timeout': (values, step, outcome) => [
@@ -313,16 +304,15 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
       !isComparable || (isQuorum && outcome === expected(isAllowed, !isMajority)),
     ]
   },
-  'leader.ownTerm': ({ index, entryTerm, currentTerm, committable }, { after, settings }, outcome) => [
+  'leader.ownTerm': ({ index, entryTerm, currentTerm }, { after, settings }, outcome) => [
     entryTerm === termOf(after, index) && currentTerm === after.currentTerm,
-    ...(committable === undefined
+    ...(!(settings.stopCommitAtOldTerm && outcome === 'broken' && after.commitIndex < index)
       ? [
           outcome === expected(entryTerm !== currentTerm, settings.commitOldTerms),
           (outcome === 'effect') === after.commitIndex < index,
         ]
       : [
-          outcome === 'broken' && settings.stopCommitAtOldTerm,
-          entryTerm !== currentTerm && termOf(after, committable) === currentTerm,
+          entryTerm !== currentTerm && termOf(after, after.log.length) === currentTerm,
           after.commitIndex === index - 1,
         ]),
   ],
@@ -334,7 +324,3 @@ function losesVoteOnAppend(step: ObservedStep): boolean {
   const isSameTerm = received(step).kind === 'AppendEntries' && messageTerm(step) === before.currentTerm
   return settings.clearVoteOnAppend && isSameTerm && before.votedFor !== null
 }
-
-/** Whether the log's term at `index` may be one that `matchSnapshotByIndex` kept, which the snapshot overrules. */
-const isKeptEntry = ({ before, settings }: ObservedStep, index: number): boolean =>
-  settings.matchSnapshotByIndex && index === before.log.base

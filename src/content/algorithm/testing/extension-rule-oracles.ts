@@ -44,13 +44,7 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
       ? peerOf(after, peer)?.nextIndex === peerOf(before, peer)?.nextIndex
       : (peerOf(after, peer)?.matchIndex ?? Infinity) >= lastIncludedIndex,
   ],
-  'installSnapshot.term': (terms, step, outcome) =>
-    step.settings.acceptOldTermSnapshot && step.before.role === 'follower'
-      ? [
-          terms.term === messageTerm(step) && terms.currentTerm === step.after.currentTerm,
-          outcome === expected(terms.term < step.before.currentTerm, true),
-        ]
-      : staleTerm(terms, step, outcome),
+  'installSnapshot.term': staleTerm,
   'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }, step, outcome) => [
     lastIncludedIndex === received(step, 'InstallSnapshot').lastIncludedIndex &&
       commitIndex === step.before.commitIndex,
@@ -79,11 +73,10 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
   ) => {
     const conflicts = ownTerm !== null && ownTerm !== term
     const dropsTail = ownTerm === term && before.log.length > index && settings.discardLogOnSnapshot
-    const ignoresTerm = settings.ignoreSnapshotBoundary || settings.matchSnapshotByIndex
-    const keepsLog = conflicts ? ignoresTerm || settings.keepLogOnSnapshot : ownTerm === term && !dropsTail
+    const keepsLog = conflicts ? settings.keepLogOnSnapshot : ownTerm === term && !dropsTail
     return [
       ownTerm === (index > before.log.base ? termOf(before, index) : null),
-      outcome === expected(ownTerm === term || (conflicts && ignoresTerm), conflicts || dropsTail),
+      outcome === expected(ownTerm === term, dropsTail),
       after.log.length === (keepsLog ? before.log.length : index),
     ]
   },
@@ -102,15 +95,6 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
     currentTerm === before.currentTerm && proposedTerm === currentTerm + 1,
     after.currentTerm === (after.role === 'pre-candidate' ? currentTerm : proposedTerm),
   ],
-  'preVote.lowerTerm': ({ term, currentTerm }, step, outcome) => [
-    term === received(step, 'PreVote', 'PreVoteReply').term && currentTerm === step.before.currentTerm,
-    term < currentTerm && outcome === expected(true, step.settings.dropLowerTermPreVotes),
-    outcome !== 'broken' ||
-      same(
-        step.before.peers.map(({ vote }) => vote),
-        step.after.peers.map(({ vote }) => vote),
-      ),
-  ],
   'preVote.leaderContact': leaderContact,
   'preVote.grant': ({ candidateId, proposedTerm }, step) => [
     candidateId === received(step, 'PreVote').from && proposedTerm === messageTerm(step),
@@ -126,9 +110,8 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
     return [
       isCounted,
       quorum.agreed.every(isRecent),
-      outcome === expected(!isMajority, stays || quorum.clearsVote === true),
+      outcome === expected(!isMajority, stays || settings.clearVoteOnLostQuorum),
       after.votedFor === (settings.clearVoteOnLostQuorum && !stays ? null : before.votedFor),
-      !quorum.clearsVote || settings.clearVoteOnLostQuorum,
       stays === (after.role === 'leader'),
     ]
   },
@@ -269,8 +252,7 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
   ],
   'transfer.rejectCommand': ({ target }, step, outcome) => [
     target === step.before.transfer?.to,
-    outcome === expected(true, step.settings.acceptCommandsDuringTransfer),
-    outcome === 'broken' || hasSameLog(step),
+    outcome === 'effect' && hasSameLog(step),
   ],
   'transfer.timeoutNow': ({ target, matchIndex, lastIndex }, { after }, outcome) => [
     matchIndex === peerOf(after, target)?.matchIndex && lastIndex === after.log.length,

@@ -13,14 +13,14 @@ import type {
   TermComparison,
 } from '#core/raft/model/rules.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { RaftSettings } from '#core/raft/model/settings.ts'
 import type { ServerStep } from '#core/simulation/history/notable-events.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 
 /** A step of a server, with copies of its state on both sides. `now` is on the server's clock. */
 export interface ObservedStep extends ServerStep {
   readonly before: Server
   readonly after: Server
-  readonly settings: RaftSettings
+  readonly settings: Settings
   readonly now: number
 }
 
@@ -73,12 +73,13 @@ export const timeout: Oracle<ElectionTimeout> = (
     waited === Math.max(0, now - before.electionSetAt),
     isForced ? input.kind === 'ElectionTimeout' : before.electionDue <= now,
     // A server that has just reset its timer looks the same whether or not it starts over.
-    outcome === expected(advances || stays, stays) || before.electionSetAt === now,
+    outcome === expected(advances || stays, stays && before.role === 'follower') ||
+      before.electionSetAt === now,
   ]
 }
 
 /** Checks the counts against the configuration, and returns whether they make a quorum and a true majority. */
-export function checkQuorum({ agreed, sets }: QuorumCount, server: Server, { countMinority }: RaftSettings) {
+export function checkQuorum({ agreed, sets }: QuorumCount, server: Server, { countMinority }: Settings) {
   const { voters = [], next = null } = latestOf(server)?.configuration ?? {}
   const groups = (next === null ? [voters] : [voters, next]).map((set) => {
     const majority = (set.length >> 1) + 1
@@ -103,7 +104,6 @@ export const votes =
     const hasVoted = (id: ServerId) =>
       id === before.id ||
       peerOf(before, id)?.vote === 'granted' ||
-      before.oldVotes.includes(id) ||
       (input.kind === 'Message' && input.message.from === id)
     return [
       isCounted,

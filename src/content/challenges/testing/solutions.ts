@@ -1,3 +1,4 @@
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -8,8 +9,7 @@ import {
   partitionNetwork,
   restartServer,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import type { ScriptItem } from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/script-builders.ts'
 
 /** A solution for each challenge, by ID, as an older result file may hold it. Without interventions, S3 leads from 183 ms. */
 export const CHALLENGE_SOLUTIONS: Readonly<Record<string, readonly ScriptItem[]>> = {

@@ -11,7 +11,6 @@ import { COURSE_LESSONS } from './course.ts'
 const RULES_BEYOND_THE_PAPER: readonly RuleId[] = [
   // PreVote (Thesis §9.6)
   'preVote.start',
-  'preVote.lowerTerm',
   'preVote.leaderContact',
   'preVote.grant',
   'preVote.majority',
@@ -67,7 +66,7 @@ function collectReportedRules(scenario: Scenario, { at, skip }: TourStep): Set<R
     sent: ignore,
     ended: ignore,
     redirected: ignore,
-    step: () => ({ report: (rule) => reported.add(rule), markBroken: () => undefined }),
+    step: () => ({ report: (rule) => reported.add(rule) }),
   }
   advanceWorldTo(world, at, skip)
   return reported

@@ -3,13 +3,14 @@
 import { dequal } from 'dequal'
 import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
-import { BREAKABLE_RULE_TRAITS } from '#core/raft/model/breakable-rules.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { DEFAULT_SCENARIO, SCENARIO_FORMAT_DEFAULTS, type Scenario } from '#core/scenario/scenario.ts'
-import { buildInitialCommand, buildScenario } from '#core/scenario/script-builders.ts'
 import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
 import type { InitialServerState, ScriptItem } from '#core/simulation/model/script.ts'
+import { buildInitialCommand } from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { MarkdownError } from './error.ts'
 import { interventionSyntax } from './interventions.ts'
@@ -90,9 +91,7 @@ const initialStateSyntax: Syntax<InitialServerState> = {
   write: initialFieldsSyntax.write,
 }
 
-const SETTING_BY_MISTAKE = new Map(
-  Object.entries(BREAKABLE_RULE_TRAITS).map(([key, { name }]) => [name, key as SettingKey]),
-)
+const SETTING_BY_MISTAKE = new Map(BUG_IDS.map((id) => [formatBugName(id), id as SettingKey]))
 
 interface SceneFields {
   /** The name by which later scenes refer to this one. */

@@ -460,17 +460,10 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
           claim('needsNoConfirmation', 'No other server has to confirm its leadership.'),
         ]
       const servers = method.heard
-      return method.unchecked === true
-        ? [
-            claim('didNotCheckReplies', 'It did not check the replies.'),
-            claim('didNotCheckReplies', 'It did not check the term in the reply from {servers}.', {
-              servers,
-            }),
-          ]
-        : [
-            claim('othersConfirmed', 'Other servers confirmed its leadership.'),
-            claim('othersConfirmed', '{servers} confirmed that it is still the leader.', { servers }),
-          ]
+      return [
+        claim('othersConfirmed', 'Other servers confirmed its leadership.'),
+        claim('othersConfirmed', '{servers} confirmed that it is still the leader.', { servers }),
+      ]
     }
     case 'lease':
       return [

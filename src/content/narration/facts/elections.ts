@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { BreakableRule } from '#core/raft/model/breakable-rules.ts'
+import type { BugId } from '#core/bugs/bugs.ts'
 import type {
   ElectionFact,
   LeaderEligibilityFact,
@@ -280,8 +280,7 @@ function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGr
 }
 
 /** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
-const passedLogCheck = (broke: readonly BreakableRule[] = []): boolean =>
-  broke.every((rule) => rule === 'voteTwice')
+const passedLogCheck = (broke: readonly BugId[] = []): boolean => broke.every((rule) => rule === 'voteTwice')
 
 function explainVoteRefusal({
   why,
@@ -411,6 +410,7 @@ function describeTermChange(
       }
     case 'pre-candidate':
     case 'follower':
+    case null:
       return {
         statement: claim('sawHigherTerm', /* id: movedToTerm */ '{server} <b>moved to term {term}</b>.', {
           server,

@@ -27,17 +27,6 @@ export function describeImpossibility(
           ),
         ],
       }
-    case 'LeaderOverwrites':
-      return {
-        statement: claim(
-          'leaderOverwrites',
-          '{server} <b>would overwrite its own entry {index}</b>, although it is the leader of term {term}.',
-          { server, index: what.index, term: what.term },
-        ),
-        explanation: [
-          explain(remark('Raft rules this out: a leader only appends to its log (Leader Append-Only).')),
-        ],
-      }
     case 'CommitMovesBack':
       return {
         statement: claim('commitMovesBack', '{server} <b>would undo a commit</b>.', { server }),

@@ -5,26 +5,18 @@ import type { FactFormatters, FactOfKind } from './fact-description.ts'
 
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
-  TransferStarted: ({ to, behind, acceptsCommands }, server) => {
+  TransferStarted: ({ to, behind }, server) => {
     const values = { server, target: to }
     return {
       summary: [
         claim('isTransferring', '{server} is transferring leadership to {target}.', values),
-        acceptsCommands
-          ? claim('acceptsDuringTransfer', 'It still accepts commands.')
-          : claim('holdsOffCommands', 'New commands must wait.'),
+        claim('holdsOffCommands', 'New commands must wait.'),
       ],
-      statement: acceptsCommands
-        ? claim(
-            'startedOpenTransfer',
-            '{server} <b>started transferring leadership to {target}</b>, but still accepts commands.',
-            values,
-          )
-        : claim(
-            'startedTransfer',
-            '{server} <b>started transferring leadership to {target}</b> and stopped accepting commands.',
-            values,
-          ),
+      statement: claim(
+        'startedTransfer',
+        '{server} <b>started transferring leadership to {target}</b> and stopped accepting commands.',
+        values,
+      ),
       explanation: behind
         ? [claim('targetIsBehind', '{target} must acknowledge the rest of the log first.', values)]
         : [],
@@ -46,13 +38,11 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       explanation: [reason],
     }
   },
-  TimeoutNowSent: ({ to, early, afterEdit }, server) => {
+  TimeoutNowSent: ({ to, afterEdit }, server) => {
     const values = { server, target: to }
-    const reason = early
-      ? claim('targetLacksEntries', 'It did not wait for {target} to catch up.', values)
-      : afterEdit
-        ? claim('targetCountsAsCaughtUp', 'By matchIndex, {target} has the whole log.', values)
-        : claim('targetIsCaughtUp', '{target} has acknowledged the whole log.', values)
+    const reason = afterEdit
+      ? claim('targetCountsAsCaughtUp', 'By matchIndex, {target} has the whole log.', values)
+      : claim('targetIsCaughtUp', '{target} has acknowledged the whole log.', values)
     return {
       summary: [claim('sentTimeoutNow', '{server} tells {target} to start an election.', values), reason],
       statement: claim(
@@ -75,20 +65,18 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
     statement: claim('ignoredTimeoutNow', '{server} ignored {leader}’s TimeoutNow.', { server, leader }),
     explanation: [IGNORED_TIMEOUT_NOW_REASONS[why]],
   }),
-  TransferAbandoned: ({ to, acceptsCommands }, server) => {
+  TransferAbandoned: ({ to }, server) => {
     const values = { server, target: to }
     return {
       summary: [
         claim('isLeader', '{server} remains the leader.', values),
         claim('abandonedTransfer', 'It did not see {target} take over in time.', values),
       ],
-      statement: acceptsCommands
-        ? claim('abandonedTransfer', '{server} <b>abandoned the transfer</b>.', values)
-        : claim(
-            'abandonedTransfer',
-            '{server} <b>abandoned the transfer</b> and resumed accepting commands.',
-            values,
-          ),
+      statement: claim(
+        'abandonedTransfer',
+        '{server} <b>abandoned the transfer</b> and resumed accepting commands.',
+        values,
+      ),
       explanation: [
         claim('abandonedTransfer', 'It did not see {target} take over within an election timeout.', values),
       ],

@@ -1,8 +1,8 @@
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
@@ -31,7 +31,7 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
     return voters.length === 0
       ? t(/* id: winsAlone */ 'wins')
       : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
-  const refused = (kind: VoteRefusalReason['kind']) => {
+  const refused = (kind: AmendedRefusalReason['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
     if (ids.length === 0) return null
     return candidacy.futureReasons.includes(kind)
@@ -75,7 +75,7 @@ const NO_ELECTION_TEXT = {
   waits: t(/* id: startsNoElection */ 'does not start an election now'),
 } as const
 
-function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly ServerId[]): string {
+function describeRefusal(reason: AmendedRefusalReason['kind'], ids: readonly ServerId[]): string {
   const values = { voters: formatSortedServers(ids), count: ids.length }
   switch (reason) {
     case 'LogBehind':
@@ -110,7 +110,7 @@ function describeRefusal(reason: VoteRefusalReason['kind'], ids: readonly Server
 
 /** Like `describeRefusal`, for a reason that does not hold yet at every one of the voters. */
 function describeFutureRefusal(
-  reason: VoteRefusalReason['kind'],
+  reason: AmendedRefusalReason['kind'],
   ids: readonly ServerId[],
   { areEntriesInFlight }: ElectionForecast,
 ): string {

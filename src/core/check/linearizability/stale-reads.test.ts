@@ -3,6 +3,9 @@ import { expect, test } from 'vitest'
 import { millis, serverId } from '../../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../../base/testing/test-size.ts'
 import { type CommandResult, isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
+import { StaleReadDetector } from '../../simulation/cluster/stale-reads.ts'
+import type { Fact } from '../../simulation/model/facts.ts'
+import type { Intervention, SimulationConfig } from '../../simulation/model/script.ts'
 import {
   buildGetCommand,
   buildPutCommand,
@@ -13,10 +16,7 @@ import {
   isolateServer,
   restartServer,
   scriptItemAtMs,
-} from '../../scenario/script-builders.ts'
-import { StaleReadDetector } from '../../simulation/cluster/stale-reads.ts'
-import type { Fact } from '../../simulation/model/facts.ts'
-import type { Intervention, SimulationConfig } from '../../simulation/model/script.ts'
+} from '../../simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { World } from '../../simulation/world.ts'
 import type { ObservedClientOperation } from './client-operation.ts'

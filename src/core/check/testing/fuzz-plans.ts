@@ -1,11 +1,6 @@
 import fc from 'fast-check'
 import type { Micros } from '../../base/ids.ts'
-import {
-  BREAKABLE_RULE_TRAITS,
-  BREAKABLE_RULES,
-  type BreakableRule,
-  NO_BROKEN_RULES,
-} from '../../raft/model/breakable-rules.ts'
+import { BUG_IDS, type BugId, NO_BUGS } from '../../bugs/bugs.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
 import type { Intervention } from '../../simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
@@ -23,12 +18,27 @@ const links = (latency: number, chance: fc.Arbitrary<number>) => ({
 })
 
 /**
- * The rules that are drawn along with the other settings. Drawing one more would change every seeded plan, so
+ * The rules that are drawn along with the other settings. Drawing one more, or in another order, would change every seeded plan, so
  * only `anyBrokenRuleFuzzPlans` breaks the rest.
  */
-const DRAWN_RULES = BREAKABLE_RULES.filter((rule) => BREAKABLE_RULE_TRAITS[rule].number <= 44)
+const DRAWN_RULES = [
+  'voteWithoutComparing',
+  'voteTwice',
+  'forgetVote',
+  'forgetTerm',
+  'commitOldTerms',
+  'truncateAlways',
+  'skipConsistencyCheck',
+  'countMinority',
+  'applyUncommitted',
+  'readBeforeOwnEntry',
+  'ignoreSnapshotBoundary',
+  'acceptStaleSnapshot',
+  'countLateVotes',
+  'ignoreTermsInReplies',
+] as const
 
-type RuleArbitraries = Record<BreakableRule, fc.Arbitrary<boolean>>
+type RuleArbitraries = Record<BugId, fc.Arbitrary<boolean>>
 
 const small = fc.oneof({ weight: 2, arbitrary: fc.constant(0) }, between(0, 100_000))
 const large = fc.oneof(small, between(0, 1_000_000))
@@ -129,7 +139,7 @@ function settingsWith(overrides: Overrides) {
     { weight: 4, arbitrary: fc.record({ ...realistic, ...overrides }) },
     fc.record({ ...adversarial, ...overrides }),
   )
-  return { some, all: all.map((drawn): Settings => ({ ...NO_BROKEN_RULES, ...drawn })) }
+  return { some, all: all.map((drawn): Settings => ({ ...NO_BUGS, ...drawn })) }
 }
 
 const key = fc.constantFrom('x', 'y', 'z', '')
@@ -273,7 +283,7 @@ export const runRandomEdits = (seed: number): FuzzRun =>
 export const brokenRuleFuzzPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })
 
 /** Returns a plan in which the given rules are broken from start to end. */
-export function breakRulesInPlan(plan: FuzzPlan, rules: readonly BreakableRule[]): FuzzPlan {
+export function breakRulesInPlan(plan: FuzzPlan, rules: readonly BugId[]): FuzzPlan {
   const flags = Object.fromEntries(rules.map((rule) => [rule, true]))
   const moves = plan.moves.map((move) => ({ ...move, settings: { ...move.settings, ...flags } }))
   return { ...plan, settings: { ...plan.settings, ...flags }, moves }
@@ -281,5 +291,5 @@ export function breakRulesInPlan(plan: FuzzPlan, rules: readonly BreakableRule[]
 
 /** Generates plans in which up to five of all the breakable rules are broken. */
 export const anyBrokenRuleFuzzPlans = fc
-  .tuple(safeFuzzPlans, fc.shuffledSubarray([...BREAKABLE_RULES], { minLength: 1, maxLength: 5 }))
+  .tuple(safeFuzzPlans, fc.shuffledSubarray([...BUG_IDS], { minLength: 1, maxLength: 5 }))
   .map(([plan, rules]) => breakRulesInPlan(plan, rules))

@@ -1,3 +1,5 @@
+// Extension: requests to add, promote and remove servers (§6, Thesis chapter 4).
+
 import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import { rejectClientRequest } from '../election/terms.ts'
 import type {
@@ -29,8 +31,9 @@ import {
   type Server,
   syncPeersWithConfiguration,
 } from '../model/server.ts'
-import { describeCommittedTerm, hasCommittedInCurrentTerm } from '../replication/commit.ts'
+import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 import { appendConfiguration, finishConfigurationChange } from '../replication/membership.ts'
+import * as report from '../reports/commitment.ts'
 
 /**
  * How many replication rounds new servers get to catch up before the leader gives up adding them (Thesis
@@ -70,7 +73,8 @@ export function onMembershipChangeRequest(
     (id) => isVoter(current, id) !== isVoter(wanted, id),
   )
   const refused =
-    reasonToRefuseLearners(server, command, context) ?? reasonToRefuse(target, differences.length, context)
+    reasonToRefuseLearners(server, command, context) ??
+    context.steps.findReasonToRefuseChange(server, target, differences.length, context)
   if (refused !== null) {
     const rule = command.kind === 'ChangeMembers' ? 'Thesis §4.1' : 'Thesis §4.2.1'
     context.out.fact({ kind: 'ChangeRefused', server: server.id, rule, why: refused })
@@ -140,38 +144,42 @@ function reasonToRefusePromotion(
 /** Returns why the client has to retry a membership change later, or `null` if the change can start now. */
 function reasonToHold(
   server: Server,
-  { settings, rules }: RaftContext,
+  context: RaftContext,
 ): (MembershipFact & { kind: 'ChangeHeld' })['why'] | null {
   const { commitIndex, change } = server
   const configurationIndex = server.configurations.at(-1)?.index ?? logIndex(0)
   const isCatchingUp = change !== null
   const isBusy =
     isCatchingUp || configurationIndex > commitIndex || currentConfiguration(server).next !== null
-  rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex, isCatchingUp })
+  context.rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex, isCatchingUp })
   if (isBusy) return isCatchingUp ? 'CatchingUp' : 'AnotherChange'
-  const isEarly = !hasCommittedInCurrentTerm(server)
-  const mustWait = isEarly && settings.changeAfterOwnEntry
-  // Only single-server changes depend on this rule for their safety.
-  const isBroken = isEarly && !mustWait && settings.membership === 'single'
-  rules?.report('membership.ownEntry', mustWait, describeCommittedTerm(server), isBroken)
-  return mustWait ? 'NoOwnEntry' : null
+  return context.steps.mustHoldChange(server, context) ? 'NoOwnEntry' : null
 }
 
-/** Returns why a membership change is invalid, or `null` if it is valid. `target` lists the new voters. */
-function reasonToRefuse(
+/** Whether the leader has yet to commit an entry in its term. Only joint consensus is safe without this rule. */
+export function mustHoldChange(server: Server, context: RaftContext): boolean {
+  const { changeAfterOwnEntry, membership } = context.settings
+  const mustWait = (changeAfterOwnEntry || membership !== 'joint') && !hasCommittedInCurrentTerm(server)
+  report.ownEntryChecked(server, 'membership.ownEntry', mustWait, context)
+  return mustWait
+}
+
+/**
+ * Returns why a membership change is invalid, or `null` if it is valid. The old and the new majorities must overlap,
+ * so without joint consensus only one voter may change.
+ * @param target The new voters.
+ * @param changedCount How many voters are added or removed.
+ */
+export function findReasonToRefuseChange(
+  _server: Server,
   target: readonly ServerId[],
-  differences: number,
+  changedCount: number,
   { settings: { membership: method }, rules }: RaftContext,
 ): 'NotOneAtATime' | 'NobodyLeft' | null {
   if (target.length === 0) return 'NobodyLeft'
-  const isRefused = method === 'single' && differences > 1
-  const isJoint = method === 'joint' && differences > 0
-  rules?.report(
-    'membership.overlap',
-    isRefused || isJoint,
-    { changedCount: differences, method },
-    method === 'jump' && differences > 1,
-  )
+  const isRefused = method !== 'joint' && changedCount > 1
+  const isJoint = method === 'joint' && changedCount > 0
+  rules?.report('membership.overlap', isRefused || isJoint, { changedCount, method })
   return isRefused ? 'NotOneAtATime' : null
 }
 

@@ -1,16 +1,13 @@
 import { type Micros, NEVER } from '../../base/ids.ts'
 import { appendLeaderEntry } from '../election/leadership.ts'
 import { rejectClientRequest } from '../election/terms.ts'
-import { breaksReportedRule } from '../model/broken-rules.ts'
 import type { EntryPayload } from '../model/commands.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex } from '../model/log.ts'
 import type { ClientRequest } from '../model/messages.ts'
 import { queueAppendEntries, type Server } from '../model/server.ts'
+import * as report from '../reports/commitment.ts'
 import { onMembershipChangeRequest } from './change-members.ts'
-import { acceptFollowerRead } from './follower-reads.ts'
-import { ignoresTransfer, replyBeforeCommit } from './injected-bugs.ts'
-import { onReadRequest } from './reads.ts'
 
 /**
  * Handles a client request (§5.3, §8; Figure 2, "If command received from client: append entry to local
@@ -18,28 +15,41 @@ import { onReadRequest } from './reads.ts'
  */
 export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { from: client, serial, command } = request
-  const { reads, mostSessions } = context.settings
+  const { steps, settings } = context
   if (server.role !== 'leader') {
-    if (command.kind !== 'Get' || !acceptFollowerRead(server, request, command.key, context))
-      redirect(server, request, context)
-  } else if (server.transfer !== null && !ignoresTransfer(server, server.transfer.to, context))
-    rejectDuringTransfer(server, request, server.transfer.to, context)
+    if (command.kind !== 'Get' || !steps.acceptFollowerRead(server, request, command.key, context))
+      steps.redirectClient(server, request, context)
+  }
+  // Extensions: leadership transfer, membership changes, client sessions and reads that bypass the log.
+  else if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
   else if (command.kind === 'ChangeMembers' || 'server' in command)
     onMembershipChangeRequest(server, request, command, context)
   else if (command.kind === 'OpenSession')
-    appendCommand(server, request, { kind: 'OpenSession', most: mostSessions }, context)
-  else if (command.kind === 'Get' && reads !== 'log')
-    onReadRequest(server, { client, serial, key: command.key }, reads, context)
-  else appendCommand(server, request, command, context)
+    steps.appendCommand(server, request, { kind: 'OpenSession', most: settings.mostSessions }, context)
+  else if (command.kind === 'Get' && settings.reads !== 'log')
+    steps.onReadRequest(server, { client, serial, key: command.key }, context)
+  // Basic Raft.
+  else steps.appendCommand(server, request, command, context)
 }
 
-function redirect(server: Server, request: ClientRequest, context: RaftContext): void {
-  const { from: client, command, serial } = request
-  const { id, leaderId: leader } = server
-  context.rules?.report('follower.redirect', true, { leaderId: leader })
-  if (breaksReportedRule(server, 'neverRedirect', context)) return
-  context.out.fact({ kind: 'CommandRedirected', server: id, rule: '§8', client, leader, command })
-  rejectClientRequest(server, { client, serial }, leader, context)
+/** Appends a client's command to the leader's log and replicates it. The leader responds once it has applied the entry. */
+export function appendCommand(
+  server: Server,
+  request: ClientRequest,
+  payload: EntryPayload,
+  context: RaftContext,
+): void {
+  const { from: client, serial, session, firstOpen } = request
+  const entry = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
+  report.commandAppended(server, request, entry, context)
+  if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
+  else if (server.batchDue === NEVER) startBatch(server, context)
+}
+
+/** Rejects a client's request and names the leader, if the server knows it (§8). */
+export function redirectClient(server: Server, request: ClientRequest, context: RaftContext): void {
+  report.clientRedirected(server, request, context)
+  rejectClientRequest(server, { client: request.from, serial: request.serial }, server.leaderId, context)
 }
 
 /**
@@ -56,22 +66,6 @@ function rejectDuringTransfer(
   context.rules?.report('transfer.rejectCommand', true, { target: to })
   context.out.fact({ kind: 'CommandHeldOff', server: id, rule: 'Thesis §3.10', client, to, command })
   rejectClientRequest(server, { client, serial }, id, context)
-}
-
-function appendCommand(
-  server: Server,
-  request: ClientRequest,
-  payload: EntryPayload,
-  context: RaftContext,
-): void {
-  const { from: client, command, serial, session, firstOpen } = request
-  const { id } = server
-  const { index, term } = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
-  context.rules?.report('leader.append', true, { index, term })
-  replyBeforeCommit(server, request, context)
-  context.out.fact({ kind: 'CommandAppended', server: id, rule: '§5.3', client, index, term, command })
-  if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
-  else if (server.batchDue === NEVER) startBatch(server, context)
 }
 
 /** Starts the timer during which the leader collects commands to replicate as one batch (Thesis §10.2.2). */

@@ -1,10 +1,12 @@
+// Extension: reads that a follower serves, with a readIndex from the leader (Thesis §6.4).
+
+import type { LogIndex } from '../../base/ids.ts'
 import { rejectClientRequest, sendReadIndexReply } from '../election/terms.ts'
 import { listMembers } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { ClientRequest, ReadIndex, ReadIndexReply } from '../model/messages.ts'
 import { currentConfiguration, type PendingFollowerRead, type Server } from '../model/server.ts'
-import { answerBeforeApplying } from './injected-bugs.ts'
-import { onReadRequest, sendReadResult } from './reads.ts'
+import { sendReadResult } from './reads.ts'
 
 /**
  * Handles a Get on a server that is not the leader (Thesis §6.4). Returns `false` if the client has to be
@@ -20,14 +22,7 @@ export function acceptFollowerRead(
 ): boolean {
   const { settings, rules, out } = context
   const { id, leaderId: leader, currentTerm: term } = server
-  if (settings.followerReads === 'off' || !listMembers(currentConfiguration(server)).includes(id))
-    return false
-  if (settings.followerReads === 'stale') {
-    rules?.report('read.askLeader', true, { leaderId: null }, true)
-    sendReadResult(server, { client, serial, key }, { kind: 'stale' }, context)
-    return true
-  }
-  if (leader === null) return false
+  if (settings.followerReads === 'off' || !isMember(server) || leader === null) return false
   // Forget an earlier attempt at this read, and the reads that the client no longer waits for.
   const others = server.followerReads.filter(
     (read) => read.client !== client || (read.serial !== serial && read.serial >= firstOpen),
@@ -39,6 +34,10 @@ export function acceptFollowerRead(
   return true
 }
 
+/** Whether the server is a voter or a learner in its own configuration. */
+export const isMember = (server: Server): boolean =>
+  listMembers(currentConfiguration(server)).includes(server.id)
+
 /**
  * Handles a follower's request for a readIndex. The leader confirms its leadership as for one of its own
  * reads, by lease if leases are on and otherwise by a round of heartbeats (Thesis §6.4).
@@ -46,11 +45,7 @@ export function acceptFollowerRead(
 export function onReadIndex(server: Server, request: ReadIndex, context: RaftContext): void {
   const { from: follower, client, serial, key } = request
   const why = server.role !== 'leader' ? 'NotLeader' : request.term < server.currentTerm ? 'StaleTerm' : null
-  if (why === null) {
-    const mode = context.settings.reads === 'lease' ? 'lease' : 'readIndex'
-    onReadRequest(server, { client, serial, key, follower }, mode, context)
-    return
-  }
+  if (why === null) return context.steps.onReadRequest(server, { client, serial, key, follower }, context)
   context.out.fact({ kind: 'ReadIndexRefused', server: server.id, rule: 'Thesis §6.4', follower, why })
   sendReadIndexReply(server, follower, request, null, context)
 }
@@ -61,7 +56,7 @@ export function onReadIndex(server: Server, request: ReadIndex, context: RaftCon
  */
 export function onReadIndexReply(server: Server, reply: ReadIndexReply, context: RaftContext): void {
   const { from: leader, client, serial, readIndex: index } = reply
-  const { id, lastApplied, followerReads } = server
+  const { id, followerReads } = server
   const read = followerReads.find(
     (other) => other.client === client && other.serial === serial && other.leader === leader,
   )
@@ -69,11 +64,21 @@ export function onReadIndexReply(server: Server, reply: ReadIndexReply, context:
     context.out.fact({ kind: 'ReadIndexReplyIgnored', server: id, rule: 'Thesis §6.4', leader })
     return
   }
-  if (index === null) return failRead(server, read, context)
-  if (answerBeforeApplying(server, read, index, context)) return
+  if (index === null) failRead(server, read, context)
+  else context.steps.awaitReadIndex(server, read, index, context)
+}
+
+/** Makes a read wait until the follower has applied the entry at its readIndex, `index`. */
+export function awaitReadIndex(
+  server: Server,
+  read: PendingFollowerRead,
+  index: LogIndex,
+  context: RaftContext,
+): void {
+  const { id, lastApplied, followerReads } = server
   server.followerReads = followerReads.map((other) => (other === read ? { ...read, index } : other))
   if (index <= lastApplied) return
-  const { key } = read
+  const { client, key } = read
   context.rules?.report('read.followerAnswer', false, { readIndex: index, lastApplied })
   context.out.fact({
     kind: 'FollowerReadWaiting',

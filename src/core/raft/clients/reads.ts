@@ -1,16 +1,11 @@
+// Extension: reads that bypass the log, by ReadIndex or under a lease (§8, Thesis §6.4).
+
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { sendReadIndexReply } from '../election/terms.ts'
-import {
-  acceptsMinority,
-  allowedQuorumShortfall,
-  breaksReportedRule,
-  countQuorum,
-  hasMajority,
-} from '../model/broken-rules.ts'
-import type { ReadOnlyQueryFact } from '../model/client-facts.ts'
-import { highestValueReachedByQuorum, listVoters } from '../model/configuration.ts'
+import type { ReadMethod } from '../model/client-facts.ts'
+import { listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { JointOrMinorityQuorum } from '../model/replication-facts.ts'
+import { highestOnMajority } from '../model/majority.ts'
 import {
   currentConfiguration,
   findPeer,
@@ -18,49 +13,52 @@ import {
   queueAppendEntries,
   type Server,
 } from '../model/server.ts'
-import type { RaftSettings } from '../model/settings.ts'
-import { describeCommittedTerm, hasCommittedInCurrentTerm } from '../replication/commit.ts'
-import { overstaysLease, reusesHeartbeatRound } from './injected-read-bugs.ts'
+import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
+import * as report from '../reports/commitment.ts'
 
-const LOCAL_READ: ReadMethod = { kind: 'local' }
-
-/**
- * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8,
- * Thesis §6.4). If `request` names a follower, the leader sends it the readIndex instead of the value.
- */
+/** Handles a Get on the leader. If `request` names a follower, the leader sends it the readIndex instead of the value. */
 export function onReadRequest(
   server: Server,
   request: Omit<PendingRead, 'index' | 'after'>,
-  mode: 'readIndex' | 'lease' | 'local',
   context: RaftContext,
 ): void {
+  const { steps, settings, out } = context
+  const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
   const read: PendingRead = { ...request, index: null, after: server.lastRpcId }
-  if (mode === 'local') {
-    context.rules?.report('read.confirm', false, { quorum: null }, true)
-    return answerRead(server, read, LOCAL_READ, context)
-  }
   // A retried get replaces the earlier one: one answer is enough.
   server.reads = server.reads.filter(
     (other) => other.client !== client || other.serial !== serial || other.follower !== follower,
   )
-  const isEarly = !hasCommittedInCurrentTerm(server)
-  context.rules?.report('read.ownEntry', isEarly, describeCommittedTerm(server))
-  if (isEarly && !breaksReportedRule(server, 'readBeforeOwnEntry', context)) {
-    const { id, currentTerm: term } = server
+  if (steps.mustHoldRead(server, context)) {
     server.reads = [...server.reads, read]
-    context.out.fact({ kind: 'ReadHeld', server: id, rule: 'Thesis §6.4', client, key, term })
+    out.fact({ kind: 'ReadHeld', server: id, rule: 'Thesis §6.4', client, key, term })
     return
   }
-  if (mode === 'lease') {
-    const left = leaseLeft(server, context)
-    const isValid = left > 0
-    context.rules?.report('read.lease', isValid, { remaining: left })
-    if (isValid && !hasMajorityLease(server, context)) breaksReportedRule(server, 'countMinority', context)
-    if (isValid) return answerRead(server, read, { kind: 'lease', left }, context)
-    if (overstaysLease(server, context)) return answerRead(server, read, LOCAL_READ, context)
-    context.out.fact({ kind: 'LeaseOver', server: server.id, rule: 'Thesis §6.4.1', client, key })
-  } else if (reusesHeartbeatRound(server, context)) return answerRead(server, read, LOCAL_READ, context)
+  if (settings.reads === 'lease') {
+    if (steps.answerUnderLease(server, read, context)) return
+    out.fact({ kind: 'LeaseOver', server: id, rule: 'Thesis §6.4.1', client, key })
+  }
+  steps.confirmLeadership(server, read, context)
+}
+
+/** Whether the leader has yet to commit an entry in its term, and so may not know all that is committed (step 1). */
+export function mustHoldRead(server: Server, context: RaftContext): boolean {
+  const isEarly = !hasCommittedInCurrentTerm(server)
+  report.ownEntryChecked(server, 'read.ownEntry', isEarly, context)
+  return isEarly
+}
+
+/** Answers a read at once if the leader's lease is valid (Thesis §6.4.1). Returns whether it is. */
+export function answerUnderLease(server: Server, read: PendingRead, context: RaftContext): boolean {
+  const left = Math.max(0, leaseExpiryTime(server, context) - context.now) as Micros
+  context.rules?.report('read.lease', left > 0, { remaining: left })
+  if (left > 0) answerRead(server, read, { kind: 'lease', left }, context)
+  return left > 0
+}
+
+/** Makes a read wait for a new round of heartbeats. */
+export function confirmLeadership(server: Server, read: PendingRead, context: RaftContext): void {
   server.reads = [...server.reads, startRead(server, read, context)]
 }
 
@@ -68,27 +66,18 @@ export function onReadRequest(
  * Starts a read: records commitIndex as its readIndex and queues heartbeats to confirm leadership (Thesis
  * §6.4, steps 2 and 3). Returns the updated read.
  */
-function startRead(server: Server, read: PendingRead, { out, settings, rules }: RaftContext): PendingRead {
+function startRead(server: Server, read: PendingRead, { out, rules }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key, follower } = read
-  const by = { ...askedOf(server, settings), ...(follower !== undefined && { follower }) }
+  const isJoint = currentConfiguration(server).next !== null
+  const by = {
+    ...(isJoint && { askedOf: 'Majorities' as const }),
+    ...(follower !== undefined && { follower }),
+  }
   rules?.report('read.start', true, { readIndex: index })
   out.fact({ kind: 'ReadStarted', server: server.id, rule: 'Thesis §6.4', client, key, index, ...by })
   queueAppendEntries(server.peers, 'Heartbeat')
   return { ...read, index, after }
-}
-
-/**
- * Returns the `askedOf` field of a `ReadStarted` fact, which names the quorum that must confirm the read.
- * Returns `{}` for an ordinary majority.
- */
-function askedOf(
-  server: Server,
-  { countMinority }: RaftSettings,
-): { readonly askedOf?: JointOrMinorityQuorum } {
-  const { voters, next } = currentConfiguration(server)
-  if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
-  return next === null ? {} : { askedOf: 'Majorities' }
 }
 
 /**
@@ -101,14 +90,14 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
     server.reads = server.reads.map((read) => (read.index === null ? startRead(server, read, context) : read))
   for (const read of server.reads) {
     if (read.index === null) continue
-    const agrees = (id: ServerId) => id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
-    const isConfirmed = hasMajority(server, agrees)
-    context.rules?.report('read.confirm', isConfirmed, { quorum: countQuorum(server, agrees, context) })
-    if (!isConfirmed && !acceptsMinority(server, agrees, context)) continue
+    const agrees = (_: Server, id: ServerId) =>
+      id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
+    if (!context.steps.hasMajority(server, agrees, 'read.confirm', context)) continue
     server.reads = server.reads.filter((other) => other !== read)
-    const heard = listVoters(currentConfiguration(server)).filter((id) => id !== server.id && agrees(id))
-    const unchecked = context.settings.ignoreTermsInReplies ? { unchecked: true as const } : {}
-    answerRead(server, read, { kind: 'readIndex', heard, ...unchecked }, context)
+    const heard = listVoters(currentConfiguration(server)).filter(
+      (id) => id !== server.id && agrees(server, id),
+    )
+    answerRead(server, read, { kind: 'readIndex', heard }, context)
   }
 }
 
@@ -116,7 +105,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
  * Completes a read on the leader, by answering the client or by sending the readIndex to the follower that
  * asked for it. Under a lease, the readIndex is the current commitIndex.
  */
-function answerRead(server: Server, read: PendingRead, way: ReadMethod, context: RaftContext): void {
+export function answerRead(server: Server, read: PendingRead, way: ReadMethod, context: RaftContext): void {
   const { follower } = read
   if (follower === undefined) return sendReadResult(server, read, way, context)
   const index = read.index ?? server.commitIndex
@@ -131,12 +120,9 @@ function answerRead(server: Server, read: PendingRead, way: ReadMethod, context:
     index,
     byLease,
     ...confirmed,
-    ...(way.kind === 'local' && { unconfirmed: true }),
   })
   sendReadIndexReply(server, follower, read, index, context)
 }
-
-type ReadMethod = (ReadOnlyQueryFact & { kind: 'ReadAnswered' })['way']
 
 /** Sends the client the key's current value in this server's state machine. */
 export function sendReadResult(
@@ -154,32 +140,18 @@ export function sendReadResult(
 }
 
 /**
- * Returns the remaining lease time, or 0 if it has expired (Thesis §6.4.1). A lease starts when the leader sends
- * heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
+ * Returns when the leader's read lease expires, on its local clock (Thesis §6.4.1). A lease starts when the leader
+ * sends heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
  */
-const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
-  Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
-
-/**
- * Whether a true majority supports the leader's read lease, even if the injected bug `countMinority` accepts
- * fewer servers.
- */
-const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
-  leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
-
-/**
- * Returns when the leader's read lease expires, on its local clock (Thesis §6.4.1). The lease is valid only
- * if that time is in the future.
- */
-export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
+export function leaseExpiryTime(
+  server: Server,
+  context: Pick<RaftContext, 'now' | 'settings' | 'steps'>,
+): Micros {
+  const { now, settings } = context
   if (server.isLeaseDisabled) return now
-  const { id } = server
-  const sentAt = (voter: ServerId) => (voter === id ? now : (findPeer(server, voter)?.ackedSentAt ?? 0))
-  const since = highestValueReachedByQuorum(
-    currentConfiguration(server),
-    sentAt,
-    allowedQuorumShortfall(settings),
-  )
+  const sentAt = (_: Server, id: ServerId) =>
+    id === server.id ? now : (findPeer(server, id)?.ackedSentAt ?? 0)
+  const since = highestOnMajority(server, sentAt, context)
   return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
 }
 

@@ -1,13 +1,14 @@
+// Extensions: CheckQuorum, by which a leader without a majority steps down (Thesis §6.2), and leader stickiness, by
+// which servers that have a leader disregard candidates (Thesis §4.2.3).
+
 import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
-import { acceptsMinority, breaksReportedRule, countQuorum, hasMajority } from '../model/broken-rules.ts'
-import { isVoter } from '../model/configuration.ts'
+import { listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { RequestVote } from '../model/messages.ts'
 import type { LeaderContact } from '../model/rules.ts'
-import { currentConfiguration, findPeer, LONG_AGO, type RaftPeerState, type Server } from '../model/server.ts'
+import { currentConfiguration, findPeer, getPeer, LONG_AGO, type Server } from '../model/server.ts'
 import type { RaftSettings } from '../model/settings.ts'
-import { injectVoteLossOnLostQuorum } from './injected-bugs.ts'
-import { becomeFollower } from './terms.ts'
+import { convertToFollower } from './terms.ts'
 
 /** Schedules the leader's next quorum check, if CheckQuorum or lease reads are enabled (Thesis §6.2). */
 export function scheduleQuorumCheck(server: Server, context: RaftContext): void {
@@ -20,26 +21,33 @@ export function scheduleQuorumCheck(server: Server, context: RaftContext): void 
  * §6.2).
  */
 export function checkQuorum(server: Server, context: RaftContext): void {
-  const { settings, now, out } = context
   server.quorumDue = NEVER
-  if (!isLeaderStickinessEnabled(settings)) return
-  const since = now - settings.electionTimeoutMin
-  const members = currentConfiguration(server)
-  const hears = (peer: RaftPeerState) => peer.heardAt >= since && isVoter(members, peer.id)
-  const heard = server.peers.filter(hears).map((peer) => peer.id)
-  const { id, currentTerm: term } = server
-  const agrees = (voter: ServerId) => voter === id || heard.includes(voter)
-  const isInContact = hasMajority(server, agrees)
-  context.rules?.report('checkQuorum.stepDown', !isInContact, countQuorum(server, agrees, context))
-  if (isInContact || acceptsMinority(server, agrees, context)) return scheduleQuorumCheck(server, context)
-  if (breaksReportedRule(server, 'leadWithoutQuorum', context)) return scheduleQuorumCheck(server, context)
-  injectVoteLossOnLostQuorum(server, agrees, context)
+  if (!isLeaderStickinessEnabled(context.settings)) return
+  const isInContact = (_: Server, voter: ServerId) =>
+    voter === server.id || hasHeardFrom(server, voter, context)
+  if (context.steps.hasMajority(server, isInContact, 'checkQuorum.stepDown', context))
+    scheduleQuorumCheck(server, context)
+  else context.steps.stepDownWithoutQuorum(server, context)
+}
+
+const hasHeardFrom = (server: Server, id: ServerId, { now, settings }: RaftContext): boolean =>
+  (findPeer(server, id)?.heardAt ?? LONG_AGO) >= now - settings.electionTimeoutMin
+
+/** Makes a leader that has lost contact with a majority a follower. It keeps its term and its vote. */
+export function stepDownWithoutQuorum(server: Server, context: RaftContext): void {
   // `heardAt` is initialized when a peer joins, so leave out peers that have never replied.
-  const answered = heard.filter((voter) => (findPeer(server, voter)?.ackedRpc ?? 0) > 0)
-  becomeFollower(server, context)
-  server.leaderId = null
-  const why = { kind: 'NoQuorum', heard: answered } as const
-  out.fact({ kind: 'SteppedDown', server: id, rule: 'Thesis §6.2', term, why })
+  const heard = listVoters(currentConfiguration(server)).filter(
+    (voter) => hasHeardFrom(server, voter, context) && getPeer(server, voter).ackedRpc > 0,
+  )
+  convertToFollower(server, context)
+  const { id, currentTerm: term } = server
+  context.out.fact({
+    kind: 'SteppedDown',
+    server: id,
+    rule: 'Thesis §6.2',
+    term,
+    why: { kind: 'NoQuorum', heard },
+  })
 }
 
 /**
@@ -74,7 +82,7 @@ export function shouldDisregardVoteRequest(
   if (!isLeaderStickinessEnabled(context.settings) || request.transfer) return false
   if (request.term < server.currentTerm || !hasRecentLeaderContact(server, context)) return false
   context.rules?.report('checkQuorum.disregard', true, describeLeaderContact(server, context))
-  return !breaksReportedRule(server, 'voteDespiteLeader', context)
+  return true
 }
 
 /**

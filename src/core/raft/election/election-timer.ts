@@ -1,17 +1,31 @@
-import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
+import { type Micros, NEVER, type ServerId } from '../../base/ids.ts'
 import { isLearner, isVoter, listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { LeaderEligibilityFact } from '../model/election-facts.ts'
 import type { RuleValues } from '../model/rules.ts'
 import { isVotingMember, type Server } from '../model/server.ts'
+import * as report from '../reports/elections.ts'
 
 /**
  * Restarts the election timer with a random timeout (§5.2), or stops it for a leader or an ineligible server.
  */
-export function setElectionTimer(server: Server, context: RaftContext): void {
+export function resetElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
   const waits = server.role !== 'leader' && findReasonNotToStartElection(server) === null
   server.electionDue = waits ? ((context.now + context.electionTimeout()) as Micros) : NEVER
+}
+
+/** Starts the election timer of a server that has just come up as a follower (§5.2). */
+export function onStart(server: Server, context: RaftContext): void {
+  // Assume that this server extended a leader's lease just before it went down (Thesis §6.4.1).
+  if (context.settings.reads === 'lease') server.heardAt = context.now
+  resetElectionTimer(server, context)
+}
+
+/** Resumes after a crash, with currentTerm, votedFor and the log as they were stored (Figure 2, "State"). */
+export function onRestart(server: Server, context: RaftContext): void {
+  report.restarted(server, context)
+  onStart(server, context)
 }
 
 /** Resets the election timer after hearing from the leader `peer`, or voting for it (Figure 2, "Followers"). */
@@ -21,9 +35,8 @@ export function postponeElection(
   cause: RuleValues['follower.resetTimer']['cause'],
   context: RaftContext,
 ): void {
-  setElectionTimer(server, context)
-  const timeout = server.electionDue === NEVER ? null : micros(server.electionDue - context.now)
-  context.rules?.report('follower.resetTimer', timeout !== null, { peer, cause, timeout })
+  resetElectionTimer(server, context)
+  report.timerReset(server, peer, cause, context)
 }
 
 /**

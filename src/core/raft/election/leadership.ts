@@ -1,18 +1,11 @@
 import { assert } from '../../base/assert.ts'
-import { logIndex, NEVER, type ServerId } from '../../base/ids.ts'
+import { logIndex, NEVER } from '../../base/ids.ts'
 import type { EntryPayload, RequestId } from '../model/commands.ts'
-import { listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { appendToLog, type LogEntry, lastIndex } from '../model/log.ts'
-import {
-  currentConfiguration,
-  isVotingMember,
-  queueAppendEntries,
-  resetPeers,
-  type Server,
-} from '../model/server.ts'
+import { queueAppendEntries, resetPeers, type Server } from '../model/server.ts'
+import * as report from '../reports/elections.ts'
 import { scheduleQuorumCheck } from './check-quorum.ts'
-import { assumeLogsMatch } from './injected-bugs.ts'
 
 /**
  * Makes a candidate the leader, resets its per-follower state and queues the initial heartbeats (§5.2; Figure
@@ -20,31 +13,35 @@ import { assumeLogsMatch } from './injected-bugs.ts'
  */
 export function becomeLeader(server: Server, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate becomes leader')
-  const voters: ServerId[] = isVotingMember(server) ? [server.id] : []
-  for (const peer of server.peers) if (peer.vote === 'granted') voters.push(peer.id)
+  report.electionWon(server, context)
   server.role = 'leader'
   server.leaderId = server.id
   server.electionDue = NEVER
+  context.steps.initializeProgress(server, context)
+  startExtensions(server, context)
+  queueAppendEntries(server.peers, 'Heartbeat')
+}
+
+/** Figure 2, "Volatile state on leaders": every nextIndex starts at the last log index + 1, and every matchIndex at 0. */
+export function initializeProgress(server: Server, context: RaftContext): void {
+  resetPeers(server)
   server.lastRpcId = 0
   server.lastReportedHeldIndex = logIndex(0)
-  server.isLeaseDisabled = false
-  resetPeers(server)
+  report.progressInitialized(server, context)
+}
+
+/** What a new leader does beyond Figure 2, for CheckQuorum, leases and the no-op of §8. */
+function startExtensions(server: Server, context: RaftContext): void {
   for (const peer of server.peers) peer.heardAt = context.now
   scheduleQuorumCheck(server, context)
-  const { id, currentTerm: term } = server
-  const servers = listVoters(currentConfiguration(server)).length
-  context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })
-  context.rules?.report('leader.initialize', true, { nextIndex: logIndex(lastIndex(server.log) + 1) })
-  assumeLogsMatch(server, context)
+  server.isLeaseDisabled = false
   if (context.settings.noOp) appendNoOp(server, context)
-  queueAppendEntries(server.peers, 'Heartbeat')
 }
 
 /** Appends a no-op, so that a new leader learns what is committed without waiting for a client (§8). */
 function appendNoOp(server: Server, context: RaftContext): void {
-  const { index, term } = appendLeaderEntry(server, { kind: 'NoOp' }, null, context)
-  context.rules?.report('leader.noOp', true, { index, term })
-  context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
+  const { index } = appendLeaderEntry(server, { kind: 'NoOp' }, null, context)
+  report.noOpAppended(server, index, context)
 }
 
 /**

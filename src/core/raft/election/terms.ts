@@ -2,51 +2,46 @@ import { type ClientId, type LogIndex, logIndex, NEVER, type ServerId, type Term
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messages.ts'
 import { type Server, syncPeersWithConfiguration } from '../model/server.ts'
-import { postponeElection, setElectionTimer } from './election-timer.ts'
-import { ignoresTermInReply, injectVoteLossOnAppend, injectVoteLossOnStepDown } from './injected-bugs.ts'
+import * as report from '../reports/elections.ts'
+import { postponeElection, resetElectionTimer } from './election-timer.ts'
 
 /**
- * Adopts the message's term and reverts to follower if that term is higher (§5.1; Figure 2, "All Servers").
- * PreVote requests are exempt, because their term is only proposed (Thesis §9.6).
+ * Figure 2, "All Servers": if a request or response contains a term T > currentTerm, sets currentTerm = T and converts
+ * to follower (§5.1).
  */
 export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
-  if (message.kind === 'PreVote') return
-  const { role, currentTerm: was } = server
-  const isHigher = message.term > was
-  context.rules?.report('server.higherTerm', isHigher, { term: message.term, currentTerm: was, role })
-  if (!isHigher) return injectVoteLossOnAppend(server, message, context)
-  if (ignoresTermInReply(server, message, context)) return
+  const isHigher = message.term > server.currentTerm
+  report.termsCompared(server, message, isHigher, context)
+  if (!isHigher) return
+
+  const before = { ...server }
   server.currentTerm = message.term
-  server.votedFor = null
-  becomeFollower(server, context)
-  server.leaderId = null
+  server.votedFor = null // the server has not voted in the new term
+  context.steps.convertToFollower(server, context)
   context.out.persist(server)
-  context.out.fact({
-    kind: 'TermAdopted',
-    server: server.id,
-    rule: '§5.1',
-    was,
-    term: message.term,
-    role,
-    from: message.from,
-    message: message.kind,
-  })
+  report.termAdopted(before, message, context)
 }
 
 /**
- * Makes the server a follower and clears any leader state. Only a former leader gets a new election timer,
- * since a higher term alone must not postpone an election.
+ * Makes the server a follower that knows no leader. Only a former leader gets a new election timer, since a higher
+ * term alone must not postpone an election.
  */
-export function becomeFollower(server: Server, context: RaftContext): void {
+export function convertToFollower(server: Server, context: RaftContext): void {
   const wasLeader = server.role === 'leader'
   server.role = 'follower'
-  if (!wasLeader) return
+  if (wasLeader) {
+    clearLeaderState(server, context)
+    resetElectionTimer(server, context)
+  }
+  server.leaderId = null
+}
+
+function clearLeaderState(server: Server, context: RaftContext): void {
   rejectPendingRequests(server, context)
   for (const peer of server.peers) peer.sendReason = null
   server.quorumDue = NEVER
   server.batchDue = NEVER
   server.transfer = null
-  setElectionTimer(server, context)
 }
 
 /**
@@ -61,27 +56,23 @@ export function acknowledgeLeader(
   const { leaderId: leader, term } = request
   if (server.role === 'leader')
     throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leader })
-  if (server.role !== 'follower') {
-    // votedFor stays: a candidate has voted for itself in this term, and a term has one vote.
-    const rule = server.role === 'candidate' ? '§5.2' : 'Thesis §9.6'
-    const values = { term, currentTerm: server.currentTerm, leaderId: leader, isIgnored: false }
-    context.rules?.report('candidate.yield', true, values)
-    injectVoteLossOnStepDown(server, context)
-    server.role = 'follower'
-    context.out.fact({ kind: 'YieldedToLeader', server: server.id, rule, leader, term })
-  }
+  if (server.role !== 'follower') context.steps.yieldToLeader(server, request, context)
   server.leaderId = leader
   server.heardAt = context.now
   postponeElection(server, leader, 'leader', context)
 }
 
-/** Reports that a server ignores a late or duplicate reply (§5.1). */
-export function reportStaleReply(
-  { currentTerm, role }: Server,
-  { from: peer, requestTerm }: { readonly from: ServerId; readonly requestTerm: Term },
-  { rules }: RaftContext,
+/**
+ * Figure 2, "Candidates": if AppendEntries is received from a new leader, converts to follower. votedFor stays, because
+ * the term does.
+ */
+export function yieldToLeader(
+  server: Server,
+  request: AppendEntries | InstallSnapshot,
+  context: RaftContext,
 ): void {
-  rules?.report('server.staleReply', true, { peer, requestTerm, currentTerm, role })
+  report.yieldingToLeader(server, request, context)
+  server.role = 'follower'
 }
 
 /** Returns the term after `current`, in which a server's next election takes place (§5.2). */

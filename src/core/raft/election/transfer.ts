@@ -1,5 +1,6 @@
+// Extension: leadership transfer (Thesis §3.10).
+
 import type { Micros, ServerId } from '../../base/ids.ts'
-import { breaksReportedRule } from '../model/broken-rules.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex } from '../model/log.ts'
@@ -8,19 +9,13 @@ import type { TimeoutNow } from '../model/messages.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
 import { startElection } from './election.ts'
 import { findReasonNotToStartElection } from './election-timer.ts'
-import {
-  describeIntake,
-  keepsLeaseDuringTransfer,
-  obeysStaleTimeoutNow,
-  prolongsTransfer,
-} from './injected-bugs.ts'
 
 /**
  * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader
  * rejects new commands during the transfer.
  */
 export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
-  const { settings, out } = context
+  const { out } = context
   const { id } = server
   const why = reasonToRefuse(server, to)
   const peer = findPeer(server, to)
@@ -31,12 +26,15 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
     return
   }
   server.transfer = { to, due: findDeadline(context), told: false }
-  // Thesis §6.4.1: voters will not wait for the lease to end in this election.
-  server.isLeaseDisabled = !keepsLeaseDuringTransfer(server, context)
+  context.steps.giveUpLease(server, context)
   const behind = peer.matchIndex < server.log.length
-  const details = { behind: behind && !settings.transferBeforeCatchUp, ...describeIntake(context) }
-  out.fact({ kind: 'TransferStarted', server: id, rule: 'Thesis §3.10', to, ...details })
+  out.fact({ kind: 'TransferStarted', server: id, rule: 'Thesis §3.10', to, behind })
   if (behind) peer.sendReason = 'StillBehind'
+}
+
+/** Stops serving reads under a lease, because voters will not wait for it to end in this election (Thesis §6.4.1). */
+export function giveUpLease(server: Server, _context: RaftContext): void {
+  server.isLeaseDisabled = true
 }
 
 const findDeadline = ({ now, settings }: RaftContext): Micros => (now + settings.electionTimeoutMax) as Micros
@@ -62,15 +60,9 @@ export function continueLeadershipTransfer(server: Server, context: RaftContext)
   const { matchIndex } = peer
   const isCaughtUp = matchIndex >= log.length
   rules?.report('transfer.timeoutNow', isCaughtUp, { target: to, matchIndex, lastIndex: lastIndex(log) })
-  if (!isCaughtUp && !breaksReportedRule(server, 'transferBeforeCatchUp', context)) return
+  if (!isCaughtUp) return
   server.transfer = { ...transfer, told: true }
-  out.fact({
-    kind: 'TimeoutNowSent',
-    server: id,
-    rule: 'Thesis §3.10',
-    to,
-    ...(!isCaughtUp && { early: true }),
-  })
+  out.fact({ kind: 'TimeoutNowSent', server: id, rule: 'Thesis §3.10', to })
   out.send({ kind: 'TimeoutNow', from: id, to, leader: id, term })
 }
 
@@ -79,15 +71,8 @@ export function abandonLeadershipTransfer(server: Server, context: RaftContext):
   const { transfer, id } = server
   if (transfer === null) return
   context.rules?.report('transfer.abort', true, { target: transfer.to })
-  if (prolongsTransfer(server, transfer, findDeadline(context), context)) return
   server.transfer = null
-  context.out.fact({
-    kind: 'TransferAbandoned',
-    server: id,
-    rule: 'Thesis §3.10',
-    to: transfer.to,
-    ...describeIntake(context),
-  })
+  context.out.fact({ kind: 'TransferAbandoned', server: id, rule: 'Thesis §3.10', to: transfer.to })
 }
 
 /** Starts an election immediately at the leader's request, skipping PreVote (Thesis §3.10). */
@@ -95,14 +80,13 @@ export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftC
   const { from: leader } = message
   const why = reasonToIgnore(server, message)
   const { id, currentTerm } = server
-  if (obeysStaleTimeoutNow(server, message, context)) return startElection(server, context, 'StaleTransfer')
   context.rules?.report('transfer.elect', why === null, { term: message.term, currentTerm, refusal: why })
   if (why !== null) {
     context.out.fact({ kind: 'TimeoutNowIgnored', server: id, rule: 'Thesis §3.10', leader, why })
     return
   }
   context.out.fact({ kind: 'TimeoutNowTaken', server: id, rule: 'Thesis §3.10', leader })
-  startElection(server, context, 'Transfer')
+  startElection(server, 'Transfer', context)
 }
 
 function reasonToIgnore(

@@ -1,6 +1,5 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
-import type { JointOrMinorityQuorum } from './replication-facts.ts'
 
 /** What a server can report about handling client commands and sessions (§8, Thesis §6.3). */
 export type CommandHandlingFact =
@@ -57,11 +56,8 @@ export type ReadOnlyQueryFact =
       readonly client: ClientId
       readonly key: string
       readonly index: LogIndex
-      /**
-       * The kind of quorum that must confirm that the server is still the leader. Absent for an ordinary
-       * majority.
-       */
-      readonly askedOf?: JointOrMinorityQuorum
+      /** Set if the two majorities of joint consensus must confirm that the server is still the leader (§6). */
+      readonly askedOf?: 'Majorities'
       /** The follower that asked for the readIndex. Absent if the client asked the leader itself. */
       readonly follower?: ServerId
     }
@@ -73,17 +69,7 @@ export type ReadOnlyQueryFact =
       readonly key: string
       readonly value: string | null
       readonly index: LogIndex
-      /**
-       * How the server served the read. `unchecked` means that an injected bug made it ignore the terms in
-       * replies, and `early` that one made a follower answer before it had applied the readIndex.
-       */
-      readonly way:
-        | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[]; readonly unchecked?: true }
-        | { readonly kind: 'lease'; readonly left: Micros }
-        | { readonly kind: 'local' }
-        | { readonly kind: 'follower'; readonly leader: ServerId; readonly readIndex: LogIndex }
-        | { readonly kind: 'early'; readonly readIndex: LogIndex }
-        | { readonly kind: 'stale' }
+      readonly way: ReadMethod
     }
   | { readonly kind: 'ReadsDropped'; readonly count: number }
   | {
@@ -97,8 +83,6 @@ export type ReadOnlyQueryFact =
       readonly follower: ServerId
       readonly index: LogIndex
       readonly byLease: boolean
-      /** Set if an injected bug made the leader skip the confirmation of its leadership. */
-      readonly unconfirmed?: true
       /** The other voters that confirmed the leadership. Absent if the leader did not ask them. */
       readonly heard?: readonly ServerId[]
     }
@@ -123,3 +107,9 @@ export type ReadOnlyQueryFact =
       readonly key: string
       readonly leader: ServerId
     }
+
+/** How a server made sure that the value it read is not stale. */
+export type ReadMethod =
+  | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[] }
+  | { readonly kind: 'lease'; readonly left: Micros }
+  | { readonly kind: 'follower'; readonly leader: ServerId; readonly readIndex: LogIndex }

@@ -71,52 +71,28 @@ export function listVoters({ voters, next }: Configuration): readonly ServerId[]
 export const majoritySize = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
 
 /**
- * Returns how many of the given servers must agree, normally a majority. An injected bug can lower the number
- * by `shortfall`, but never below one.
- */
-export const quorumSize = (set: readonly ServerId[], shortfall: number): number =>
-  Math.max(1, majoritySize(set) - shortfall)
-
-/**
- * Whether a majority of the voters agree. Joint consensus needs a majority of both the old and the new voters
- * (§6). An injected bug can lower the number needed by `shortfall`.
+ * Whether a majority of the voters agree. Joint consensus needs a majority of both the old and the new voters (§6).
+ * @param size Returns how many servers of a set must agree.
  */
 export function hasQuorum(
   { voters, next }: Configuration,
   agrees: (id: ServerId) => boolean,
-  shortfall = 0,
+  size = majoritySize,
 ): boolean {
-  return hasMajority(voters, agrees, shortfall) && (next === null || hasMajority(next, agrees, shortfall))
-}
-
-function hasMajority(
-  set: readonly ServerId[],
-  agrees: (id: ServerId) => boolean,
-  shortfall: number,
-): boolean {
-  let count = 0
-  for (const id of set) if (agrees(id)) count++
-  return count >= quorumSize(set, shortfall)
+  const isQuorumOf = (set: readonly ServerId[]) => set.filter(agrees).length >= size(set)
+  return isQuorumOf(voters) && (next === null || isQuorumOf(next))
 }
 
 /**
  * Returns the highest value that a quorum of voters has reached, or 0 if there are no voters. For example,
  * matchIndex values of 7, 5 and 2 give 5.
+ * @param size Returns how many servers of a set make a quorum.
  */
 export function highestValueReachedByQuorum(
   { voters, next }: Configuration,
   reached: (id: ServerId) => number,
-  shortfall = 0,
+  size = majoritySize,
 ): number {
-  const value = majorityValue(voters, reached, shortfall)
-  return next === null ? value : Math.min(value, majorityValue(next, reached, shortfall))
-}
-
-function majorityValue(
-  set: readonly ServerId[],
-  reached: (id: ServerId) => number,
-  shortfall: number,
-): number {
-  const descending = set.map(reached).sort((a, b) => b - a)
-  return descending[quorumSize(set, shortfall) - 1] ?? 0
+  const highestIn = (set: readonly ServerId[]) => set.map(reached).sort((a, b) => b - a)[size(set) - 1] ?? 0
+  return next === null ? highestIn(voters) : Math.min(highestIn(voters), highestIn(next))
 }

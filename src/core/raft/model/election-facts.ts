@@ -1,5 +1,4 @@
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
-import type { BreakableRule } from './breakable-rules.ts'
 import type { MessageKind } from './messages.ts'
 import type { Role } from './server.ts'
 
@@ -26,8 +25,6 @@ export type ElectionFact =
       readonly again: boolean
       readonly waited: Waited
       readonly why: CandidacyReason
-      /** Set if the `retryInSameTerm` bug kept the term of the previous election. */
-      readonly keepsTerm?: true
     }
   | { readonly kind: 'LeaderHasNoElectionTimer'; readonly term: Term }
   | { readonly kind: 'VoteRetried'; readonly to: ServerId; readonly term: Term }
@@ -38,8 +35,6 @@ export type ElectionFact =
       readonly again: boolean
       /** Absent if an imported trace does not show both logs. */
       readonly logs?: ComparedLogs
-      /** The Raft rules that injected bugs made the server violate in granting the vote. Absent if none. */
-      readonly broke?: readonly BreakableRule[]
     }
   | {
       readonly kind: 'VoteRefused'
@@ -55,7 +50,7 @@ export type ElectionFact =
       readonly kind: 'VoteReplyIgnored'
       readonly voter: ServerId
       readonly granted: boolean
-      readonly why: 'OldElection' | 'LaterElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
+      readonly why: IgnoredVoteReason
     }
   | {
       readonly kind: 'BecameLeader'
@@ -77,12 +72,13 @@ export type ElectionFact =
  * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
  * - `Forced`: the user fired its election timer.
  * - `PreVotes`: it won a pre-vote (Thesis §9.6).
- * - `FewPreVotes`: it won a pre-vote only because of the `countMinority` bug.
  * - `Transfer`: the leader sent TimeoutNow (Thesis §3.10).
- * - `StaleTransfer`: it obeyed a TimeoutNow from an older term, because of the `obeyStaleTimeoutNow` bug.
  */
-export type CandidacyReason =
-  'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer' | 'StaleTransfer'
+export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'Transfer'
+
+/** Why a server ignored the reply to a request for a vote or pre-vote. */
+export type IgnoredVoteReason =
+  'OldElection' | 'LaterElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
 
 /** How many votes a candidate has and needs. In joint consensus, `joint` counts the new voters (§6). */
 export interface VoteTally {
@@ -108,10 +104,6 @@ export type PreVoteFact =
       readonly candidate: ServerId
       readonly term: Term
       readonly logs?: ComparedLogs
-      /**
-       * The Raft rules that injected bugs made the server violate in granting the pre-vote. Absent if none.
-       */
-      readonly broke?: readonly BreakableRule[]
     }
   | {
       readonly kind: 'PreVoteRefused'
@@ -140,13 +132,3 @@ export type VoteRefusalReason =
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }
   | ({ readonly kind: 'LogBehind' } & ComparedLogs)
-  /** The candidate's log is more up-to-date, but shorter. Only the `compareLengthOnly` bug refuses it. */
-  | ({ readonly kind: 'LogShorter' } & ComparedLogs)
-
-/** A server's decision on a RequestVote or PreVote request. */
-export interface VoteDecision {
-  /** The reason for refusing, or `null` if the vote is granted. */
-  readonly why: VoteRefusalReason | null
-  /** The Raft rules that were broken in reaching this decision. */
-  readonly broke: readonly BreakableRule[]
-}

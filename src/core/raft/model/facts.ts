@@ -1,5 +1,4 @@
 import type { LogIndex, ServerId, Term } from '../../base/ids.ts'
-import type { BreakableRule } from './breakable-rules.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from './client-facts.ts'
 import type { ElectionFact, LeaderEligibilityFact, PreVoteFact } from './election-facts.ts'
 import type { LeadershipTransferFact, MembershipFact } from './membership-facts.ts'
@@ -29,12 +28,8 @@ export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection 
   | CommitFact
   | CommandHandlingFact
   | ReadOnlyQueryFact
-  | RuleBrokenFact
   | InvariantViolationFact
 )
-
-/** Reports that an injected bug changed the server's behavior. The facts emitted next describe the effect. */
-export type RuleBrokenFact = { readonly kind: 'RuleBroken'; readonly broken: BreakableRule }
 
 /** Reports a state that correct Raft rules out. The run halts at the event that caused it. */
 export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly what: InvariantViolation }
@@ -42,7 +37,6 @@ export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly wha
 /** A violation of Raft's invariants (Figure 3) that a single server can detect locally. */
 export type InvariantViolation =
   | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
-  | { readonly kind: 'LeaderOverwrites'; readonly term: Term; readonly index: LogIndex }
   | { readonly kind: 'CommitMovesBack'; readonly from: LogIndex; readonly to: LogIndex }
   | {
       readonly kind: 'VouchesForMore'
@@ -56,5 +50,5 @@ export type InvariantViolation =
       readonly commitIndex: LogIndex
       readonly leader: ServerId
     }
-  /** An internal assertion failed in a run with deliberately broken rules. */
+  /** An internal assertion failed in a run that has left Raft's assumptions. */
   | { readonly kind: 'Contradiction'; readonly assumed: string }

@@ -51,6 +51,10 @@ export function termAt(log: Log, index: LogIndex): Term {
   return index === log.base ? log.baseTerm : entryAt(log, index).term
 }
 
+/** Returns the term of the entry at `index`, or `null` if that is compacted or does not exist. */
+export const findTermAt = (log: Log, index: LogIndex): Term | null =>
+  index > log.base && index <= log.length ? termAt(log, index) : null
+
 /**
  * Returns the log entry at the 1-based `index`.
  * @throws AssertionFailedError if the entry is compacted or does not exist.

@@ -44,24 +44,22 @@ export type MembershipFact =
 
 /** What a server can report about a leadership transfer (Thesis §3.10). */
 export type LeadershipTransferFact =
-  /** `behind` means that the leader waits for the target to catch up. Only an injected bug sets `acceptsCommands`. */
+  /** `behind` means that the leader waits for the target to catch up. */
   | {
       readonly kind: 'TransferStarted'
       readonly to: ServerId
       readonly behind: boolean
-      readonly acceptsCommands?: true
     }
   | {
       readonly kind: 'TransferRefused'
       readonly to: ServerId
       readonly why: 'NotLeader' | 'NotAVoter' | 'Itself' | 'UnderWay'
     }
-  /** `early` means that an injected bug kept the leader from waiting for the target to catch up. */
-  | { readonly kind: 'TimeoutNowSent'; readonly to: ServerId; readonly early?: true }
+  | { readonly kind: 'TimeoutNowSent'; readonly to: ServerId }
   | { readonly kind: 'TimeoutNowTaken'; readonly leader: ServerId }
   | {
       readonly kind: 'TimeoutNowIgnored'
       readonly leader: ServerId
       readonly why: 'StaleTerm' | 'Leader' | 'Learner' | 'NotAMember'
     }
-  | { readonly kind: 'TransferAbandoned'; readonly to: ServerId; readonly acceptsCommands?: true }
+  | { readonly kind: 'TransferAbandoned'; readonly to: ServerId }

@@ -1,4 +1,11 @@
-import type { ClientId, LogIndex, NodeId, ServerId, Term } from '../../base/ids.ts'
+import {
+  type ClientId,
+  type LogIndex,
+  logIndex,
+  type NodeId,
+  type ServerId,
+  type Term,
+} from '../../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
 import type { LogEntry } from './log.ts'
 import type { Snapshot } from './state-machine.ts'
@@ -67,6 +74,10 @@ export interface AppendEntries extends PeerEnvelope {
   /** The request's sequence number, which the reply echoes. Starts at 1 in each term. */
   readonly rpcId: number
 }
+
+/** Figure 2's "index of last new entry": the last index that a request covers. For a heartbeat, it is prevLogIndex. */
+export const indexOfLastNewEntry = ({ prevLogIndex, entries }: AppendEntries): LogIndex =>
+  logIndex(prevLogIndex + entries.length)
 
 /**
  * The response to AppendEntries. It echoes parts of the request so that the leader can detect stale replies.

@@ -43,13 +43,6 @@ export type ReplicationFact =
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
-      /**
-       * Set if the injected bug `truncateAlways` erased the entries after those in the request (violates
-       * §5.3).
-       */
-      readonly erasedRest?: true
-      /** Set if the injected bug `appendDuplicates` added the entries to the log a second time. */
-      readonly appendedAgain?: true
     }
   | {
       readonly kind: 'MatchAdvanced'
@@ -57,16 +50,11 @@ export type ReplicationFact =
       readonly from: LogIndex
       readonly to: LogIndex
     }
-  | {
+  | ({
       readonly kind: 'NextBackedUp'
       readonly follower: ServerId
-      /** A pipelining leader backtracks from the rejected request instead, so `to` can even be higher. */
-      readonly from: LogIndex
-      readonly to: LogIndex
-      /** `ToMatchIndex`: the follower's hint points below what it has since acknowledged. */
-      readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne' | 'ToMatchIndex'
       readonly conflictTerm: Term | null
-    }
+    } & BackUp)
   /**
    * The leader corrected a nextIndex that only an edit can produce: one past the end of its log, or one that an
    * acknowledgment has overtaken although matchIndex did not advance.
@@ -81,18 +69,32 @@ export type ReplicationFact =
       readonly kind: 'AppendReplyIgnored'
       readonly follower: ServerId
       readonly success: boolean
-      /** `Removed`: the follower has left the configuration. `NotAMember`: the leader knows of none that had it. */
-      readonly why:
-        | 'OldTerm'
-        | 'LaterTerm'
-        | 'NotLeader'
-        | 'Removed'
-        | 'NotAMember'
-        | 'KnownToMatch'
-        | 'AlreadyBackedUp'
-        | 'NothingNew'
-        | 'SnapshotUnderWay'
+      readonly why: IgnoredAppendReplyReason
     }
+
+/** A change of a follower's nextIndex after a rejection. */
+export interface BackUp {
+  /** A pipelining leader backtracks from the rejected request instead, so `to` can even be higher. */
+  readonly from: LogIndex
+  readonly to: LogIndex
+  /** `ToMatchIndex`: the follower's hint points below what it has since acknowledged. */
+  readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne' | 'ToMatchIndex'
+}
+
+/**
+ * Why a leader ignored an AppendEntries reply. `Removed`: the follower has left the configuration. `NotAMember`: the
+ * leader knows of none that had it.
+ */
+export type IgnoredAppendReplyReason =
+  | 'OldTerm'
+  | 'LaterTerm'
+  | 'NotLeader'
+  | 'Removed'
+  | 'NotAMember'
+  | 'KnownToMatch'
+  | 'AlreadyBackedUp'
+  | 'NothingNew'
+  | 'SnapshotUnderWay'
 
 /** What a server can report about batching, pipelining and parallel disk writes (Thesis §10.2). */
 export type ReplicationOptimizationFact =
@@ -113,16 +115,10 @@ export type ReplicationOptimizationFact =
   | { readonly kind: 'WriteDone'; readonly upTo: LogIndex }
 
 /** Why a server refused an AppendEntries request. `mine` is its own value and `theirs` the leader's. */
-export type AppendEntriesRefusalReason =
+type AppendEntriesRefusalReason =
   | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
-
-/**
- * A quorum other than a simple majority: `Majorities` for the two majorities of joint consensus (§6), or
- * `Minority` when an injected bug accepts too few servers.
- */
-export type JointOrMinorityQuorum = 'Majorities' | 'Minority'
 
 /**
  * What a server can report about committing and applying entries (§5.3, §5.4.2). Index ranges are inclusive.
@@ -135,23 +131,20 @@ export type CommitFact =
       readonly storedOn: readonly ServerId[]
       /** How many of the newly committed entries are from terms before the leader's. */
       readonly earlier: number
-      /** Set if the `countMinority` bug committed an entry that no majority stores, violating §5.2. */
-      readonly onMinority?: true
     }
   | {
       readonly kind: 'CommitHeld'
       readonly index: LogIndex
       readonly entryTerm: Term
       readonly term: Term
-      readonly storedBy?: JointOrMinorityQuorum
+      /** Set if the entry is on the two majorities of joint consensus (§6). */
+      readonly storedBy?: 'Majorities'
     }
   | {
       readonly kind: 'CommitLearned'
       readonly first: LogIndex
       readonly last: LogIndex
       readonly leader: ServerId
-      /** Set if the injected bug `commitPastLastNewEntry` included entries that may differ from the leader's. */
-      readonly isUnverified?: true
     }
   | { readonly kind: 'Applied'; readonly first: LogIndex; readonly last: LogIndex }
 
@@ -175,11 +168,7 @@ export type SnapshotFact =
       readonly offset: number
       readonly bytes: number
       readonly total: number
-      /**
-       * - `CompactedAgain`: the entries after the snapshot that the follower just installed are gone too.
-       * - `ChunkMissing`: the follower lacks a chunk that was sent before.
-       */
-      readonly why: 'TooFarBehind' | 'CompactedAgain' | 'NextChunk' | 'ChunkMissing' | 'Unanswered'
+      readonly why: SnapshotSendReason
     }
   | {
       readonly kind: 'ChunkReceived'
@@ -203,8 +192,6 @@ export type SnapshotFact =
     }
   | (RemovedEntries & {
       readonly kind: 'SnapshotInstalled'
-      /** Set if an injected bug kept the server from loading all of the snapshot's state. */
-      readonly partial?: true
       readonly leader: ServerId
       readonly lastIncludedIndex: LogIndex
       readonly lastIncludedTerm: Term
@@ -217,8 +204,12 @@ export type SnapshotFact =
       readonly follower: ServerId
       readonly lastIncludedIndex: LogIndex
     }
-  /**
-   * The server ignored an InstallSnapshot reply. `laterTerm` is set if the reply had a higher term, which an
-   * injected bug made the server disregard (violates §5.1).
-   */
-  | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId; readonly laterTerm?: true }
+  | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId }
+
+/**
+ * Why a leader sends a snapshot chunk.
+ * - `CompactedAgain`: the entries after the snapshot that the follower just installed are gone too.
+ * - `ChunkMissing`: the follower lacks a chunk that was sent before.
+ */
+export type SnapshotSendReason =
+  'TooFarBehind' | 'CompactedAgain' | 'NextChunk' | 'ChunkMissing' | 'Unanswered'

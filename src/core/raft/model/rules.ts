@@ -30,8 +30,7 @@ export interface RuleValues {
   'requestVote.term': TermComparison
   /** `rival` is the other candidate that has this server's vote in the request's term, if any. */
   'requestVote.votedFor': { term: Term; candidateId: ServerId; rival: ServerId | null }
-  /** `isByLength` means that an injected bug reversed the result by comparing only the last indexes. */
-  'requestVote.upToDate': { own: EntryId; candidate: EntryId; isByLength: boolean }
+  'requestVote.upToDate': { own: EntryId; candidate: EntryId }
   'requestVote.grant': { candidateId: ServerId; isRepeated: boolean }
 
   // Figure 2, "All Servers"
@@ -43,8 +42,8 @@ export interface RuleValues {
   'server.staleReply': { peer: ServerId; requestTerm: Term; currentTerm: Term; role: Role }
 
   // Figure 2, "Followers"
-  /** `timeout` is `null` if the server may not start elections, and so runs no timer. A `refusal` is a bug. */
-  'follower.resetTimer': { peer: ServerId; cause: 'leader' | 'vote' | 'refusal'; timeout: Micros | null }
+  /** `timeout` is `null` if the server may not start elections, and so runs no timer. */
+  'follower.resetTimer': { peer: ServerId; cause: 'leader' | 'vote'; timeout: Micros | null }
   'follower.timeout': ElectionTimeout
   'follower.redirect': { leaderId: ServerId | null }
 
@@ -54,11 +53,9 @@ export interface RuleValues {
     currentTerm: Term
     to: Term
     votedFor: ServerId | null
-    keptVotes: readonly ServerId[]
   }
   'candidate.majority': QuorumCount
-  /** `isIgnored` means that an injected bug kept the server a candidate. */
-  'candidate.yield': TermComparison & { leaderId: ServerId; isIgnored: boolean }
+  'candidate.yield': TermComparison & { leaderId: ServerId }
   'candidate.timeout': ElectionTimeout
 
   // Figure 2, "Leaders"
@@ -72,8 +69,7 @@ export interface RuleValues {
   'leader.backUp': { peer: ServerId; rejectedIndex: LogIndex; to: LogIndex }
   /** `index` is the paper's N: the highest index that a quorum stores. `holders` are the voters that store it. */
   'leader.commit': { index: LogIndex; commitIndex: LogIndex; holders: readonly ServerId[] }
-  /** `committable` is a later entry that an injected bug keeps the leader from committing. */
-  'leader.ownTerm': { index: LogIndex; entryTerm: Term; currentTerm: Term; committable?: LogIndex }
+  'leader.ownTerm': { index: LogIndex; entryTerm: Term; currentTerm: Term }
   'leader.noOp': EntryId
 
   // §7 and Figure 13
@@ -91,14 +87,12 @@ export interface RuleValues {
 
   // Thesis §9.6
   'preVote.start': { currentTerm: Term; proposedTerm: Term }
-  'preVote.lowerTerm': TermComparison
   'preVote.leaderContact': LeaderContact
   'preVote.grant': { candidateId: ServerId; proposedTerm: Term }
   'preVote.majority': QuorumCount
 
   // Thesis §6.2 and §4.2.3
-  /** `clearsVote` means that an injected bug makes the leader forget its vote. */
-  'checkQuorum.stepDown': QuorumCount & { clearsVote?: true }
+  'checkQuorum.stepDown': QuorumCount
   'checkQuorum.disregard': LeaderContact
 
   // Thesis §3.10
@@ -160,8 +154,8 @@ export type BasicRuleId = Extract<RuleId, `${Figure2Section}.${string}`>
 export type ExtensionRuleId = Exclude<RuleId, BasicRuleId>
 
 /**
- * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or an unsafe setting
- * made the server do something that the rule forbids (`broken`).
+ * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or a replaced step
+ * did something that the rule forbids (`broken`).
  */
 export type RuleOutcome = 'effect' | 'none' | 'broken'
 
@@ -171,15 +165,23 @@ export type RuleEvaluation<Id extends RuleId = RuleId> = {
     readonly rule: Rule
     readonly outcome: RuleOutcome
     readonly values: RuleValues[Rule]
+    /** For the outcome `broken`, the key of the setting that is responsible. */
+    readonly brokenBy?: string
   }
 }[Id]
 
+/** Creates the evaluation that a call of `RuleReporter.report` describes. */
+export const toRuleEvaluation = (
+  ...[rule, tookEffect, values, brokenBy]: Parameters<RuleReporter['report']>
+): RuleEvaluation =>
+  (brokenBy === undefined
+    ? { rule, outcome: tookEffect ? 'effect' : 'none', values }
+    : { rule, outcome: 'broken', values, brokenBy }) as RuleEvaluation
+
 /** Receives the rules that a server evaluates, in order. */
 export interface RuleReporter {
-  /** @param isBroken Whether an unsafe setting changed the result. It takes precedence over `tookEffect`. */
-  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], isBroken?: boolean): void
-  /** Changes the outcome of the rule that was reported last to `broken`. */
-  markBroken(): void
+  /** @param brokenBy Makes the outcome `broken`, whatever `tookEffect` is. The algorithm itself never passes it. */
+  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], brokenBy?: string): void
 }
 
 /** A message's term and the receiver's. */

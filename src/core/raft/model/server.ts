@@ -1,3 +1,4 @@
+import { assert } from '../../base/assert.ts'
 import {
   type ClientId,
   type LogIndex,
@@ -62,11 +63,8 @@ export interface Server extends PersistentState {
   heardAt: Micros
   /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
-  /**
-   * The servers that voted for this one in its previous election. Used only by the injected bug
-   * `keepOldVotes`.
-   */
-  oldVotes: readonly ServerId[]
+  /** Whether a candidate has its own vote. The votes of the others are in `peers`. Unused in other roles. */
+  hasOwnVote: boolean
 
   /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
   durableIndex: LogIndex
@@ -252,7 +250,7 @@ export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk
     electionSetAt: 0 as Micros,
     heardAt: LONG_AGO,
     byTransfer: false,
-    oldVotes: NO_VOTES,
+    hasOwnVote: true,
     durableIndex: lastIndex(log),
     durableTerm: currentTerm,
     logVersion: 0,
@@ -278,8 +276,6 @@ export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk
 /** The `heardAt` of a server that has never heard from a leader. */
 export const LONG_AGO = -1e12 as Micros
 const NO_READS: readonly never[] = []
-/** An empty list of voters, shared to avoid allocations. */
-export const NO_VOTES: readonly ServerId[] = []
 
 /** Restores the state machine from a snapshot and sets commitIndex and lastApplied to its last index. */
 export function loadSnapshot(server: Server, snapshot: Snapshot): void {
@@ -293,6 +289,16 @@ export function loadSnapshot(server: Server, snapshot: Snapshot): void {
 export function findPeer(server: Server, id: ServerId): RaftPeerState | undefined {
   for (const peer of server.peers) if (peer.id === id) return peer
   return undefined
+}
+
+/**
+ * Like `findPeer`, for a server that is known to be a peer.
+ * @throws AssertionFailedError if it is not.
+ */
+export function getPeer(server: Server, id: ServerId): RaftPeerState {
+  const peer = findPeer(server, id)
+  assert(peer !== undefined, 'a reply that counts comes from a peer')
+  return peer
 }
 
 /** Returns the configuration in effect on a server: the latest in its log, committed or not (§6). */

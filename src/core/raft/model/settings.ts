@@ -1,9 +1,11 @@
 import type { Micros } from '../../base/ids.ts'
 import { micros, millis } from '../../base/ids.ts'
-import { type BreakableRule, NO_BROKEN_RULES } from './breakable-rules.ts'
 
-/** Adjustable protocol settings. Durations are measured on each server's local clock. */
-export interface RaftSettings extends Readonly<Record<BreakableRule, boolean>> {
+/**
+ * Adjustable protocol settings. Durations are measured on each server's local clock. The unsafe values take effect
+ * only through `core/bugs`; by itself, `stepServer` falls back on a safe one.
+ */
+export interface RaftSettings {
   /** The lower bound of the randomized election timeout (§5.2). */
   readonly electionTimeoutMin: Micros
   readonly electionTimeoutMax: Micros
@@ -96,5 +98,4 @@ export const BASIC_RAFT_SETTINGS: RaftSettings = {
   pipeline: 0,
   parallelWrite: false,
   heartbeatsBypassDisk: false,
-  ...NO_BROKEN_RULES,
 }

@@ -1,157 +1,127 @@
-import { unreachable } from '../../base/assert.ts'
+// Figure 2, "AppendEntries RPC": the receiver's side.
+
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { acknowledgeLeader } from '../election/terms.ts'
-import type { RaftContext } from '../model/effects.ts'
-import { appendToLog, firstIndexOfTerm, lastIndex, termAt } from '../model/log.ts'
-import type { AppendEntries, LogConflictHint } from '../model/messages.ts'
-import type { AppendEntriesRefusalReason } from '../model/replication-facts.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from '../model/log.ts'
+import { type AppendEntries, indexOfLastNewEntry, type LogConflictHint } from '../model/messages.ts'
 import type { Server } from '../model/server.ts'
-import { learnCommitIndex } from './commit.ts'
-import { eraseConflictingEntries } from './erase-entries.ts'
-import {
-  acceptsStaleLeader,
-  appendKnownEntries,
-  commitUnverifiedEntries,
-  eraseRest,
-  miscommits,
-  skipsConsistencyCheck,
-} from './injected-append-bugs.ts'
-import { isHiddenByKeptEntry, overwriteKeptEntry } from './injected-snapshot-bugs.ts'
-import { adoptConfiguration } from './membership.ts'
+import * as report from '../reports/replication.ts'
+import { setCommitIndex } from './commit.ts'
+import { adoptConfigurationsIn, rollBackConfigurations } from './membership.ts'
 
-/**
- * Handles an AppendEntries request, following the steps of Figure 2, "Receiver implementation" (§5.3). Call
- * `adoptHigherTerm` first.
- */
+/** Handles a leader's entries or heartbeat (§5.3; Figure 2, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
-  const isStale = request.term < server.currentTerm
-  context.rules?.report('appendEntries.term', isStale, {
-    term: request.term,
-    currentTerm: server.currentTerm,
-  })
-  if (isStale && !acceptsStaleLeader(server, context)) {
-    const why: AppendEntriesRefusalReason = {
-      kind: 'StaleTerm',
-      mine: server.currentTerm,
-      theirs: request.term,
-    }
-    refuse(server, request, why, null, context)
-    return
-  }
+  const { steps } = context
+
+  // 1. Reply false if term < currentTerm. Otherwise, the sender is this term's leader.
+  if (steps.isLeaderStale(server, request, context)) return rejectStaleLeader(server, request, context)
   acknowledgeLeader(server, request, context)
-  const why = findInconsistency(server, request, context)
-  if (why !== null) {
-    refuse(server, request, why, conflictOf(server, why), context)
-    commitUnverifiedEntries(server, request, 0, context)
-    return
-  }
-  const vouched = logIndex(request.prevLogIndex + request.entries.length)
-  storeEntries(server, request, vouched, context)
-  if (!miscommits(server, request, vouched, context)) learnCommitIndex(server, request, vouched, context)
+
+  // 2. Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
+  if (!steps.containsPreviousEntry(server, request, context))
+    return steps.rejectInconsistentRequest(server, request, context)
+
+  // 3. If an existing entry conflicts with a new one, delete it and all that follow it.
+  steps.deleteConflictingEntries(server, request, context)
+
+  // 4. Append any new entries not already in the log.
+  steps.appendNewEntries(server, request, context)
+
+  // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
+  steps.followLeaderCommit(server, request, context)
+
   reply(server, request, true, null, context)
 }
 
-/**
- * Returns why a request fails the log consistency check, or `null` if it passes (§5.3; Figure 2,
- * AppendEntries step 2). Entries in a snapshot are committed, so they always match (§7).
- */
-function findInconsistency(
-  server: Server,
-  request: AppendEntries,
-  context: RaftContext,
-): AppendEntriesRefusalReason | null {
+/** Step 1: whether the request comes from an earlier term (§5.1). */
+export function isLeaderStale(server: Server, request: AppendEntries, context: RaftContext): boolean {
+  const isStale = request.term < server.currentTerm
+  report.leaderTermChecked(server, request, isStale, context)
+  return isStale
+}
+
+/** Step 2, the consistency check (§5.3). Compacted entries are committed, so they always match (§7). */
+export function containsPreviousEntry(server: Server, request: AppendEntries, context: RaftContext): boolean {
   const { prevLogIndex, prevLogTerm } = request
   const { log } = server
-  const lastLogIndex = lastIndex(log)
-  const isMissing = prevLogIndex > lastLogIndex
-  const mine = isMissing || prevLogIndex < log.base ? null : termAt(log, prevLogIndex)
-  const differs = mine !== null && mine !== prevLogTerm
-  context.rules?.report('appendEntries.prevLog', isMissing || differs, {
-    prevLogIndex,
-    prevLogTerm,
-    ownTerm: mine,
-    lastIndex: lastLogIndex,
-  })
-  if (isMissing) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
-  if (!differs || skipsConsistencyCheck(server, prevLogIndex, context)) return null
-  return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
-}
-
-function conflictOf(server: Server, why: AppendEntriesRefusalReason): LogConflictHint | null {
-  switch (why.kind) {
-    case 'StaleTerm':
-      return null
-    case 'LogTooShort':
-      return { conflictTerm: null, conflictIndex: logIndex(why.lastLogIndex + 1) }
-    case 'TermDiffers':
-      return { conflictTerm: why.mine, conflictIndex: firstIndexOfTerm(server.log, why.index) }
-    default:
-      return unreachable(why)
-  }
+  const isCompacted = prevLogIndex < log.base
+  const matches = isCompacted || (prevLogIndex <= lastIndex(log) && termAt(log, prevLogIndex) === prevLogTerm)
+  report.previousEntryChecked(server, request, matches, context)
+  return matches
 }
 
 /**
- * Appends the request's new entries, first erasing any that conflict (Figure 2, AppendEntries steps 3 and 4).
- * A late or duplicate request matches the log, so it must erase nothing (§5.3).
+ * Step 3. An entry conflicts if it has the same index but a different term. A late or duplicate request matches the
+ * log, so it deletes nothing (§5.3).
+ * @throws InvariantViolationError if the conflicting entry is committed (Figure 3).
  */
-function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
-  const { out, rules } = context
-  const { entries, leaderId: leader } = request
-  const first = logIndex(request.prevLogIndex + 1)
-  const known = countKnownEntries(server, request)
-  const from = logIndex(first + known)
-  const hasNew = known < entries.length
-  if (!hasNew && eraseRest(server, request, vouched, context)) return
-  if (hasNew && from <= server.log.length) eraseConflictingEntries(server, request, from, context)
-  else rules?.report('appendEntries.truncate', false, { erased: null })
-  if (!hasNew && appendKnownEntries(server, request, context)) return
-  rules?.report('appendEntries.append', hasNew, {
-    entryCount: entries.length,
-    appended: hasNew ? { first: from, last: vouched } : null,
-  })
-  if (entries.length === 0) {
-    out.fact({ kind: 'HeartbeatAccepted', server: server.id, rule: '§5.2', leader, upTo: vouched })
-    return
-  }
-  if (!hasNew) {
-    out.fact({ kind: 'EntriesKnown', server: server.id, rule: '§5.3', leader, first, last: vouched })
-    return
-  }
-  overwriteKeptEntry(server, context)
-  for (let i = known; i < entries.length; i++) {
-    const entry = entries[i]
-    if (entry !== undefined) appendToLog(server.log, entry)
-  }
-  out.persist(server)
-  const range = { first: from, last: vouched, ...(known > 0 && { known }) }
-  out.fact({ kind: 'EntriesAppended', server: server.id, rule: '§5.3', leader, ...range })
-  for (const { index, command } of entries)
-    if (index >= from && command.kind === 'Configuration')
-      adoptConfiguration(server, index, command.configuration, context)
-}
-
-/** Counts how many entries at the start of the request the server already has in its log or snapshot. */
-function countKnownEntries(server: Server, { entries }: AppendEntries): number {
+export function deleteConflictingEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   const { log } = server
-  let known = 0
-  for (const { index, term } of entries) {
-    const isNew = index > log.length || (index >= log.base && termAt(log, index) !== term)
-    if (isNew && !isHiddenByKeptEntry(server, index, term)) break
-    known++
-  }
-  return known
+  const conflict = request.entries.find(
+    ({ index, term }) => index >= log.base && index <= lastIndex(log) && termAt(log, index) !== term,
+  )
+  if (conflict === undefined) return report.noConflict(context)
+  assertUncommitted(server, request, conflict.index)
+  deleteEntriesFrom(server, request, conflict.index, context)
 }
 
-function refuse(
+/** Step 4. The entries are on disk before the reply is sent. */
+export function appendNewEntries(server: Server, request: AppendEntries, context: RaftContext): void {
+  const newEntries = request.entries.filter(({ index }) => index > lastIndex(server.log))
+  if (newEntries.length === 0) return report.nothingToAppend(server, request, context)
+  for (const entry of newEntries) appendToLog(server.log, entry)
+  context.out.persist(server)
+  report.entriesAppended(server, request, newEntries.length, context)
+  adoptConfigurationsIn(server, newEntries, context)
+}
+
+/** Step 5. It stops at the request's last entry, because the ones after that may differ from the leader's. */
+export function followLeaderCommit(server: Server, request: AppendEntries, context: RaftContext): void {
+  const index = logIndex(Math.min(request.leaderCommit, indexOfLastNewEntry(request)))
+  report.leaderCommitChecked(server, request, index, context)
+  if (index > server.commitIndex) setCommitIndex(server, index)
+}
+
+/** Deletes the entry at `index` and all that follow it. The caller persists the log. */
+export function deleteEntriesFrom(
   server: Server,
   request: AppendEntries,
-  why: AppendEntriesRefusalReason,
-  conflict: LogConflictHint | null,
+  index: LogIndex,
   context: RaftContext,
 ): void {
-  const rule = why.kind === 'StaleTerm' ? '§5.1' : '§5.3'
-  context.out.fact({ kind: 'AppendRefused', server: server.id, rule, leader: request.leaderId, why })
-  reply(server, request, false, conflict, context)
+  report.deletingEntries(server, request, index, context)
+  truncateLogFrom(server.log, index)
+  server.logVersion++
+  server.durableIndex = logIndex(Math.min(server.durableIndex, index - 1))
+  rollBackConfigurations(server, index, context)
+}
+
+function assertUncommitted(server: Server, { leaderId: leader }: AppendEntries, index: LogIndex): void {
+  const { commitIndex } = server
+  if (index <= commitIndex)
+    throw new InvariantViolationError(server, { kind: 'ErasesCommitted', index, commitIndex, leader })
+}
+
+function rejectStaleLeader(server: Server, request: AppendEntries, context: RaftContext): void {
+  report.staleLeaderRejected(server, request, context)
+  reply(server, request, false, null, context)
+}
+
+/** Replies false, with a hint that lets the leader back up by a whole term (end of §5.3). */
+export function rejectInconsistentRequest(
+  server: Server,
+  request: AppendEntries,
+  context: RaftContext,
+): void {
+  const { log } = server
+  const { prevLogIndex } = request
+  const hint =
+    prevLogIndex > lastIndex(log)
+      ? { conflictTerm: null, conflictIndex: logIndex(lastIndex(log) + 1) }
+      : { conflictTerm: termAt(log, prevLogIndex), conflictIndex: firstIndexOfTerm(log, prevLogIndex) }
+  report.inconsistentRequestRejected(server, request, context)
+  reply(server, request, false, hint, context)
 }
 
 function reply(
@@ -171,7 +141,7 @@ function reply(
     rpcId: request.rpcId,
     requestTerm: request.term,
     prevLogIndex: request.prevLogIndex,
-    lastVouchedIndex: logIndex(request.prevLogIndex + request.entries.length),
+    lastVouchedIndex: indexOfLastNewEntry(request),
     conflict,
   })
 }

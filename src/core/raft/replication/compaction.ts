@@ -5,7 +5,6 @@ import type { RaftContext } from '../model/effects.ts'
 import { compactLogTo, reportRemovedEntries, sampleEntriesUpTo, termAt } from '../model/log.ts'
 import type { Server } from '../model/server.ts'
 import { lastSnapshotIndex, type Snapshot, snapshotBytes } from '../model/state-machine.ts'
-import { omitSessions } from './injected-snapshot-bugs.ts'
 
 /** Schedules an immediate snapshot once `snapshotAt` entries have been applied since the last one (§7). */
 export function scheduleCompactionIfNeeded(
@@ -24,7 +23,7 @@ export function compactLog(server: Server, context: RaftContext): void {
   const { log, lastApplied } = server
   const first = logIndex(lastSnapshotIndex(server) + 1)
   if (lastApplied < first) return
-  server.snapshot = createSnapshot(server)
+  server.snapshot = context.steps.createSnapshot(server, context)
   const lastDiscarded = lastApplied - context.settings.retainedEntries
   const removed = reportRemovedEntries(sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded))))
   if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))
@@ -33,14 +32,14 @@ export function compactLog(server: Server, context: RaftContext): void {
   const { configuration: latest } = server.snapshot
   server.configurations = [latest, ...server.configurations.filter(({ index }) => index > latest.index)]
   context.rules?.report('snapshot.take', true, { first, last: lastApplied, retained })
-  omitSessions(server, server.snapshot, context)
   context.out.persist(server)
   const { bytes } = server.snapshot
   const details = { first, last: lastApplied, bytes, ...(retained > 0 && { retained }), ...removed }
   context.out.fact({ kind: 'SnapshotTaken', server: server.id, rule: '§7', ...details })
 }
 
-function createSnapshot(server: Server): Snapshot {
+/** Copies the state machine as of lastApplied, with the client sessions and the configuration (§7, Thesis §6.3). */
+export function createSnapshot(server: Server, _context: RaftContext): Snapshot {
   const { log, lastApplied, sessions } = server
   assert(lastApplied > log.base, 'the log has applied entries after its snapshot')
   return {

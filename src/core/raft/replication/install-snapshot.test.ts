@@ -31,15 +31,6 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true, received: 100, rpcId: 1 }])
   })
 
-  it('lets a request that starts earlier replace the entry that matchSnapshotByIndex kept', () => {
-    const bench = createFollowerBench({ term: 7, log: '1122', settings: { matchSnapshotByIndex: true } })
-    bench.receive(buildInstallSnapshot({ log: '113' }))
-    bench.receive(buildAppendEntries({ term: 7, log: '113', prev: 1 }))
-    expect([bench.log, bench.server.log.baseTerm]).toEqual(['2', 2])
-    bench.receive(buildAppendEntries({ term: 7, log: '1137', prev: 1 }))
-    expect([bench.log, bench.server.log.baseTerm]).toEqual(['7', 3])
-  })
-
   it('replaces an older snapshot', () => {
     const bench = createFollowerBench({ term: 7, log: '112233', base: 2 }).receive(
       buildInstallSnapshot({ log: '1122' }),

@@ -1,10 +1,13 @@
+// Extension: configuration entries in the log (§6).
+
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../../base/ids.ts'
-import { setElectionTimer } from '../election/election-timer.ts'
+import { resetElectionTimer } from '../election/election-timer.ts'
 import { appendLeaderEntry } from '../election/leadership.ts'
-import { becomeFollower } from '../election/terms.ts'
+import { convertToFollower } from '../election/terms.ts'
 import type { RequestId } from '../model/commands.ts'
 import { type Configuration, createConfiguration, isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
+import type { LogEntry } from '../model/log.ts'
 import {
   currentConfiguration,
   queueAppendEntries,
@@ -49,15 +52,24 @@ export function forceConfiguration(
   server.currentTerm = term
   server.votedFor = null
   server.leaderId = null
-  becomeFollower(server, context)
+  convertToFollower(server, context)
   const configuration = createConfiguration(voters)
   const { index } = appendLeaderEntry(server, { kind: 'Configuration', configuration }, null, context)
   activateConfiguration(server, index, configuration, context)
-  setElectionTimer(server, context)
+  resetElectionTimer(server, context)
 }
 
-/** Switches a follower to the configuration that it has just stored at `index`, committed or not (§6). */
-export function adoptConfiguration(
+/** Switches a follower to each configuration among the entries that it has just stored, committed or not (§6). */
+export function adoptConfigurationsIn(
+  server: Server,
+  entries: readonly LogEntry[],
+  context: RaftContext,
+): void {
+  for (const { index, command } of entries)
+    if (command.kind === 'Configuration') adoptConfiguration(server, index, command.configuration, context)
+}
+
+function adoptConfiguration(
   server: Server,
   index: LogIndex,
   members: Configuration,
@@ -67,7 +79,7 @@ export function adoptConfiguration(
   activateConfiguration(server, index, members, context)
   const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
   context.out.fact({ kind: 'ConfigurationAdopted', ...details })
-  if (server.electionDue === NEVER) setElectionTimer(server, context)
+  if (server.electionDue === NEVER) resetElectionTimer(server, context)
 }
 
 function activateConfiguration(
@@ -114,8 +126,7 @@ export function finishConfigurationChange(server: Server, context: RaftContext):
     appendConfiguration(server, createConfiguration(next, learners), requestOf(server, latest.index), context)
   } else if (!isVoter(latest.configuration, server.id)) {
     context.rules?.report('membership.stepDown', true, { index: latest.index, commitIndex })
-    becomeFollower(server, context)
-    server.leaderId = null
+    convertToFollower(server, context)
     const { id, currentTerm: term } = server
     context.out.fact({ kind: 'SteppedDown', server: id, rule: '§6', term, why: { kind: 'Removed' } })
   }

@@ -1,10 +1,11 @@
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
+import type { AppendEntriesReply, InstallSnapshotReply } from '../model/messages.ts'
 import type { ReplicationOptimizationFact } from '../model/replication-facts.ts'
-import { NO_IN_FLIGHT_RPCS, type RaftPeerState, type Server } from '../model/server.ts'
+import { findPeer, NO_IN_FLIGHT_RPCS, type RaftPeerState, type Server } from '../model/server.ts'
 
 /*
- * Thesis §10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
+ * Extension: pipelining (Thesis §10.2.2). With it, the leader sends entries without waiting for answers. First it probes, one message at a time,
  * until it knows where the logs agree. Then it replicates: nextIndex runs ahead of the answers, with up to `pipeline`
  * messages in flight. After a refusal or a timeout it probes again. If `pipeline` is 0, nextIndex moves only with the
  * answers.
@@ -38,8 +39,18 @@ export function trackSentRpc(
   peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
 }
 
-/** Records that a follower replied. Even a refusal shows that it still accepts this server as leader. */
-export function recordRpcReply(peer: RaftPeerState, rpcId: number, { now }: RaftContext): void {
+/**
+ * Records that a follower still accepts this server as its leader, which even a rejection in the current term shows.
+ * CheckQuorum and reads depend on it.
+ */
+export function recordContact(
+  server: Server,
+  { from, term, requestTerm, rpcId }: AppendEntriesReply | InstallSnapshotReply,
+  { now }: RaftContext,
+): void {
+  const peer = findPeer(server, from)
+  const isCurrent = server.role === 'leader' && term === server.currentTerm && requestTerm === term
+  if (!isCurrent || peer === undefined) return
   peer.heardAt = now
   if (rpcId <= peer.ackedRpc) return
   peer.ackedRpc = rpcId

@@ -1,12 +1,12 @@
+// Figure 2, "Leaders": sending heartbeats and entries (§5.2, §5.3).
+
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { entriesBetween, type LogEntry, lastIndex, termAt } from '../model/log.ts'
 import type { AppendEntriesReason, RaftPeerState, Server } from '../model/server.ts'
-import { leaveEntriesToHeartbeat } from './injected-bugs.ts'
-import { withholdsSnapshot } from './injected-snapshot-bugs.ts'
-import { sendSnapshot } from './install-snapshot.ts'
+import * as report from '../reports/replication.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
-import { correctNextIndex } from './replication.ts'
+import { sendSnapshot } from './send-snapshot.ts'
 
 /**
  * Sends the leader's queued heartbeats and entries (§5.2, §5.3; Figure 2, "Leaders"). It runs at the end of
@@ -20,11 +20,22 @@ export function sendQueuedAppendEntries(server: Server, context: RaftContext): v
     peer.sendReason = null
     const end = logIndex(server.log.length + 1)
     if (peer.nextIndex > end) correctNextIndex(server, peer, end, context)
-    if (sendReason !== 'Heartbeat') sendEntries(server, peer, sendReason, context)
+    if (sendReason !== 'Heartbeat') replicateTo(server, peer, sendReason, context)
     else if (heartbeats === null) heartbeats = [peer]
     else heartbeats.push(peer)
   }
   if (heartbeats !== null) sendHeartbeats(server, heartbeats, context)
+}
+
+/** Queues a heartbeat for each follower that has been sent nothing for a while, to prevent election timeouts (§5.2). */
+export function queueDueHeartbeats(server: Server, { now }: RaftContext): void {
+  for (const peer of server.peers) if (peer.heartbeatDue <= now) peer.sendReason ??= 'Heartbeat'
+}
+
+/** Replaces a nextIndex that only an edit can produce. Any value is safe, because the follower checks each request. */
+function correctNextIndex({ id }: Server, peer: RaftPeerState, to: LogIndex, { out }: RaftContext): void {
+  out.fact({ kind: 'NextCorrected', server: id, rule: '§5.3', follower: peer.id, from: peer.nextIndex, to })
+  peer.nextIndex = to
 }
 
 /**
@@ -34,7 +45,8 @@ export function sendQueuedAppendEntries(server: Server, context: RaftContext): v
 function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: RaftContext): void {
   const behind: ServerId[] = []
   for (const peer of to) {
-    if (isTooFarBehind(server, peer)) startSnapshotTransfer(server, peer, 'TooFarBehind', context)
+    if (isTooFarBehind(server, peer))
+      context.steps.startSnapshotTransfer(server, peer, 'TooFarBehind', context)
     else if (peer.mode === 'snapshot' || !hasPipelineCapacity(peer, context) || bypassesDisk(server, context))
       sendBareHeartbeat(server, peer, context)
     else {
@@ -54,13 +66,12 @@ const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: RaftPeerState): bo
   mode !== 'snapshot' && nextIndex <= log.base
 
 /** Starts sending the snapshot (§7). */
-function startSnapshotTransfer(
+export function startSnapshotTransfer(
   server: Server,
   peer: RaftPeerState,
   why: 'TooFarBehind' | 'CompactedAgain',
   context: RaftContext,
 ): void {
-  if (withholdsSnapshot(server, peer, context)) return sendBareHeartbeat(server, peer, context)
   sendSnapshot(server, peer, why, context)
 }
 
@@ -68,22 +79,23 @@ function startSnapshotTransfer(
 const bypassesDisk = ({ durableIndex, log }: Server, { settings }: RaftContext): boolean =>
   settings.heartbeatsBypassDisk && !settings.parallelWrite && durableIndex < log.length
 
-/** Sends a follower the entries from its nextIndex onward, up to the batch limit (§5.3). */
-function sendEntries(
+type EntriesReason = Exclude<AppendEntriesReason, 'Heartbeat'>
+
+/** If last log index ≥ nextIndex for a follower, sends it the entries that it lacks, or a snapshot in their place. */
+function replicateTo(server: Server, peer: RaftPeerState, reason: EntriesReason, context: RaftContext): void {
+  if (peer.mode === 'snapshot' || peer.nextIndex > lastIndex(server.log)) return
+  if (!isTooFarBehind(server, peer)) return context.steps.sendEntries(server, peer, reason, context)
+  const why = reason === 'AfterSnapshot' ? 'CompactedAgain' : 'TooFarBehind'
+  context.steps.startSnapshotTransfer(server, peer, why, context)
+}
+
+/** Sends AppendEntries with the entries starting at nextIndex: one request, or with pipelining as many as fit. */
+export function sendEntries(
   server: Server,
   peer: RaftPeerState,
-  reason: Exclude<AppendEntriesReason, 'Heartbeat'>,
+  reason: EntriesReason,
   context: RaftContext,
 ): void {
-  if (peer.mode === 'snapshot' || peer.nextIndex > server.log.length) return
-  if (isTooFarBehind(server, peer))
-    return startSnapshotTransfer(
-      server,
-      peer,
-      reason === 'AfterSnapshot' ? 'CompactedAgain' : 'TooFarBehind',
-      context,
-    )
-  if (reason === 'NewCommand' && leaveEntriesToHeartbeat(server, peer, context)) return
   const { id } = server
   do {
     if (!hasPipelineCapacity(peer, context)) {
@@ -114,12 +126,7 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
   const last = logIndex(prevLogIndex + entries.length)
   transmit(server, peer, prevLogIndex, entries, context)
   if (entries.length > 0) {
-    context.rules?.report('leader.send', true, {
-      peer: peer.id,
-      nextIndex: peer.nextIndex,
-      lastIndex: lastIndex(server.log),
-      sentThrough: last,
-    })
+    report.entriesSent(server, peer, last, context)
     peer.unanswered = server.lastRpcId
     peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
     if (peer.mode === 'replicate') peer.nextIndex = logIndex(last + 1)
@@ -128,7 +135,7 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
 }
 
 /** Sends an empty heartbeat to a follower that cannot be sent entries now. */
-function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
+export function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const { base, length } = server.log
   transmit(server, peer, logIndex(Math.min(Math.max(peer.matchIndex, base), length)), [], context)
 }

@@ -1,8 +1,9 @@
 import { clientId, logIndex, type Micros, micros, serverId, term } from '../../base/ids.ts'
+import { NO_BUGS, type ServerFact } from '../../bugs/bugs.ts'
+import { type ContextWithBugs, stepServerWithBugs } from '../../bugs/step-with-bugs.ts'
+import { CORRECT_STEPS } from '../correct-steps.ts'
 import type { ClientCommand, KeyValueCommand } from '../model/commands.ts'
 import { type ConfigurationWithLogIndex, majoritySize } from '../model/configuration.ts'
-import type { RaftContext } from '../model/effects.ts'
-import type { RaftFact } from '../model/facts.ts'
 import {
   appendToLog,
   compactLogTo,
@@ -25,9 +26,11 @@ import type {
   TimeoutNow,
 } from '../model/messages.ts'
 import { currentConfiguration, initialConfiguration, type Server, startServer } from '../model/server.ts'
-import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../model/settings.ts'
+import { BASIC_RAFT_SETTINGS } from '../model/settings.ts'
 import type { Snapshot } from '../model/state-machine.ts'
-import { type ServerInput, stepServer } from '../step.ts'
+import type { ServerInput } from '../step.ts'
+
+type BenchSettings = ContextWithBugs['settings']
 
 /** Recursively replaces branded numbers in `T` with `number`, so that tests can use plain literals. */
 export type Unbranded<T> = T extends number
@@ -39,7 +42,7 @@ export type Unbranded<T> = T extends number
 /** A side effect of the server under test: a sent message, an emitted fact or a disk write. */
 export type RecordedServerEffect =
   | { readonly kind: 'sent'; readonly message: Message }
-  | { readonly kind: 'emitted'; readonly fact: RaftFact }
+  | { readonly kind: 'emitted'; readonly fact: ServerFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
 
 /**
@@ -56,20 +59,19 @@ export interface TestServerOptions {
   /** The initial voters. Defaults to all servers; pass `[]` for a new server without a configuration. */
   readonly voters?: readonly number[]
   /** Overrides for `BASIC_RAFT_SETTINGS`. */
-  readonly settings?: Partial<Unbranded<RaftSettings>>
+  readonly settings?: Partial<Unbranded<BenchSettings>>
 }
 
 /** Runs a single server in isolation. The test supplies its inputs, and the bench records its side effects. */
 export class ServerTestBench {
   readonly server: Server
-  readonly settings: RaftSettings
+  settings: BenchSettings
   effects: RecordedServerEffect[] = []
   now: Micros = micros(1_000_000)
   /** The fixed election timeout, in microseconds. */
   timeout = 200_000
   /** If set, a disk write completes only when the test sends a `Written` input. */
   slowDisk = false
-  readonly context: RaftContext
 
   constructor({
     id = 1,
@@ -88,15 +90,13 @@ export class ServerTestBench {
     const snapshot = base > 0 ? snapshotFromTerms(terms.slice(0, base), first) : null
     const disk = { currentTerm: term(currentTerm), votedFor: voted, log, snapshot }
     this.server = startServer(serverId(id), first, disk)
-    this.settings = { ...BASIC_RAFT_SETTINGS, ...(settings as Partial<RaftSettings>) }
-    this.context = this.contextOf(this.settings)
+    this.settings = { ...BASIC_RAFT_SETTINGS, ...NO_BUGS, ...(settings as Partial<BenchSettings>) }
     this.step({ kind: 'Started' })
     this.clearEffects()
   }
 
   step(input: ServerInput): this {
-    this.context.now = this.now
-    stepServer(this.server, input, this.context)
+    stepServerWithBugs(this.server, input, this.context)
     return this
   }
 
@@ -112,8 +112,8 @@ export class ServerTestBench {
   }
 
   /** Changes settings without sending a `SettingsChanged` input. */
-  change(settings: Partial<Unbranded<RaftSettings>>): this {
-    Object.assign(this.settings, settings)
+  change(settings: Partial<Unbranded<BenchSettings>>): this {
+    this.settings = { ...this.settings, ...(settings as Partial<BenchSettings>) }
     return this
   }
 
@@ -130,7 +130,7 @@ export class ServerTestBench {
   }
 
   /** Returns the facts of the given kind emitted since the last `clearEffects`. */
-  factsOfKind<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
+  factsOfKind<Kind extends ServerFact['kind']>(kind: Kind): (ServerFact & { kind: Kind })[] {
     return this.effects.flatMap((effect) =>
       effect.kind === 'emitted' && isOf(effect.fact, kind) ? [effect.fact] : [],
     )
@@ -147,13 +147,14 @@ export class ServerTestBench {
     return peer
   }
 
-  private contextOf(settings: RaftSettings): RaftContext {
+  get context(): ContextWithBugs {
     return {
       now: this.now,
-      settings,
+      settings: this.settings,
+      steps: CORRECT_STEPS,
       out: {
         send: (message) => this.effects.push({ kind: 'sent', message }),
-        fact: (fact) => this.effects.push({ kind: 'emitted', fact }),
+        fact: (fact: ServerFact) => this.effects.push({ kind: 'emitted', fact }),
         persist: (server) => {
           const { currentTerm, votedFor, log } = server
           if (!this.slowDisk) {

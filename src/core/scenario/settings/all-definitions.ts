@@ -1,6 +1,9 @@
 // Separate from table.ts, which the page loads at startup, because the text of the settings loads on demand.
 
-import { BREAKABLE_RULE_SETTINGS } from './breakable-rules.ts'
+import { BUG_IDS, BUGS } from '../../bugs/bugs.ts'
+import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
+import { msg } from '../../i18n/translate.ts'
+import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
 import type { SettingDefinition, SettingKey } from './definition.ts'
 import { SETTING_TEXT } from './setting-text.ts'
 import { SETTING_TABLE } from './table.ts'
@@ -8,7 +11,12 @@ import { SETTING_TABLE } from './table.ts'
 /** The definitions of all simulation settings, in display order. */
 export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   ...SETTING_TABLE.map((row) => ({ ...row, ...SETTING_TEXT[row.key as keyof typeof SETTING_TEXT] })),
-  ...BREAKABLE_RULE_SETTINGS,
+  ...BUG_IDS.map((key): SettingDefinition => {
+    const { number } = BUGS[key]
+    const { section: rule } = BUG_DEFINITIONS[key]
+    const { label, about } = BUG_DESCRIPTIONS[key]
+    return { kind: 'switch', unit: '', group: msg('Rules you can break'), key, number, label, about, rule }
+  }),
 ]
 
 const BY_KEY = new Map(SETTING_DEFINITIONS.map((row) => [row.key, row]))

@@ -56,7 +56,7 @@ type WithoutText<Definition> = Definition extends unknown ? Omit<Definition, 'la
 export type SettingRow = WithoutText<SettingDefinition>
 
 /** The definition of an on/off setting. */
-export interface BooleanSettingDefinition extends BaseDefinition {
+interface BooleanSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<boolean>
   readonly kind: 'switch'
 }

@@ -1,10 +1,10 @@
+import type { BugId } from '../../bugs/bugs.ts'
 import { t } from '../../i18n/translate.ts'
-import type { BreakableRule } from '../../raft/model/breakable-rules.ts'
 import type { SettingDefinition, SettingKey } from './definition.ts'
 
 /** The label and description of each row of `SETTING_TABLE`. The page loads them on demand. */
 export const SETTING_TEXT: Readonly<
-  Record<Exclude<SettingKey, BreakableRule>, Pick<SettingDefinition, 'label' | 'about'>>
+  Record<Exclude<SettingKey, BugId>, Pick<SettingDefinition, 'label' | 'about'>>
 > = {
   electionTimeoutMin: {
     label: t('Shortest election timeout'),

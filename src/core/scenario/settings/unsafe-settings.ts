@@ -1,6 +1,6 @@
 // The page asks these questions at startup, so this file has no text. That is in unsafe-variants.ts.
 
-import { BREAKABLE_RULES, SAFETY_CRITICAL_RULES } from '../../raft/model/breakable-rules.ts'
+import { BUG_IDS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
 
 /**
@@ -12,7 +12,7 @@ export function findUnsafeSettingKeys(
   clocks: readonly number[] = [],
 ): (keyof Settings)[] {
   const { membership, changeAfterOwnEntry, reads } = settings
-  const found: (keyof Settings)[] = SAFETY_CRITICAL_RULES.filter((rule) => settings[rule])
+  const found: (keyof Settings)[] = SAFETY_BUG_IDS.filter((rule) => settings[rule])
   if (membership === 'jump') found.push('membership')
   // Joint consensus does not need this rule: every leader needs a majority of the old members too.
   if (membership === 'single' && !changeAfterOwnEntry) found.push('changeAfterOwnEntry')
@@ -24,6 +24,6 @@ export function findUnsafeSettingKeys(
 
 /** Whether `listActiveUnsafeVariants` lists anything, even a mistake that leaves Raft safe. */
 export const isAnyRuleBroken = (settings: Settings, clocks: readonly number[]): boolean =>
-  BREAKABLE_RULES.some((rule) => settings[rule]) || findUnsafeSettingKeys(settings, clocks).length > 0
+  BUG_IDS.some((rule) => settings[rule]) || findUnsafeSettingKeys(settings, clocks).length > 0
 
 const differ = (clocks: readonly number[]): boolean => Math.min(...clocks) < Math.max(...clocks)

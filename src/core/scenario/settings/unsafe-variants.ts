@@ -1,20 +1,27 @@
+import { millis } from '../../base/ids.ts'
+import { BUG_IDS, BUGS, type BugHarm, type BugName, formatBugName } from '../../bugs/bugs.ts'
+import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
 import { t } from '../../i18n/translate.ts'
-import {
-  BREAKABLE_RULE_TRAITS,
-  BREAKABLE_RULES,
-  type BreakableRuleName,
-  type RuleHarm,
-} from '../../raft/model/breakable-rules.ts'
 import type { PaperSection } from '../../raft/model/facts.ts'
 import type { RuleId } from '../../raft/model/rules.ts'
+import {
+  crashServer,
+  isolateServer,
+  membershipChange,
+  partitionNetwork,
+  restartServer,
+  setClockRate,
+  expireElectionTimer as timeOut,
+} from '../../simulation/model/script-builders.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
-import { BREAKABLE_RULE_TEXT, type MistakeText } from './breakable-rules.ts'
+import { type BugDescription, get, put, staleReadAt } from '../bugs/description.ts'
+import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-settings.ts'
 
 /** The name of an unsafe Raft variant on the command line. */
 export type UnsafeVariantId =
-  | BreakableRuleName
+  | BugName
   | 'jump-between-configurations'
   | 'change-before-own-entry'
   | 'read-locally'
@@ -24,12 +31,12 @@ export type UnsafeVariantId =
   | 'no-sessions'
 
 /** A deliberate deviation from Raft that the user can enable to see which guarantee breaks. */
-export interface UnsafeRaftVariant extends MistakeText {
+export interface UnsafeRaftVariant extends BugDescription {
   /** The identifier used on the command line. Never change it. */
   readonly id: UnsafeVariantId
   /** The setting that controls this unsafe Raft variant. */
   readonly key: SettingKey
-  readonly harm: RuleHarm
+  readonly harm: BugHarm
   /** The rules of the Algorithm panel that it breaks. */
   readonly rules: readonly RuleId[]
   /** Other rules whose outcome it can change. */
@@ -62,6 +69,17 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: '§6',
     unsafeSettings: { membership: 'jump' },
     safeSettings: { membership: 'single' },
+    // S1 commits with a majority of the new members, while S2 wins with a majority of the old ones.
+    demonstration: {
+      settings: { catchUp: false },
+      steps: [
+        [1, timeOut(1)],
+        [30, put(1, 'x', '1')],
+        [80, membershipChange([4, 5], [2, 3]), partitionNetwork([1, 4, 5], [2, 3])],
+        [180, timeOut(2)],
+      ],
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 200 },
+    },
   },
   {
     id: 'change-before-own-entry',
@@ -76,6 +94,19 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: '2015 erratum',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
+    // S1 removes S4, and S2 removes S3. Then S1 and S3 are a majority, and so are S2 and S4.
+    demonstration: {
+      servers: 4,
+      steps: [
+        [1, timeOut(1)],
+        [30, put(1, 'x', '1')],
+        [80, isolateServer(1), membershipChange([], [4])],
+        [100, timeOut(2)],
+        [125, partitionNetwork([1, 3], [2, 4]), membershipChange([], [3])],
+        [200, timeOut(1)],
+      ],
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 220 },
+    },
   },
   {
     id: 'read-locally',
@@ -90,6 +121,15 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
     safeSettings: { reads: 'log' },
+    demonstration: {
+      steps: [
+        [1, timeOut(1)],
+        [50, isolateServer(1), timeOut(2)],
+        [80, put(2, 'x', '1')],
+        [130, get(1, 'x')],
+      ],
+      outcome: staleReadAt(150),
+    },
   },
   {
     id: 'stale-follower-reads',
@@ -104,6 +144,15 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },
     safeSettings: { followerReads: 'readIndex' },
+    // S2 stores the write, but has not yet heard that it is committed.
+    demonstration: {
+      steps: [
+        [1, timeOut(1)],
+        [50, put(1, 'x', '1')],
+        [91, get(2, 'x')],
+      ],
+      outcome: staleReadAt(111),
+    },
   },
   {
     id: 'drifting-clocks',
@@ -120,6 +169,17 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     unsafeSettings: { reads: 'lease' },
     safeSettings: { reads: 'log' },
     needsClockDrift: true,
+    // At a quarter of the speed, S1's lease of 150 ms lasts for 600 ms.
+    demonstration: {
+      settings: { noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [220, setClockRate(1, 250), isolateServer(1)],
+        [480, put(2, 'x', '1')],
+        [560, get(1, 'x')],
+      ],
+      outcome: staleReadAt(580),
+    },
   },
   {
     id: 'reply-before-fsync',
@@ -134,6 +194,17 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: 'Fig. 2',
     unsafeSettings: { replyBeforeFsync: true },
     safeSettings: { replyBeforeFsync: false },
+    // A write is committed, and every server loses power before it has flushed the entry.
+    demonstration: {
+      steps: [
+        [1, timeOut(1)],
+        [30, put(1, 'x', '1')],
+        [80, crashServer(1), crashServer(2), crashServer(3)],
+        [100, restartServer(1), restartServer(2), restartServer(3)],
+        [110, timeOut(2)],
+      ],
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 130 },
+    },
   },
   {
     id: 'no-sessions',
@@ -146,16 +217,36 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     rule: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },
+    // S1 replicates the second write, but crashes before it can reply. With sessions, the first write opens one.
+    demonstration: {
+      settings: { clientTimeout: millis(100) },
+      steps: [
+        [1, timeOut(1)],
+        [30, put(1, 'x', '1')],
+        [120, put(1, 'y', '1')],
+        [145, crashServer(1), timeOut(2)],
+      ],
+      outcome: { kind: 'violation', property: 'ExactlyOnce', atMs: 250 },
+    },
   },
 ]
 
 /** All unsafe variants: the breakable rules, followed by the unsafe membership, read and session settings. */
 export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
-  ...BREAKABLE_RULES.map((key): UnsafeRaftVariant => {
-    const { name: id, section: rule, harm, rules, alsoAffects = [] } = BREAKABLE_RULE_TRAITS[key]
-    const { label, requirement, about } = BREAKABLE_RULE_TEXT[key]
+  ...BUG_IDS.map((key): UnsafeRaftVariant => {
+    const { section: rule, rules, alsoAffects = [] } = BUG_DEFINITIONS[key]
+    const { harm } = BUGS[key]
     const settings = { unsafeSettings: { [key]: true }, safeSettings: { [key]: false } }
-    return { id, key, label, requirement, about, rule, harm, rules, alsoAffects, ...settings }
+    return {
+      ...BUG_DESCRIPTIONS[key],
+      id: formatBugName(key),
+      key,
+      rule,
+      harm,
+      rules,
+      alsoAffects,
+      ...settings,
+    }
   }),
   ...UNSAFE_EXTENSIONS,
 ]

@@ -1,8 +1,9 @@
 import { micros } from '../../base/ids.ts'
+import type { BugId } from '../../bugs/bugs.ts'
+import { BUG_IDS, BUGS, type BugHarm } from '../../bugs/bugs.ts'
+import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
 import { joinSentences } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
-import type { BreakableRule } from '../../raft/model/breakable-rules.ts'
-import { BREAKABLE_RULE_TRAITS, BREAKABLE_RULES, type RuleHarm } from '../../raft/model/breakable-rules.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
 import {
   CLIENT_IDS,
@@ -11,7 +12,7 @@ import {
   type Topology,
   toLatencyRange,
 } from '../../simulation/model/topology.ts'
-import { BREAKABLE_RULE_TEXT } from './breakable-rules.ts'
+import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-settings.ts'
 
@@ -288,9 +289,9 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
  * Warns about broken rules and unsafe settings. `clocks` are the servers' clock rates (1000 is normal).
  */
 function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
-  const others = findUnsafeSettingKeys(settings, clocks).filter((key) => !(key in BREAKABLE_RULE_TRAITS))
+  const others = findUnsafeSettingKeys(settings, clocks).filter((key) => !(key in BUGS))
   return [
-    ...BREAKABLE_RULES.filter((rule) => settings[rule]).map((rule) => brokenRuleWarning(rule, settings)),
+    ...BUG_IDS.filter((rule) => settings[rule]).map((rule) => brokenRuleWarning(rule, settings)),
     ...others.map((key): SettingsWarning => {
       const isLease = key === 'reads' && settings.reads === 'lease'
       const sentence = isLease ? leaseSentence(clocks) : (UNSAFE_SETTING_TEXT[key] ?? '')
@@ -299,22 +300,22 @@ function unsafeWarnings(settings: Settings, clocks: readonly number[]): Settings
   ]
 }
 
-const HARM_TEXT: Readonly<Record<RuleHarm, string>> = {
+const HARM_TEXT: Readonly<Record<BugHarm, string>> = {
   safety: t('Raft’s safety guarantees no longer hold.'),
   progress: t('Raft stays safe without this rule, but the cluster can stop making progress.'),
   none: t('Raft stays safe without this rule.'),
 }
 
-function brokenRuleWarning(rule: BreakableRule, settings: Settings): SettingsWarning {
-  const { harm } = BREAKABLE_RULE_TRAITS[rule]
-  const { warning = HARM_TEXT[harm] } = BREAKABLE_RULE_TEXT[rule]
+function brokenRuleWarning(rule: BugId, settings: Settings): SettingsWarning {
+  const { harm } = BUGS[rule]
+  const { warning = HARM_TEXT[harm] } = BUG_DESCRIPTIONS[rule]
   const sentence = joinSentences(warning, noEffectNote(rule, settings))
   return { keys: [rule], sentence, ...(harm === 'safety' && { unsafe: true }) }
 }
 
 /** Explains why a broken rule has no effect under the current settings. Returns '' if it can have one. */
-function noEffectNote(rule: BreakableRule, { reads, followerReads, snapshotAt }: Settings): string {
-  const { needs } = BREAKABLE_RULE_TRAITS[rule]
+function noEffectNote(rule: BugId, { reads, followerReads, snapshotAt }: Settings): string {
+  const { needs } = BUG_DEFINITIONS[rule]
   if (needs === 'reads' && reads !== 'readIndex' && reads !== 'lease' && followerReads !== 'readIndex')
     return t('This has no effect unless reads use ReadIndex or a lease.')
   if (needs === 'lease' && reads !== 'lease') return t('Reads are affected only if they use a lease.')

@@ -59,16 +59,8 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
  */
 function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
-  const {
-    configurations,
-    currentTerm,
-    durableTerm,
-    quorumDue,
-    batchDue,
-    byTransfer,
-    isLeaseDisabled,
-    oldVotes,
-  } = server
+  const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, isLeaseDisabled } =
+    server
   const extensions: readonly (readonly [unknown, boolean])[] = [
     [snapshot?.lastIncludedIndex, snapshot !== null],
     [[...sessions], sessions.size > 0],
@@ -84,7 +76,7 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
       [writing.doneAt, writing.requestedWrites, writing.latency, disk.log.length],
       writing.requestedWrites > 0 || writing.latency !== null,
     ],
-    [oldVotes, oldVotes.length > 0],
+    [null, false], // Unused. A row's position is hashed, so it keeps the place.
     [[writing.cache?.flushAt, disk.log.length], writing.cache !== null],
     [writing.stall?.until, writing.stall !== null],
     [server.followerReads, server.followerReads.length > 0],

@@ -1,5 +1,10 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
-import type { RuleEvaluation, RuleId, RuleReporter, RuleValues } from '../../raft/model/rules.ts'
+import {
+  type RuleEvaluation,
+  type RuleId,
+  type RuleReporter,
+  toRuleEvaluation,
+} from '../../raft/model/rules.ts'
 import type { ServerInput } from '../../raft/step.ts'
 import type { SimulationEventTrigger, SimulationObserver } from '../cluster/event-context.ts'
 import type { Host } from '../cluster/host.ts'
@@ -308,15 +313,10 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     return this
   }
 
-  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], isBroken = false): void {
-    const outcome = isBroken ? 'broken' : tookEffect ? 'effect' : 'none'
-    this.evaluations.push({ rule, outcome, values } as RuleEvaluation)
-    if (outcome !== 'none') this.latestEvents.last[rule] = this.world.event
-  }
-
-  markBroken(): void {
-    const { rule, values } = this.evaluations.pop() as RuleEvaluation
-    this.report(rule, true, values, true)
+  report(...report: Parameters<RuleReporter['report']>): void {
+    const evaluation = toRuleEvaluation(...report)
+    this.evaluations.push(evaluation)
+    if (evaluation.outcome !== 'none') this.latestEvents.last[evaluation.rule] = this.world.event
   }
 
   sent(flight: InFlightMessage): void {

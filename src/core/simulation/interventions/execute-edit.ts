@@ -2,8 +2,8 @@
 
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'
-import { setElectionTimer } from '../../raft/election/election-timer.ts'
-import { becomeFollower } from '../../raft/election/terms.ts'
+import { resetElectionTimer } from '../../raft/election/election-timer.ts'
+import { convertToFollower } from '../../raft/election/terms.ts'
 import { isSamePayload } from '../../raft/model/commands.ts'
 import {
   appendToLog,
@@ -141,8 +141,7 @@ function enterTerm(world: SimulationEventContext, host: Host, value: number): vo
   server.durableTerm = term(value)
   server.votedFor = null
   overwriteStoredState(host, 'termAndVote')
-  becomeFollower(server, world.forServer(host))
-  server.leaderId = null
+  convertToFollower(server, world.forServer(host))
 }
 
 function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'SetLog'>): EditFact | null {
@@ -199,7 +198,7 @@ function adoptStoredConfiguration(world: SimulationEventContext, host: Host): vo
   syncPeersWithConfiguration(server, context.now)
   if (server.role === 'leader') {
     for (const peer of server.peers) if (peer.heartbeatDue === NEVER) peer.heartbeatDue = context.now
-  } else if (host.up && server.electionDue === NEVER) setElectionTimer(server, context)
+  } else if (host.up && server.electionDue === NEVER) resetElectionTimer(server, context)
 }
 
 /** Turns edited entries into log entries from index `first` on. `replaced` are those that were there. */

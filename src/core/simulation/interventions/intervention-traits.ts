@@ -2,7 +2,7 @@
 // kind or field type does not compile until it has been classified.
 
 import { isServer, type ServerId, serverId } from '../../base/ids.ts'
-import { SAFETY_CRITICAL_RULES } from '../../raft/model/breakable-rules.ts'
+import { SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
 import type { Host } from '../cluster/host.ts'
 import {
   INTERVENTION_SCHEMAS,
@@ -144,7 +144,7 @@ export const hasUnsafeEdit = ({ hosts }: { readonly hosts: readonly Host[] }): b
   hosts.some(({ unsafeEditCount }) => unsafeEditCount > 0)
 
 const hasUnsafeSetting = (settings: Settings): boolean =>
-  SAFETY_CRITICAL_RULES.some((rule) => settings[rule]) ||
+  SAFETY_BUG_IDS.some((rule) => settings[rule]) ||
   settings.replyBeforeFsync ||
   settings.membership === 'jump' ||
   // Joint consensus is safe without this rule, because every election needs a majority of the old members.

@@ -1,6 +1,6 @@
 import type { ClientId, LogIndex, Micros, NodeId, ServerId, Term } from '../../base/ids.ts'
+import type { ServerFact } from '../../bugs/bugs.ts'
 import type { ClientCommand, CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
-import type { RaftFact } from '../../raft/model/facts.ts'
 import type { RemovedEntries } from '../../raft/model/log.ts'
 import type { MessageKind } from '../../raft/model/messages.ts'
 import type { EditFact, EditNoEffectReason } from './edit-facts.ts'
@@ -295,7 +295,7 @@ export interface FactAnnotations {
 export type BrokenAssumption = 'DataLoss' | 'ForcedConfiguration' | 'UnsafeEdit'
 
 /** A structured record of something that happened in a run, reported by a Raft server or by the simulator. */
-export type Fact = (RaftFact & FactAnnotations) | SimulatorFact
+export type Fact = (ServerFact & FactAnnotations) | SimulatorFact
 /** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']
 

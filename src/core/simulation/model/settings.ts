@@ -1,5 +1,5 @@
 import { type Micros, micros, millis } from '../../base/ids.ts'
-import { BREAKABLE_RULES } from '../../raft/model/breakable-rules.ts'
+import { BUG_IDS, type BugSettings, NO_BUGS } from '../../bugs/bugs.ts'
 import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../../raft/model/settings.ts'
 
 /** Network behavior for one direction of a link. Probabilities are in parts per million. */
@@ -39,7 +39,12 @@ interface DiskSettings {
 }
 
 /** All protocol, network, client and disk settings of a cluster. Any of them can change during a run. */
-export interface Settings extends RaftSettings, NetworkLinkSettings, ClientSettings, DiskSettings {}
+export interface Settings
+  extends RaftSettings,
+    BugSettings,
+    NetworkLinkSettings,
+    ClientSettings,
+    DiskSettings {}
 
 /**
  * Settings for basic Raft (§5) on a reliable network. Shared URLs and files omit values equal to these, so
@@ -47,6 +52,7 @@ export interface Settings extends RaftSettings, NetworkLinkSettings, ClientSetti
  */
 export const BASIC_CLUSTER_SETTINGS: Settings = {
   ...BASIC_RAFT_SETTINGS,
+  ...NO_BUGS,
   latencyMin: millis(10),
   latencyMax: millis(20),
   loss: 0,
@@ -89,5 +95,5 @@ export const RAFT_EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'replyBeforeFsync',
   'flushDelay',
   'retainedEntries',
-  ...BREAKABLE_RULES,
+  ...BUG_IDS,
 ]

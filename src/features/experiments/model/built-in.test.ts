@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { micros, millis } from '#core/base/ids.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import {
   buildPutCommand,
   clientRequest,
   crashServer,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { validateScenario } from '#core/scenario/validate.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import {
   BUILT_IN_EXPERIMENTS,

@@ -1,17 +1,15 @@
 import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/lectures/experiment-summaries.ts'
 import { clientId, millis, serverId } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
+import { buildScenario, buildScenarioViewState, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import {
-  buildScenario,
-  buildScenarioViewState,
   crashServer,
   cutLink,
   initialDiskState,
-  type ScenarioOptions,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+} from '#core/simulation/model/script-builders.ts'
 import type { ExperimentDefinition, Variation } from './definition.ts'
 
 /** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */

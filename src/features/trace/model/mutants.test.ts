@@ -6,9 +6,9 @@ import { rolldown } from 'rolldown'
 import { expect, test } from 'vitest'
 import type { Micros } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
+import { type BugId, SAFETY_BUG_IDS } from '#core/bugs/bugs.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import { type BreakableRule, SAFETY_CRITICAL_RULES } from '#core/raft/model/breakable-rules.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { checkTrace } from './checks/checker.ts'
 import { parseTraceLines } from './testing/helpers.ts'
@@ -100,7 +100,7 @@ const ofSnapshots = (place: string): Partial<Settings> =>
   /snapshot|compaction/i.test(place) ? SNAPSHOTS : {}
 
 /** The mistakes that look like correct Raft in a trace. */
-const UNTRACEABLE: readonly BreakableRule[] = [
+const UNTRACEABLE: readonly BugId[] = [
   // A trace records the index and term of a snapshot, but neither its chunks nor its contents.
   'installPartialSnapshot',
   'snapshotWithoutSessions',
@@ -120,7 +120,7 @@ const UNTRACEABLE: readonly BreakableRule[] = [
 
 /** Every planted bug: the rules that a setting can break, and the source mutants. */
 const BUGS = [
-  ...SAFETY_CRITICAL_RULES.filter((name) => !UNTRACEABLE.includes(name)).map((name) => ({
+  ...SAFETY_BUG_IDS.filter((name) => !UNTRACEABLE.includes(name)).map((name) => ({
     name,
     measure: async (runs: number) => tally(name, runFuzzPlan, { ...ofSnapshots(name), [name]: true }, runs),
   })),

@@ -1,16 +1,14 @@
 import { millis } from '#core/base/ids.ts'
+import { buildScenario, buildScenarioViewState, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import {
   buildPutCommand,
-  buildScenario,
-  buildScenarioViewState,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../model/writing/trace-writer.ts'
 

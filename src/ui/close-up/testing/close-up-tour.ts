@@ -1,16 +1,14 @@
 import { millis, serverId } from '#core/base/ids.ts'
+import { buildScenario, buildScenarioViewState, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
+import type { HighlightTarget, TourPanelId, TourStep } from '#core/scenario/tour-step.ts'
 import {
   buildPutCommand,
-  buildScenario,
-  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
-  LONG_CLIENT_TIMEOUTS,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
-import type { HighlightTarget, TourPanelId, TourStep } from '#core/scenario/tour-step.ts'
+} from '#core/simulation/model/script-builders.ts'
 
 /** Builds the targets that highlight fields or variables. */
 export const fields = (...names: CloseUpField[]): HighlightTarget[] =>

@@ -12,8 +12,8 @@ import { CAPTION_UPDATES, describeCopying } from '#content/narration/facts/capti
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
-import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -228,7 +228,7 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): bool
 }
 
 function refusalHolds(
-  reason: VoteRefusalReason,
+  reason: AmendedRefusalReason,
   voter: ServerViewModel,
   candidateId: ServerId,
   frame: Frame,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatNodeName, type Micros } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { majoritySize } from '#core/raft/model/configuration.ts'
+import { isVoter, majoritySize } from '#core/raft/model/configuration.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { EditableVariable } from '../editing/EditableState.tsx'
@@ -124,10 +124,11 @@ export function formatVoteTally({
   id,
   peers,
   members,
-}: Pick<ServerViewModel, 'id' | 'peers' | 'members'>): string {
+  lacksOwnVote,
+}: Pick<ServerViewModel, 'id' | 'peers' | 'members' | 'lacksOwnVote'>): string {
   const { voters, next } = members
   const grants = (voter: number) =>
-    voter === id || peers.some((peer) => peer.id === voter && peer.vote === 'granted')
+    voter === id ? !lacksOwnVote : peers.some((peer) => peer.id === voter && peer.vote === 'granted')
   const countVotes = (set: readonly number[]) => set.filter(grants).length
   const counts = { votes: countVotes(voters), needed: majoritySize(voters) }
   const tally =
@@ -138,7 +139,7 @@ export function formatVoteTally({
           newVotes: countVotes(next),
           newNeeded: majoritySize(next),
         })
-  return joinPhrases(tally, (voters.includes(id) || next?.includes(id) === true) && t('including its own'))
+  return joinPhrases(tally, isVoter(members, id) && !lacksOwnVote && t('including its own'))
 }
 
 const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>

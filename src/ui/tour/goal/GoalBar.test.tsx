@@ -7,14 +7,14 @@ import type { Lesson, LessonStepDetails } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import {
   buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   restartServer,
-} from '#core/scenario/script-builders.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,

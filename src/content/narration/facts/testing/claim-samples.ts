@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { clientId, micros, serverId } from '#core/base/ids.ts'
-import { BREAKABLE_RULES } from '#core/raft/model/breakable-rules.ts'
+import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import { CAPTION_UPDATES, describeCopying } from '../caption-updates.ts'
@@ -10,7 +10,7 @@ import type { FactDescription } from '../fact-description.ts'
 import { summarizeFactGroup } from '../groups.ts'
 import { FACT_SAMPLES } from './fact-samples.ts'
 
-const RuleBroken = BREAKABLE_RULES.map((broken) => ({ server: 2, rule: '§5.2', broken }))
+const RuleBroken = BUG_IDS.map((broken) => ({ server: 2, rule: '§5.2', broken }))
 
 /** The sample facts as one list, in which those of a kind are adjacent. */
 export const SAMPLE_FACTS: readonly Fact[] = Object.entries({ ...FACT_SAMPLES, RuleBroken }).flatMap(

@@ -69,7 +69,6 @@ export const CLIENT_FACT_SAMPLES = {
   ReadAnswered: [
     { ...found, way: { kind: 'readIndex', heard: [2, 3] } },
     { ...found, way: { kind: 'readIndex', heard: [] } },
-    { ...found, way: { kind: 'readIndex', heard: [2], unchecked: true } },
     { ...found, rule: 'Thesis §6.4.1', way: { kind: 'lease', left: 90_000 } },
     { ...found, way: { kind: 'early', readIndex: 9 } },
     { ...found, value: null, way: { kind: 'local' } },
@@ -143,7 +142,6 @@ export const MEMBERSHIP_FACT_SAMPLES = {
   TransferStarted: [
     { ...transfer, behind: false },
     { ...transfer, behind: true },
-    { ...transfer, behind: false, acceptsCommands: true },
   ],
   TransferRefused: [
     { ...transfer, why: 'NotLeader' },
@@ -151,7 +149,7 @@ export const MEMBERSHIP_FACT_SAMPLES = {
     { ...transfer, to: 1, why: 'Itself' },
     { ...transfer, why: 'UnderWay' },
   ],
-  TimeoutNowSent: [transfer, { ...transfer, afterEdit: true }, { ...transfer, early: true }],
+  TimeoutNowSent: [transfer, { ...transfer, afterEdit: true }],
   TimeoutNowTaken: [timeoutNow],
   TimeoutNowIgnored: [
     { ...timeoutNow, why: 'StaleTerm' },
@@ -159,7 +157,7 @@ export const MEMBERSHIP_FACT_SAMPLES = {
     { ...timeoutNow, why: 'Learner' },
     { ...timeoutNow, why: 'NotAMember' },
   ],
-  TransferAbandoned: [transfer, { ...transfer, acceptsCommands: true }],
+  TransferAbandoned: [transfer],
 } satisfies Partial<FactSamples>
 
 const snapshot = { server: 3, rule: '§7', lastIncludedIndex: 10 } as const

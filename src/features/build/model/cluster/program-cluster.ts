@@ -4,7 +4,7 @@
 import { dequal } from 'dequal'
 import { logIndex, micros, NEVER, serverId, term } from '#core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
-import { setElectionTimer } from '#core/raft/election/election-timer.ts'
+import { resetElectionTimer } from '#core/raft/election/election-timer.ts'
 import { rejectClientRequest } from '#core/raft/election/terms.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { RaftContext } from '#core/raft/model/effects.ts'
@@ -208,7 +208,7 @@ function updateTimers(server: Server, { handler, before, lines }: HandlerStep, c
   const isLeader = server.role === 'leader'
   const changesOffice = isLeader !== (before.role === 'leader')
   if (handler === 'onElectionTimeout') server.electionDue = NEVER
-  if (handler === 'onStart' || changesOffice || lines.timer !== undefined) setElectionTimer(server, context)
+  if (handler === 'onStart' || changesOffice || lines.timer !== undefined) resetElectionTimer(server, context)
   if (!changesOffice && handler !== 'onHeartbeatTimeout') return
   const due = isLeader ? micros(context.now + context.settings.heartbeatInterval) : NEVER
   for (const peer of server.peers) peer.heartbeatDue = due

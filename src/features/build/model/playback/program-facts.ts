@@ -2,6 +2,7 @@
 
 import { deriveStateFacts, listReferenceFacts } from '#analysis/queries/state-facts.ts'
 import { logIndex } from '#core/base/ids.ts'
+import type { ServerFact } from '#core/bugs/bugs.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { entryAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
@@ -33,7 +34,7 @@ export function updatePeers(
 }
 
 /** Returns the facts of a call, given the server before and after it. */
-export function deriveProgramFacts(before: Server, after: Server, step: HandlerStep): RaftFact[] {
+export function deriveProgramFacts(before: Server, after: Server, step: HandlerStep): ServerFact[] {
   const { id, peers } = after
   const { message, handler } = step
   if (handler === 'onStart') return []

@@ -1,6 +1,6 @@
 import { deriveStateFacts, listReferenceFacts, type ObservedStep } from '#analysis/queries/state-facts.ts'
 import { type LogIndex, logIndex, type ServerId, term as toTerm } from '#core/base/ids.ts'
-import type { RaftFact } from '#core/raft/model/facts.ts'
+import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import { emptyPersistentState, initialConfiguration, startServer } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -57,7 +57,7 @@ function observe({ server, before, after, kind, message, peer, replay, step }: R
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 
 /** Facts about granting, rejecting or accepting a request. */
-function replyFacts(context: ReplayStep): RaftFact[] {
+function replyFacts(context: ReplayStep): ServerFact[] {
   const { peer, after, message, kind, server } = context
   const reply = kind === 'send' ? message : context.reply
   if (reply === null || peer < 0) return []
@@ -82,7 +82,7 @@ function replyFacts(context: ReplayStep): RaftFact[] {
  * Returns the facts of the given kinds that the built-in Raft emits for the same request in the same state.
  * They supply the reason for a decision, which traces do not record.
  */
-function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): RaftFact[] {
+function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): ServerFact[] {
   const { replay, server, before, peer, message: request } = event
   const { term: currentTerm, log } = before
   if (event.kind !== 'recv' || request === null || currentTerm === null || log === null) return []
@@ -101,7 +101,7 @@ function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): Raft
 }
 
 /** Notes which of the entries that a leader commits were committed before. */
-function markRepeatedCommit(fact: RaftFact, { after: { log }, replay, step }: ReplayStep): Fact {
+function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, step }: ReplayStep): Fact {
   if (fact.kind !== 'Committed' || log === null) return fact
   const { first, last } = fact
   const highest = replay.findHighestCommit(step)

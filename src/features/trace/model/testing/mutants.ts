@@ -12,51 +12,47 @@ export interface RaftMutant {
 
 /** The mutations, keyed by source file. */
 const IN: Readonly<Record<string, readonly (readonly [name: string, from: string, to: string])[]>> = {
-  'election/ballot.ts': [
+  'election/request-vote.ts': [
     [
       'a vote compares only lengths',
-      'theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)',
-      'theirs.index < mine.index',
+      'lastLogTerm > lastTerm(log) || (lastLogTerm === lastTerm(log) && lastLogIndex >= lastIndex(log))',
+      'lastLogIndex >= lastIndex(log)',
     ],
+    ['a vote compares only terms', ' && lastLogIndex >= lastIndex(log))', ')'],
     [
-      'a vote compares only terms',
-      'theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)',
-      'theirs.term < mine.term',
+      'a vote wants both to be behind',
+      'lastLogTerm > lastTerm(log) || (lastLogTerm === lastTerm(log) &&',
+      'lastLogTerm >= lastTerm(log) || (',
     ],
-    ['a vote wants both to be behind', 'theirs.term < mine.term || (', 'theirs.term < mine.term && ('],
-    ['a log may be shorter by one', 'theirs.index < mine.index)', 'theirs.index < mine.index - 1)'],
+    ['a log may be shorter by one', 'lastLogIndex >= lastIndex(log)', 'lastLogIndex >= lastIndex(log) - 1'],
     [
       'a vote compares what is committed',
-      'mine: { index: lastIndex(server.log), term',
-      'mine: { index: server.commitIndex, term',
+      'lastLogIndex >= lastIndex(log)',
+      'lastLogIndex >= server.commitIndex',
     ],
-    ['a second vote in a term', 'isTaken = votedFor !== null', 'isTaken = false'],
+    ['a second vote in a term', 'hasVoted = server.votedFor !== null &&', 'hasVoted = false &&'],
+    [
+      'only a candidate keeps its vote',
+      'server.votedFor !== request.candidateId',
+      'server.votedFor === server.id',
+    ],
+    [
+      'a vote in the last term',
+      'request.term < server.currentTerm\n',
+      'request.term < server.currentTerm - 1\n',
+    ],
+    ['a vote is not written down', 'server.votedFor = candidate\n', '{}\n'],
+    ['a vote is not saved', 'context.out.persist(server)', '{}'],
   ],
   'election/election.ts': [
-    [
-      'any second candidate counts as the first',
-      'votedFor === request.candidateId ? null : votedFor',
-      'null',
-    ],
-    ['a vote in the last term', 'request.term < currentTerm\n', 'request.term < currentTerm - 1\n'],
-    ['a vote is not written down', 'server.votedFor = candidate\n', '{}\n'],
-    [
-      'a vote is not saved',
-      'server.votedFor = candidate\n  context.out.persist(server)',
-      'server.votedFor = candidate',
-    ],
-    ['a candidate keeps its term', 'nextTerm(currentTerm)', 'currentTerm'],
-    [
-      'a candidacy is not saved',
-      'server.leaderId = null\n  context.out.persist(server)',
-      'server.leaderId = null',
-    ],
+    ['a candidate keeps its term', 'nextTerm(server.currentTerm)', 'server.currentTerm'],
+    ['a candidacy is not saved', 'out.persist(server)', '{}'],
     ['votes of the last election stay', 'resetPeers(server)', '{}'],
-    ['a refusal counts as a vote', "reply.voteGranted ? 'granted' : 'refused'", "'granted'"],
+    ['a refusal counts as a vote', "voteGranted ? 'granted' : 'refused'", "'granted'"],
     [
       'a candidate claims a longer log',
       'lastLogIndex: lastIndex(server.log)',
-      'lastLogIndex: (lastIndex(server.log) + 1) as ReturnType<typeof lastIndex>',
+      'lastLogIndex: lastIndex(server.log) + 1',
     ],
     [
       'a candidate claims a newer log',
@@ -66,33 +62,26 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   ],
   'model/configuration.ts': [
     ['half of the servers is a majority', 'Math.floor(set.length / 2) + 1', 'Math.ceil(set.length / 2)'],
-    [
-      'a candidate counts itself twice',
-      'let count = 0\n  for (const id of set) if (agrees',
-      'let count = 1\n  for (const id of set) if (agrees',
-    ],
-    [
-      'an entry is committed with one copy too few',
-      'quorumSize(set, shortfall) - 1]',
-      'quorumSize(set, shortfall + 1) - 1]',
-    ],
+    ['a candidate counts itself twice', 'set.filter(agrees).length', 'set.filter(agrees).length + 1'],
+    ['an entry is committed with one copy too few', '[size(set) - 1]', '[Math.max(0, size(set) - 2)]'],
   ],
+  'model/majority.ts': [['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0']],
   'election/terms.ts': [
-    ['a server follows lower terms', 'message.term > was', 'message.term !== was'],
+    [
+      'a server follows lower terms',
+      'message.term > server.currentTerm',
+      'message.term !== server.currentTerm',
+    ],
     [
       'a leader stays leader in a higher term',
-      "server.role = 'follower'\n  if (!wasLeader) return",
-      'if (!wasLeader) return',
+      "server.role = 'follower'\n  if (wasLeader)",
+      'if (wasLeader)',
     ],
-    [
-      'a higher term is not saved',
-      'server.leaderId = null\n  context.out.persist(server)',
-      'server.leaderId = null',
-    ],
+    ['a higher term is not saved', 'context.out.persist(server)', '{}'],
     [
       'terms of answers are ignored',
-      "message.kind === 'PreVote'",
-      "message.kind.endsWith('Reply') || message.kind === 'PreVote'",
+      'if (!isHigher) return',
+      "if (!isHigher || message.kind.endsWith('Reply')) return",
     ],
   ],
   'replication/append-entries.ts': [
@@ -101,75 +90,63 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'request.term < server.currentTerm\n',
       'request.term < server.currentTerm - 1\n',
     ],
-    ['entries after an older one', 'mine !== prevLogTerm', 'mine > prevLogTerm'],
-    ['entries after a newer one', 'mine !== prevLogTerm', 'mine < prevLogTerm'],
-    ['entries after a gap', "return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }", 'return null'],
-    ['entries are kept by length', '(index >= log.base && termAt(log, index) !== term)', 'false'],
+    ['entries after an older one', '=== prevLogTerm', '<= prevLogTerm'],
+    ['entries after a newer one', '=== prevLogTerm', '>= prevLogTerm'],
+    ['entries after a gap', 'prevLogIndex <= lastIndex(log) &&', 'prevLogIndex > lastIndex(log) ||'],
+    ['entries are kept by length', 'termAt(log, index) !== term', 'false'],
     ['entries are kept by term alone', 'termAt(log, index) !== term', 'termAt(log, index) > term'],
     [
       'a conflict erases one entry too few',
-      'eraseConflictingEntries(server, request, from, context)',
-      'eraseConflictingEntries(server, request, logIndex(Math.min(from + 1, server.log.length)), context)',
+      'conflict.index, context)',
+      'Math.min(conflict.index + 1, log.length), context)',
     ],
-    [
-      'entries are not saved',
-      'appendToLog(server.log, entry)\n  }\n  out.persist(server)',
-      'appendToLog(server.log, entry)\n  }',
-    ],
-    [
-      'commitIndex runs to the end of the log',
-      'learnCommitIndex(server, request, vouched, context)',
-      'learnCommitIndex(server, request, lastIndex(server.log), context)',
-    ],
-    [
-      'a refused request is answered with success',
-      'refuse(server, request, why, conflictOf(server, why), context)',
-      'reply(server, request, true, null, context)',
-    ],
-  ],
-  'replication/injected-append-bugs.ts': [
     [
       'a heartbeat erases what follows',
-      'last === log.length || !triggerBugIfEnabled',
-      'last === log.length || triggerBugIfEnabled',
+      'if (conflict === undefined) return',
+      'const last = Math.max(indexOfLastNewEntry(request), log.base)\n  if (conflict === undefined) return last < log.length ? deleteEntriesFrom(server, request, last + 1, context) :',
+    ],
+    ['entries are not saved', 'context.out.persist(server)', '{}'],
+    [
+      'a refused request is answered with success',
+      'reply(server, request, false, hint, context)',
+      'reply(server, request, true, null, context)',
+    ],
+    [
+      'commitIndex follows leaderCommit alone',
+      'request.leaderCommit, indexOfLastNewEntry(request)',
+      'request.leaderCommit, server.log.length',
+    ],
+    [
+      'commitIndex follows the entries alone',
+      'request.leaderCommit, indexOfLastNewEntry(request)',
+      'indexOfLastNewEntry(request)',
+    ],
+    [
+      'commitIndex is the greater of both',
+      'request.leaderCommit, indexOfLastNewEntry(request)',
+      'Math.max(request.leaderCommit, indexOfLastNewEntry(request)), server.log.length',
     ],
   ],
   'replication/commit.ts': [
-    [
-      'commitIndex follows leaderCommit alone',
-      'Math.min(leaderCommit, vouched)',
-      'Math.min(leaderCommit, server.log.length)',
-    ],
-    ['commitIndex follows the entries alone', 'Math.min(leaderCommit, vouched)', 'vouched'],
-    [
-      'commitIndex is the greater of both',
-      'Math.min(leaderCommit, vouched)',
-      'Math.min(Math.max(leaderCommit, vouched), server.log.length)',
-    ],
-    [
-      'a leader commits what it has',
-      'const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))',
-      'const index = logIndex(server.log.length)',
-    ],
-    ['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0'],
-    ['old entries are counted', 'entryTerm !== null && entryTerm !== term', 'false'],
+    ['a leader commits what it has', 'highestOnMajority(server, matchIndexOf, context)', 'server.log.length'],
+    ['old entries are counted', 'termAt(server.log, n) === server.currentTerm', 'true'],
     [
       'one entry too many is applied',
-      'lastIndex(server.log) : commitIndex',
-      'lastIndex(server.log) : logIndex(Math.min(server.log.length, commitIndex + 1))',
+      'if (server.commitIndex > server.lastApplied) applyUpTo(server, server.commitIndex,',
+      'const last = Math.min(server.log.length, server.commitIndex + 1)\n  if (last > server.lastApplied) applyUpTo(server, last,',
     ],
   ],
-  'replication/replication.ts': [
+  'replication/append-replies.ts': [
     [
       'a success vouches for the whole log',
-      'advanceMatchIndex(peer, to)',
-      'advanceMatchIndex(peer, lastIndex(log))',
+      'advanceMatchIndex(follower, index)',
+      'advanceMatchIndex(follower, lastIndex(server.log))',
     ],
     ['matchIndex is one too high', 'peer.matchIndex = to\n', 'peer.matchIndex = logIndex(to + 1)\n'],
     [
       'matchIndex follows refusals',
-      "resetPipeline(server, peer, 'Refused'",
-      "peer.matchIndex = logIndex(prevLogIndex)\n  resetPipeline(server, peer, 'Refused'",
+      'const backUp =',
+      'follower.matchIndex = reply.prevLogIndex\n  const backUp =',
     ],
   ],
   'replication/send-entries.ts': [
@@ -194,21 +171,25 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/install-snapshot.ts': [
     [
       'a stale snapshot is installed',
-      'isObsolete = lastIncludedIndex <= commitIndex',
-      'isObsolete = lastIncludedIndex <= server.log.base',
+      'request.lastIncludedIndex <= server.commitIndex',
+      'request.lastIncludedIndex <= server.log.base',
     ],
-    ['entries stay whatever the snapshot ends with', 'ownTerm === lastIncludedTerm', 'isInLog'],
-    ['a snapshot of a deposed leader', 'request.term < mine\n', 'request.term < mine - 1\n'],
+    ['entries stay whatever the snapshot ends with', ') === snapshot.lastIncludedTerm', ') !== null'],
+    [
+      'a snapshot of a deposed leader',
+      'request.term < server.currentTerm\n',
+      'request.term < server.currentTerm - 1\n',
+    ],
     [
       'a snapshot gets the present term',
-      'emptyLogAfterSnapshot(index, term)',
-      'emptyLogAfterSnapshot(index, server.currentTerm)',
+      'snapshot.lastIncludedIndex, snapshot.lastIncludedTerm)',
+      'snapshot.lastIncludedIndex, server.currentTerm)',
     ],
   ],
   'replication/compaction.ts': [
     [
       'a snapshot holds one entry more than is applied',
-      'server.snapshot = createSnapshot(server)',
+      'server.snapshot = context.steps.createSnapshot(server, context)',
       'server.snapshot = createSnapshot({ ...server, lastApplied: logIndex(Math.min(log.length, lastApplied + 1)) }); compactLogTo(log, server.snapshot.lastIncludedIndex)',
     ],
   ],

@@ -1,9 +1,8 @@
 import type { Micros, Term } from '#core/base/ids.ts'
-import { NO_BROKEN_RULES } from '#core/raft/model/breakable-rules.ts'
+import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
 import { copyLog, type Log, type LogEntry, lastIndex, termAt } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { copyServer, type RaftPeerState, type Server } from '#core/raft/model/server.ts'
-import type { RaftSettings } from '#core/raft/model/settings.ts'
 import { type ServerInput, stepServer } from '#core/raft/step.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
@@ -131,13 +130,13 @@ export class MutationTestOracle extends InMemoryTraceWriter {
       server.log = copyLog(right.disk.log)
     } else if (server.currentTerm === right.server.currentTerm && server.role === right.server.role)
       server.peers = server.peers.map((peer) => knownRightly(peer, right.server.peers))
-    const { settings: all, now } = this.simulated
-    const settings: RaftSettings = { ...all, ...NO_BROKEN_RULES }
+    const { settings, now } = this.simulated
     let disk: Right['disk'] | null = null
     try {
       stepServer(server, input, {
         now: simulationTimeToHostClock(host.clock, now),
         settings,
+        steps: CORRECT_STEPS,
         electionTimeout: () => settings.electionTimeoutMin as Micros,
         out: {
           send: (message) => sent.push(message),

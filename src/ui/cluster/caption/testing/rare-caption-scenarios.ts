@@ -77,11 +77,6 @@ const ELECTIONS = {
     [1, timeOut(1), crash(2)],
     [310, restart(2)],
   ),
-  'a transfer that holds off no commands is abandoned': shortRun(
-    { settings: { acceptCommandsDuringTransfer: true } },
-    ELECT_S1,
-    [50, crash(2), transfer(1, 2)],
-  ),
   'a leader hears only one follower': shortRun({ servers: 4, settings: { checkQuorum: true } }, ELECT_S1, [
     50,
     crash(3),

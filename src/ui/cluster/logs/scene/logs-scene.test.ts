@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { REPLICATION_DEMONSTRATIONS } from '#content/algorithm/demonstrations/replication.ts'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
+import { REPLICATION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/replication.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -30,7 +31,7 @@ const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 2, full: 15, long: 60 }))
 const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
 const DEMONSTRATION_IDS = byTestSize({
   quick: ['append-duplicates', 'commit-past-last-new-entry', 'count-minority', 'match-own-last-index'],
-  full: Object.keys(REPLICATION_DEMONSTRATIONS),
+  full: BUG_IDS.filter((id) => id in REPLICATION_BUG_DESCRIPTIONS).map(formatBugName),
 })
 const BROKEN_RUNS = DEMONSTRATION_RUNS.filter(({ id }) => DEMONSTRATION_IDS.includes(id)).map(
   ({ id, scenario }) => ({ name: id, scenario }),

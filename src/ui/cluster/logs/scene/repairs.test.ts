@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
 
+import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
 import {
-  buildScenario,
-  buildScenarioViewState,
   expireElectionTimer,
   initialDiskState,
   scriptItemAtMs,
-} from '#core/scenario/script-builders.ts'
+} from '#core/simulation/model/script-builders.ts'
 import { buildRunScene, libraryRun, playRun, WATCH_STEP_MS, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 

@@ -1,7 +1,7 @@
 // What a server is counting toward a majority, and how one count gives way to the next.
 
 import type { ServerId } from '#core/base/ids.ts'
-import { majoritySize } from '#core/raft/model/configuration.ts'
+import { quorumSize } from '#core/bugs/bugs.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -52,7 +52,7 @@ export function countTowardMajority(
     voters: set.length,
     granted: set.filter((voter) => granted.includes(voter)).length,
     refused: set.filter((voter) => refused.includes(voter)).length,
-    needed: Math.max(1, majoritySize(set) - Number(settings.countMinority)),
+    needed: quorumSize(set, settings),
     term: server.currentTerm,
   }))
   return { count: { of, tallies }, opacity }
@@ -70,7 +70,7 @@ function followCandidate(server: ServerViewModel, own: readonly RecentFact[]): S
   const voted = (vote: string) => peers.filter((peer) => peer.vote === vote).map((peer) => peer.id)
   // A candidate's own vote counts only once it is on disk.
   const isOwnPending = role === 'candidate' && writing !== null && writing.durableTerm < currentTerm
-  const granted = isOwnPending ? voted('granted') : [id, ...voted('granted')]
+  const granted = isOwnPending || server.lacksOwnVote ? voted('granted') : [id, ...voted('granted')]
   const start = own.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
   // A fired timer has already used up part of the transition.
   const speed = start !== undefined && isForcedTimeout(start.fact) ? 1 : 2

@@ -2,7 +2,7 @@
 
 import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
-import type { RaftFact } from '#core/raft/model/facts.ts'
+import type { ServerFact } from '#core/bugs/bugs.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../layout/glyph-metrics.ts'
@@ -107,7 +107,7 @@ function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
 const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 
 /** Returns a copy of the space in which the start of the way of a decision's reply is taken. */
-function keepReplyClear(space: LabelSpace, fact: RaftFact): LabelSpace {
+function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   const to = 'candidate' in fact ? fact.candidate : fact.kind === 'AppendRefused' ? fact.leader : null
   if (to === null) return space
   const size = { width: 1.7 * space.layout.fontSize, height: 1.7 * space.layout.fontSize }

@@ -1,7 +1,6 @@
 // Checks what the ring claims against a second simulation of the same run. The oracle reads only the servers'
 // state and the messages, never the facts that the scene is built from.
 import { expect, test } from 'vitest'
-import { ELECTION_DEMONSTRATIONS } from '#content/algorithm/demonstrations/elections.ts'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
@@ -9,6 +8,7 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts'
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
+import { ELECTION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
@@ -144,7 +144,9 @@ class RingOracle {
   private checkPreVoteWon(was: Server, voter: ServerId, card: Label | undefined): void {
     const { voters, next } = currentConfiguration(was)
     const agrees = (id: ServerId) =>
-      id === was.id || id === voter || was.peers.some((peer) => peer.id === id && peer.vote === 'granted')
+      (id === was.id && was.hasOwnVote) ||
+      id === voter ||
+      was.peers.some((peer) => peer.id === id && peer.vote === 'granted')
     const isMajority = [voters, next ?? voters].every((set) => 2 * set.filter(agrees).length > set.length)
     if (!read(card).startsWith('a majority')) return
     expect(isMajority).toBe(true)
@@ -260,11 +262,7 @@ test.for(byTestSize({ quick: ['slow-disks'], full: OTHER_SCENARIOS }))(
   },
 )
 
-/** The oracle knows neither of these ways to count votes. */
-const MISCOUNTS = ['count-minority', 'keep-old-votes']
-const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(
-  ({ id }) => id in ELECTION_DEMONSTRATIONS && !MISCOUNTS.includes(id),
-)
+const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in ELECTION_BUG_DESCRIPTIONS)
 
 test.for(ELECTION_RUNS)('they agree in the demonstration of $id', { tags: 'sized' }, ({ scenario }) => {
   expect.hasAssertions()

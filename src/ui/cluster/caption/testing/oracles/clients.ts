@@ -170,11 +170,7 @@ export const READ_ORACLES: Oracles = {
       return { client, result: { command: { kind: 'Get', key }, result }, index: e.is.lastApplied }
     }),
   needsNoConfirmation: (e) => listConfirmations(e).some(({ length }) => length === 0),
-  othersConfirmed: (e) =>
-    !e.settings.ignoreTermsInReplies &&
-    listConfirmations(e).map((servers) => servers.length > 0 && { servers }),
-  didNotCheckReplies: (e) =>
-    e.settings.ignoreTermsInReplies && listConfirmations(e).map((servers) => ({ servers })),
+  othersConfirmed: (e) => listConfirmations(e).map((servers) => servers.length > 0 && { servers }),
   confirmedLeadership: (e) =>
     listConfirmations(e).some(
       (servers) => countsMinority(e) || isMajority(e.is, (id) => id === e.id || servers.includes(id)),

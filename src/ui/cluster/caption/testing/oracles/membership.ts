@@ -84,14 +84,11 @@ const describeLaggingTarget = ({ is }: Evidence) =>
 
 /** Oracles for leadership transfer. */
 export const TRANSFER_ORACLES: Oracles = {
-  startedTransfer: (e) => !e.settings.acceptCommandsDuringTransfer && describeNewTransfer(e),
-  startedOpenTransfer: (e) => e.settings.acceptCommandsDuringTransfer && describeNewTransfer(e),
-  holdsOffCommands: (e) => e.current.transfer !== null && !e.settings.acceptCommandsDuringTransfer,
-  acceptsDuringTransfer: (e) => e.current.transfer !== null && e.settings.acceptCommandsDuringTransfer,
+  startedTransfer: describeNewTransfer,
+  holdsOffCommands: (e) => e.current.transfer !== null,
   isTransferring: ({ current: { transfer } }) => transfer && { target: transfer.to },
   transferIsUnderWay: ({ was: { transfer } }) => transfer && { target: transfer.to },
   targetIsBehind: (e) => e.is.transfer?.told === false && describeLaggingTarget(e),
-  targetLacksEntries: describeLaggingTarget,
   targetCountsAsCaughtUp: ({ is }) =>
     is.transfer &&
     (peerOf(is, is.transfer.to)?.matchIndex ?? -1) >= is.log.length && { target: is.transfer.to },

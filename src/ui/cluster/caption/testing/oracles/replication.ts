@@ -133,7 +133,7 @@ export const FOLLOWER_ORACLES: Oracles = {
   appendedEntries(e) {
     const request = findAccepted(e)
     const first = request?.entries.find(
-      ({ index, term }) => !isCoveredBySnapshot(e, index) && e.termIn(e.was, index) !== term,
+      ({ index, term }) => index >= e.was.log.base && e.termIn(e.was, index) !== term,
     )
     return (
       request && first && { leader: request.from, entries: { first: first.index, last: e.is.log.length } }
@@ -332,11 +332,7 @@ function hadEntries(e: Evidence) {
 
 function hadTerms(e: Evidence) {
   const request = findAccepted(e)
-  if (
-    !request?.entries.every(
-      ({ index, term }) => isCoveredBySnapshot(e, index) || e.termIn(e.was, index) === term,
-    )
-  )
+  if (!request?.entries.every(({ index, term }) => index < e.was.log.base || e.termIn(e.was, index) === term))
     return false
   const described = describeEntries(request)
   return described && { leader: request.from, entries: described.entries }
@@ -344,7 +340,3 @@ function hadTerms(e: Evidence) {
 
 const findFirstDeleted = (e: Evidence) =>
   range(e.was.log.base + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))
-
-/** Whether the snapshot stands in for the log at `index`. At its last index, it overrules only a wrongly kept entry. */
-const isCoveredBySnapshot = ({ was, settings }: Evidence, index: number): boolean =>
-  index < was.log.base || (index === was.log.base && settings.matchSnapshotByIndex)

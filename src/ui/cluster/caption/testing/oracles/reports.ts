@@ -1,4 +1,4 @@
-import { BREAKABLE_RULES } from '#core/raft/model/breakable-rules.ts'
+import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { InvariantViolation } from '#core/raft/model/facts.ts'
 import type { BrokenAssumption, Fact } from '#core/simulation/model/facts.ts'
 import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
@@ -10,10 +10,9 @@ import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
  */
 export const REPORT_ORACLES: Oracles<Fact> = {
   ...Object.fromEntries(
-    BREAKABLE_RULES.map((rule) => [rule, (fact: Fact) => fact.kind === 'RuleBroken' && fact.broken === rule]),
+    BUG_IDS.map((rule) => [rule, (fact: Fact) => fact.kind === 'RuleBroken' && fact.broken === rule]),
   ),
   twoLeaders: violation('TwoLeaders', ({ term, other }) => ({ term, other })),
-  leaderOverwrites: violation('LeaderOverwrites', ({ term, index }) => ({ term, index })),
   commitMovesBack: violation('CommitMovesBack', ({ from, to }) => ({ from, to })),
   vouchesForMore: violation('VouchesForMore', ({ follower, vouched, lastIndex }) => ({
     follower,

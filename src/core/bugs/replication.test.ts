@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { logIndex, millis } from '../../base/ids.ts'
-import { runChecked } from '../../check/testing/checked-run.ts'
-import { initialDiskState } from '../../scenario/script-builders.ts'
-import type { Settings } from '../../simulation/model/settings.ts'
+import { logIndex, millis } from '../base/ids.ts'
+import { runChecked } from '../check/testing/checked-run.ts'
+import { initialDiskState } from '../simulation/model/script-builders.ts'
+import type { Settings } from '../simulation/model/settings.ts'
 import {
   type Act,
   change,
@@ -11,7 +11,7 @@ import {
   put,
   shortRun,
   timeOut,
-} from '../../simulation/testing/short-scripts.ts'
+} from '../simulation/testing/short-scripts.ts'
 
 const delay = (from: number, to: number, n: number, ms: number): Act => ({
   kind: 'Delay',

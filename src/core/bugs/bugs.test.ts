@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
-import { BREAKABLE_RULES, type BreakableRule } from './model/breakable-rules.ts'
-import { BASIC_RAFT_SETTINGS } from './model/settings.ts'
-import { acknowledgeEntries } from './testing/membership-fixtures.ts'
+import { acknowledgeEntries } from '../raft/testing/membership-fixtures.ts'
 import {
   buildAppendEntries,
   buildAppendEntriesReply,
   buildClientRequest,
   buildPreVote,
-  buildPreVoteReply,
   buildRequestVote,
   buildRequestVoteReply,
   createCandidateBench,
@@ -16,19 +13,21 @@ import {
   createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
-} from './testing/server-test-bench.ts'
+} from '../raft/testing/server-test-bench.ts'
 import {
   buildInstallSnapshot,
   buildInstallSnapshotReply,
   createSnapshotSenderBench,
   lastMessageSentToServer2,
-} from './testing/snapshot-fixtures.ts'
+} from '../raft/testing/snapshot-fixtures.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
+import { BUG_IDS, type BugId } from './bugs.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
 
 /** A situation in which a server behaves differently depending on whether a rule is broken. */
 interface Case {
-  readonly rule: BreakableRule
+  readonly rule: BugId
   readonly section: string
   readonly name: string
   readonly play: (settings: Settings) => ServerTestBench
@@ -253,34 +252,6 @@ const cases: readonly Case[] = [
     expected: [[false], [true]],
   },
   {
-    rule: 'ignoreSnapshotBoundary',
-    section: '§7',
-    name: 'entries are appended to a snapshot that ends in another term',
-    play: (settings) => compacted(settings).receive(buildAppendEntries({ term: 5, log: '1125', prev: 3 })),
-    observe: (bench) => bench.log,
-    expected: ['', '5'],
-  },
-  {
-    rule: 'ignoreSnapshotBoundary',
-    section: '§7',
-    name: 'a conflicting suffix survives a snapshot install',
-    play: (settings) =>
-      createFollowerBench({ term: 4, log: '1122', settings }).receive(buildInstallSnapshot({ log: '113' })),
-    observe: (bench) => bench.log,
-    expected: ['', '2'],
-  },
-  {
-    rule: 'matchSnapshotByIndex',
-    section: '§7',
-    name: 'the request that follows a snapshot is refused',
-    play: (settings) =>
-      createFollowerBench({ term: 4, log: '1122', settings })
-        .receive(buildInstallSnapshot({ log: '113' }))
-        .receive(buildAppendEntries({ term: 7, log: '1137', prev: 3 })),
-    observe: (bench) => bench.log,
-    expected: ['7', '2'],
-  },
-  {
     rule: 'acceptStaleSnapshot',
     section: '§7',
     name: 'a stale snapshot rolls the server back',
@@ -304,41 +275,9 @@ const cases: readonly Case[] = [
     expected: ['7', ''],
   },
   {
-    rule: 'keepOldVotes',
-    section: '§5.2',
-    name: 'the vote of one term counts in the next',
-    play: (settings) =>
-      createCandidateBench({ servers: 5, term: 2, settings })
-        .receive(buildRequestVoteReply({ from: 2, term: 2 }))
-        .step({ kind: 'ElectionTimeout' })
-        .receive(buildRequestVoteReply({ from: 3, term: 3 })),
-    observe: ({ server }) => [server.currentTerm, server.role],
-    expected: [
-      [3, 'candidate'],
-      [3, 'leader'],
-    ],
-  },
-  {
-    rule: 'keepOldVotes',
-    section: '§5.2',
-    name: 'old votes survive a pre-vote (Thesis §9.6)',
-    play: (settings) =>
-      createCandidateBench({ servers: 5, term: 2, settings: { preVote: true, ...settings } })
-        .receive(buildRequestVoteReply({ from: 2, term: 2 }))
-        .step({ kind: 'ElectionTimeout' })
-        .step({ kind: 'ElectionTimeout' })
-        .receive(...[4, 5].map((from) => buildPreVoteReply({ from, term: 2 })))
-        .receive(buildRequestVoteReply({ from: 3, term: 3 })),
-    observe: ({ server }) => [server.currentTerm, server.role],
-    expected: [
-      [3, 'candidate'],
-      [3, 'leader'],
-    ],
-  },
-  {
     rule: 'ignoreTermsInReplies',
     section: '§5.1',
-    name: 'a leader stays in its term, and the reply confirms its read (Thesis §6.4)',
+    name: 'a leader stays in its term, but the reply does not confirm its read (Thesis §6.4)',
     play: readWithHigherTermReply,
     observe: (bench) => [
       bench.server.role,
@@ -347,7 +286,7 @@ const cases: readonly Case[] = [
     ],
     expected: [
       ['follower', 5, 0],
-      ['leader', 3, 1],
+      ['leader', 3, 0],
     ],
   },
   {
@@ -449,7 +388,7 @@ describe('a broken rule has no effect where it does not apply', () => {
 })
 
 it('every rule is intact by default', () => {
-  for (const rule of BREAKABLE_RULES) expect(BASIC_RAFT_SETTINGS[rule]).toBe(false)
+  for (const rule of BUG_IDS) expect(BASIC_CLUSTER_SETTINGS[rule]).toBe(false)
 })
 
 it('truncateAlways erases committed entries without throwing, so that the checker can report it', () => {

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { BreakableRule } from './model/breakable-rules.ts'
 import {
   acknowledgeEntries,
   buildChangeMembersRequest,
   buildClusterConfiguration,
   buildConfigurationAppendEntries,
   createEstablishedLeaderBench,
-} from './testing/membership-fixtures.ts'
+} from '../raft/testing/membership-fixtures.ts'
 import {
   buildAppendEntries,
   buildClientRequest,
@@ -18,14 +17,15 @@ import {
   createLeaderBench,
   createPreCandidateBench,
   type TestServerOptions,
-} from './testing/server-test-bench.ts'
+} from '../raft/testing/server-test-bench.ts'
+import type { BugId } from './bugs.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
 
 const get = buildClientRequest(7, { kind: 'Get', key: 'x' })
 
 describe('facts stay accurate when a rule is broken', () => {
-  const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BreakableRule[]][] = [
+  const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BugId[]][] = [
     ['a second vote', { voteTwice: true }, { votedFor: 2 }, ['voteTwice']],
     ['a vote for a log behind', { voteWithoutComparing: true }, { log: '11' }, ['voteWithoutComparing']],
     [

@@ -1,0 +1,144 @@
+import { CORRECT_STEPS, type RaftSteps } from '../raft/correct-steps.ts'
+import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
+import type { RuleId, RuleReporter } from '../raft/model/rules.ts'
+import type { Server } from '../raft/model/server.ts'
+import type { RaftSettings } from '../raft/model/settings.ts'
+import { type ServerInput, stepServer } from '../raft/step.ts'
+import type { AmendedFact } from './amended-facts.ts'
+import type { BugReporter, Patch } from './bug.ts'
+import { BUG_IDS, type BugId, type BugSettings, type ServerFact } from './bugs.ts'
+import { BUG_DEFINITIONS } from './definitions.ts'
+import { UNSAFE_SETTING_PATCHES } from './unsafe-settings.ts'
+
+/** The environment of a server whose settings may turn on bugs. */
+export interface ContextWithBugs extends RaftContext {
+  /** Never change this object: the table of steps is cached by it. */
+  readonly settings: RaftSettings & BugSettings
+  readonly out: RaftEffects & { fact(fact: ServerFact): void }
+}
+
+/**
+ * Like `stepServer`, but with the bugs and unsafe values in `context.settings` in effect. Without any, it is
+ * `stepServer`.
+ */
+export function stepServerWithBugs(server: Server, input: ServerInput, context: ContextWithBugs): void {
+  const { steps, patches } = patchesFor(context.settings)
+  if (patches.length === 0) return stepServer(server, input, context)
+
+  const transition = new Transition(server, patches, context)
+  const patched: PatchedContext = {
+    now: context.now,
+    settings: context.settings,
+    wasStateEdited: context.wasStateEdited ?? false,
+    electionTimeout: () => context.electionTimeout(),
+    steps,
+    out: { ...context.out, fact: (fact) => transition.emit(fact) },
+    rules: context.rules && transition,
+    transition,
+  }
+  try {
+    stepServer(server, input, patched)
+  } finally {
+    transition.flushReports()
+  }
+}
+
+/** Returns the steps that servers with these settings take. */
+export const stepsFor = (settings: ContextWithBugs['settings']): RaftSteps => patchesFor(settings).steps
+
+/** A patch, with the key of the setting that turns it on. */
+type NamedPatch = readonly [key: string, patch: Patch]
+
+const cache = new WeakMap<object, { readonly steps: RaftSteps; readonly patches: readonly NamedPatch[] }>()
+
+function patchesFor(settings: ContextWithBugs['settings']) {
+  const cached = cache.get(settings)
+  if (cached !== undefined) return cached
+  const patches = [
+    ...UNSAFE_SETTING_PATCHES.filter(({ isOn }) => isOn(settings)).map(
+      (patch): NamedPatch => [patch.key, patch],
+    ),
+    ...BUG_IDS.filter((id) => settings[id]).map((id): NamedPatch => [id, BUG_DEFINITIONS[id]]),
+  ]
+  let steps: RaftSteps = CORRECT_STEPS
+  for (const [key, { override }] of patches.toReversed())
+    steps = { ...steps, ...override(steps, createReporter(key)) }
+  cache.set(settings, { steps, patches })
+  return { steps, patches }
+}
+
+/** The context that the core hands back to a replaced step. `transition` is `null` while reports are silenced. */
+interface PatchedContext extends RaftContext {
+  readonly transition: Transition | null
+}
+
+const createReporter = (key: string): BugReporter => ({
+  breaksLast(context) {
+    ;(context as PatchedContext).transition?.breakLast(key)
+    return true
+  },
+  breaksNext(rule, context, values) {
+    ;(context as PatchedContext).transition?.breakNext(key, rule, values)
+    return true
+  },
+  silence: (context): PatchedContext => ({ ...context, rules: undefined, transition: null }),
+})
+
+type Report = Parameters<RuleReporter['report']>
+
+/** The mistakes that a server makes while it handles one input. It holds the rule reports back, to mark them. */
+class Transition implements RuleReporter {
+  private readonly mistakes = new Set<string>()
+  private readonly reports: Report[] = []
+  private readonly marks = new Map<RuleId, { readonly key: string; readonly values: object | undefined }>()
+  private readonly server: Server
+  private readonly patches: readonly NamedPatch[]
+  private readonly context: ContextWithBugs
+
+  constructor(server: Server, patches: readonly NamedPatch[], context: ContextWithBugs) {
+    this.server = server
+    this.patches = patches
+    this.context = context
+  }
+
+  emit(fact: AmendedFact): void {
+    let amended = fact
+    for (const [key, { amendFact }] of this.patches)
+      amended = amendFact?.(amended, this.mistakes.has(key), this.server) ?? amended
+    this.context.out.fact(amended)
+  }
+
+  report(...[rule, tookEffect, values]: Report): void {
+    const mark = this.marks.get(rule)
+    this.marks.delete(rule)
+    this.reports.push([rule, tookEffect, { ...values, ...mark?.values }, mark?.key])
+  }
+
+  breakLast(key: string): void {
+    this.recordMistake(key)
+    const last = this.reports.at(-1)
+    if (last !== undefined) last[3] = key
+  }
+
+  breakNext(key: string, rule: RuleId, values: object | undefined): void {
+    this.recordMistake(key)
+    this.marks.set(rule, { key, values: { ...values, ...this.marks.get(rule)?.values } })
+  }
+
+  flushReports(): void {
+    for (const report of this.reports) this.context.rules?.report(...report)
+  }
+
+  /** An unsafe setting is a mode that the user chose, so unlike a bug, it has no fact. */
+  private recordMistake(key: string): void {
+    this.mistakes.add(key)
+    if (!(key in BUG_DEFINITIONS)) return
+    const broken = key as BugId
+    this.context.out.fact({
+      kind: 'RuleBroken',
+      server: this.server.id,
+      rule: BUG_DEFINITIONS[broken].section,
+      broken,
+    })
+  }
+}

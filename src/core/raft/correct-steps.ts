@@ -1,0 +1,126 @@
+import { findReasonToRefuseChange, mustHoldChange } from './clients/change-members.ts'
+import { appendCommand, redirectClient } from './clients/clients.ts'
+import { acceptFollowerRead, awaitReadIndex } from './clients/follower-reads.ts'
+import { answerUnderLease, confirmLeadership, mustHoldRead, onReadRequest } from './clients/reads.ts'
+import { shouldDisregardVoteRequest, stepDownWithoutQuorum } from './election/check-quorum.ts'
+import { findReasonToIgnoreVote, incrementTerm, voteForSelf } from './election/election.ts'
+import { campaign } from './election/election-timeout.ts'
+import { onRestart } from './election/election-timer.ts'
+import { initializeProgress } from './election/leadership.ts'
+import {
+  hasVotedForAnother,
+  isCandidateStale,
+  isLogUpToDate,
+  recordVote,
+  refuseVote,
+} from './election/request-vote.ts'
+import { adoptHigherTerm, convertToFollower, yieldToLeader } from './election/terms.ts'
+import { abandonLeadershipTransfer, giveUpLease, onTimeoutNow } from './election/transfer.ts'
+import { majoritySize } from './model/configuration.ts'
+import { hasMajority } from './model/majority.ts'
+import {
+  appendNewEntries,
+  containsPreviousEntry,
+  deleteConflictingEntries,
+  followLeaderCommit,
+  isLeaderStale,
+  rejectInconsistentRequest,
+} from './replication/append-entries.ts'
+import {
+  findReasonToIgnoreAppendReply,
+  ignoreAppendReply,
+  onAppendRejected,
+  onAppendSucceeded,
+  updateProgress,
+} from './replication/append-replies.ts'
+import { applyCommitted, commit, isFromCurrentTerm } from './replication/commit.ts'
+import { createSnapshot } from './replication/compaction.ts'
+import {
+  awaitMoreChunks,
+  containsLastIncludedEntry,
+  discardLog,
+  isSnapshotObsolete,
+  resetStateMachine,
+} from './replication/install-snapshot.ts'
+import { retry } from './replication/retry.ts'
+import { queueDueHeartbeats, sendEntries, startSnapshotTransfer } from './replication/send-entries.ts'
+import { resumeAfterSnapshot } from './replication/send-snapshot.ts'
+
+/**
+ * The decisions and actions that the handlers call through `context.steps`, so that a caller can replace one. Read
+ * `steps.voteForSelf(…)` as a plain call of `voteForSelf`.
+ */
+export const CORRECT_STEPS = {
+  // Figure 2, "All Servers"
+  onRestart,
+  adoptHigherTerm,
+  convertToFollower,
+  applyCommitted,
+  retry,
+  majoritySize,
+  hasMajority,
+
+  // "RequestVote RPC"
+  isCandidateStale,
+  hasVotedForAnother,
+  isLogUpToDate,
+  recordVote,
+  refuseVote,
+
+  // "AppendEntries RPC"
+  isLeaderStale,
+  containsPreviousEntry,
+  rejectInconsistentRequest,
+  deleteConflictingEntries,
+  appendNewEntries,
+  followLeaderCommit,
+
+  // "Followers" and "Candidates"
+  redirectClient,
+  campaign,
+  incrementTerm,
+  voteForSelf,
+  findReasonToIgnoreVote,
+  yieldToLeader,
+
+  // "Leaders"
+  initializeProgress,
+  queueDueHeartbeats,
+  sendEntries,
+  appendCommand,
+  findReasonToIgnoreAppendReply,
+  ignoreAppendReply,
+  onAppendSucceeded,
+  updateProgress,
+  onAppendRejected,
+  isFromCurrentTerm,
+  commit,
+
+  // Snapshots (§7; Figure 13)
+  createSnapshot,
+  startSnapshotTransfer,
+  resumeAfterSnapshot,
+  isSnapshotObsolete,
+  awaitMoreChunks,
+  containsLastIncludedEntry,
+  discardLog,
+  resetStateMachine,
+
+  // Extensions
+  shouldDisregardVoteRequest,
+  stepDownWithoutQuorum,
+  giveUpLease,
+  onTimeoutNow,
+  abandonLeadershipTransfer,
+  onReadRequest,
+  mustHoldRead,
+  answerUnderLease,
+  confirmLeadership,
+  acceptFollowerRead,
+  awaitReadIndex,
+  mustHoldChange,
+  findReasonToRefuseChange,
+}
+
+/** A table with an implementation of every step. */
+export type RaftSteps = Readonly<typeof CORRECT_STEPS>

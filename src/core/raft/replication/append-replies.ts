@@ -1,0 +1,183 @@
+// Figure 2, "Leaders": what a leader does with the reply to an AppendEntries (§5.3).
+
+import { assert } from '../../base/assert.ts'
+import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
+import { listMembers } from '../model/configuration.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import { lastIndex, lastIndexOfTerm } from '../model/log.ts'
+import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
+import type { BackUp, IgnoredAppendReplyReason } from '../model/replication-facts.ts'
+import { findPeer, getPeer, type RaftPeerState, type Server } from '../model/server.ts'
+import * as report from '../reports/replication.ts'
+import {
+  acknowledgePipelinedRpcs,
+  clearInFlightRpcs,
+  hasUnacknowledgedData,
+  recordContact,
+  resetPipeline,
+} from './pipeline.ts'
+
+/** Learns from a follower's reply how much of the log it has. Call `adoptHigherTerm` first. */
+export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
+  const { steps } = context
+  recordContact(server, reply, context)
+  const ignored = steps.findReasonToIgnoreAppendReply(server, reply, context)
+  if (ignored !== null) return steps.ignoreAppendReply(server, reply, ignored, context)
+
+  const follower = getPeer(server, reply.from)
+  stopRetryingIfAnswered(follower, reply)
+  if (reply.success) steps.onAppendSucceeded(server, follower, reply.lastVouchedIndex, context)
+  else steps.onAppendRejected(server, follower, reply, context)
+}
+
+/** If successful: update nextIndex and matchIndex for the follower, whose log matches up to `index`. */
+export function onAppendSucceeded(
+  server: Server,
+  follower: RaftPeerState,
+  index: LogIndex,
+  context: RaftContext,
+): void {
+  assertInLog(server, follower, index, context)
+  acknowledgePipelinedRpcs(server, follower, index, context)
+  context.steps.updateProgress(server, follower, index, context)
+  queueRemainingEntries(server, follower)
+}
+
+/** Raises matchIndex to `index`, and nextIndex past it. Replies can be reordered, so neither is ever lowered. */
+export function updateProgress(
+  server: Server,
+  follower: RaftPeerState,
+  index: LogIndex,
+  context: RaftContext,
+): void {
+  report.acknowledged(server, follower, index, context)
+  follower.nextIndex = logIndex(Math.max(follower.nextIndex, index + 1))
+  if (index > follower.matchIndex) advanceMatchIndex(follower, index)
+}
+
+/** If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. */
+export function onAppendRejected(
+  server: Server,
+  follower: RaftPeerState,
+  reply: AppendEntriesReply,
+  context: RaftContext,
+): void {
+  const backUp = chooseLowerNextIndex(server, follower, reply, context)
+  resetPipeline(server, follower, 'Refused', context)
+  follower.nextIndex = backUp.to
+  report.backedUp(server, follower, reply, backUp, context)
+  follower.sendReason = 'AfterRefusal'
+}
+
+/** Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs are known to match. */
+function chooseLowerNextIndex(
+  server: Server,
+  { nextIndex: from, matchIndex }: RaftPeerState,
+  { prevLogIndex, conflict }: AppendEntriesReply,
+  { settings }: RaftContext,
+): BackUp {
+  const { to, why } =
+    settings.backUp === 'one' || conflict === null
+      ? { to: prevLogIndex, why: 'OneByOne' as const }
+      : skipConflictingTerm(server, prevLogIndex, conflict)
+  assert(to <= prevLogIndex, 'a refusal always moves nextIndex back')
+  return to > matchIndex ? { from, to, why } : { from, to: logIndex(matchIndex + 1), why: 'ToMatchIndex' }
+}
+
+/** The optimization at the end of §5.3: one rejection passes all of the follower's entries in the conflicting term. */
+function skipConflictingTerm(
+  { log }: Server,
+  rejectedIndex: LogIndex,
+  { conflictTerm, conflictIndex }: LogConflictHint,
+): Omit<BackUp, 'from'> {
+  if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
+  const own = lastIndexOfTerm(log, conflictTerm, logIndex(rejectedIndex - 1))
+  // In a scenario's hand-written initial logs, a term may start at different indexes, so `own` can be too low.
+  if (own !== null && own >= conflictIndex) return { to: logIndex(own + 1), why: 'ToOwnTerm' }
+  return { to: conflictIndex, why: 'PastTerm' }
+}
+
+/**
+ * Returns why a reply no longer applies, or `null` if it does. Figure 2 leaves this implicit, but the network delays,
+ * duplicates and reorders messages.
+ */
+export function findReasonToIgnoreAppendReply(
+  server: Server,
+  reply: AppendEntriesReply,
+  _context: RaftContext,
+): IgnoredAppendReplyReason | null {
+  if (reply.requestTerm < server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
+  if (reply.requestTerm > server.currentTerm || reply.term > server.currentTerm) return 'LaterTerm'
+  if (server.role !== 'leader') return 'NotLeader'
+  const peer = findPeer(server, reply.from)
+  if (peer === undefined)
+    return server.configurations.some(({ configuration }) => listMembers(configuration).includes(reply.from))
+      ? 'Removed'
+      : 'NotAMember'
+  if (reply.success) return null
+  if (peer.mode === 'snapshot') return 'SnapshotUnderWay'
+  if (reply.prevLogIndex <= peer.matchIndex) return 'KnownToMatch'
+  if (peer.mode === 'replicate') return null
+  return reply.prevLogIndex === peer.nextIndex - 1 ? null : 'AlreadyBackedUp'
+}
+
+/** Leaves nextIndex and matchIndex as they are. */
+export const ignoreAppendReply = report.appendReplyIgnored
+
+function assertInLog(server: Server, { id }: RaftPeerState, vouched: LogIndex, context: RaftContext): void {
+  const last = lastIndex(server.log)
+  if (vouched <= last || context.wasStateEdited) return
+  throw new InvariantViolationError(server, {
+    kind: 'VouchesForMore',
+    follower: id,
+    vouched,
+    lastIndex: last,
+  })
+}
+
+/** Raises a follower's matchIndex and keeps its nextIndex ahead of it. */
+export function advanceMatchIndex(peer: RaftPeerState, to: LogIndex): void {
+  peer.matchIndex = to
+  peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
+  // The snapshot has arrived, even if its answer has not.
+  if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
+}
+
+/** Switches a follower from receiving a snapshot back to receiving log entries. */
+export function endSnapshotTransfer(peer: RaftPeerState): void {
+  peer.mode = 'probe'
+  peer.sending = null
+  stopRetrying(peer)
+}
+
+/** If last log index ≥ nextIndex for the follower, sends it more, unless a request or a batch is still pending. */
+function queueRemainingEntries(server: Server, peer: RaftPeerState): void {
+  // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
+  if (peer.matchIndex >= server.log.length) stopRetrying(peer)
+  else if ((peer.unanswered === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
+    peer.sendReason = 'StillBehind'
+}
+
+/** Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2). */
+const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: RaftPeerState): boolean =>
+  batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
+
+function stopRetryingIfAnswered(peer: RaftPeerState, reply: AppendEntriesReply): void {
+  const { rpcId, success, conflict, lastVouchedIndex } = reply
+  assert(success === (conflict === null), 'a refusal in the current term names the conflict')
+  if (rpcId >= peer.unanswered && !(success && hasUnacknowledgedData(peer, lastVouchedIndex)))
+    stopRetrying(peer)
+}
+
+function stopRetrying(peer: RaftPeerState): void {
+  peer.unanswered = 0
+  peer.retryDue = NEVER
+}
+
+/** Queues a follower's unacknowledged entries for resending after an RPC timeout (§5.1). */
+export function resendUnacknowledgedEntries(server: Server, peer: RaftPeerState, context: RaftContext): void {
+  resetPipeline(server, peer, 'Unanswered', context)
+  clearInFlightRpcs(peer)
+  if (peer.nextIndex > server.log.length) stopRetrying(peer)
+  peer.sendReason = 'Unanswered'
+}

@@ -1,0 +1,193 @@
+// What followers and leaders report about AppendEntries (§5.3). Nothing here changes their state.
+
+import { type LogIndex, logIndex } from '../../base/ids.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { lastIndex, sampleEntriesFrom, termAt } from '../model/log.ts'
+import { type AppendEntries, type AppendEntriesReply, indexOfLastNewEntry } from '../model/messages.ts'
+import type { BackUp, IgnoredAppendReplyReason } from '../model/replication-facts.ts'
+import type { RaftPeerState, Server } from '../model/server.ts'
+import { staleReply } from './elections.ts'
+
+// Followers
+
+/** The follower has checked whether the request is from an earlier term. */
+export function leaderTermChecked(
+  { currentTerm }: Server,
+  { term }: AppendEntries,
+  isStale: boolean,
+  { rules }: RaftContext,
+): void {
+  rules?.report('appendEntries.term', isStale, { term, currentTerm })
+}
+
+/** The follower has rejected a request from an earlier term. */
+export function staleLeaderRejected(server: Server, request: AppendEntries, { out }: RaftContext): void {
+  const why = { kind: 'StaleTerm', mine: server.currentTerm, theirs: request.term } as const
+  out.fact({ kind: 'AppendRefused', server: server.id, rule: '§5.1', leader: request.leaderId, why })
+}
+
+/** The follower has made the consistency check. */
+export function previousEntryChecked(
+  { log }: Server,
+  { prevLogIndex, prevLogTerm }: AppendEntries,
+  matches: boolean,
+  { rules }: RaftContext,
+): void {
+  rules?.report('appendEntries.prevLog', !matches, {
+    prevLogIndex,
+    prevLogTerm,
+    ownTerm: prevLogIndex < log.base || prevLogIndex > log.length ? null : termAt(log, prevLogIndex),
+    lastIndex: lastIndex(log),
+  })
+}
+
+/** The follower has rejected a request that failed the consistency check. */
+export function inconsistentRequestRejected(
+  { id, log }: Server,
+  { leaderId: leader, prevLogIndex: index, prevLogTerm: theirs }: AppendEntries,
+  { out }: RaftContext,
+): void {
+  const why =
+    index > log.length
+      ? ({ kind: 'LogTooShort', prevLogIndex: index, lastLogIndex: lastIndex(log) } as const)
+      : ({ kind: 'TermDiffers', index, mine: termAt(log, index), theirs } as const)
+  out.fact({ kind: 'AppendRefused', server: id, rule: '§5.3', leader, why })
+}
+
+/** None of the follower's entries conflicts with the request. */
+export function noConflict({ rules }: RaftContext): void {
+  rules?.report('appendEntries.truncate', false, { erased: null })
+}
+
+/** The follower is about to delete its entries from index `first` on. */
+export function deletingEntries(
+  { id, log }: Server,
+  { leaderId: leader, entries }: AppendEntries,
+  first: LogIndex,
+  { out, rules }: RaftContext,
+): void {
+  const last = lastIndex(log)
+  const mine = termAt(log, first)
+  const theirs = entries.find(({ index }) => index === first)?.term ?? null
+  rules?.report('appendEntries.truncate', true, {
+    erased: { first, last, ownTerm: mine, leaderTerm: theirs },
+  })
+  const removed = sampleEntriesFrom(log, first)
+  out.fact({ kind: 'EntriesErased', server: id, rule: '§5.3', leader, first, last, mine, theirs, removed })
+}
+
+/** The request is a heartbeat, or the follower already has all of its entries. */
+export function nothingToAppend({ id }: Server, request: AppendEntries, { out, rules }: RaftContext): void {
+  const { leaderId: leader, entries, prevLogIndex } = request
+  const last = indexOfLastNewEntry(request)
+  rules?.report('appendEntries.append', false, { entryCount: entries.length, appended: null })
+  if (entries.length === 0)
+    out.fact({ kind: 'HeartbeatAccepted', server: id, rule: '§5.2', leader, upTo: last })
+  else
+    out.fact({
+      kind: 'EntriesKnown',
+      server: id,
+      rule: '§5.3',
+      leader,
+      first: logIndex(prevLogIndex + 1),
+      last,
+    })
+}
+
+/** The follower has appended the last `count` entries of the request. */
+export function entriesAppended(
+  { id, log }: Server,
+  { leaderId: leader, entries }: AppendEntries,
+  count: number,
+  { out, rules }: RaftContext,
+): void {
+  const appended = { first: logIndex(log.length - count + 1), last: lastIndex(log) }
+  const known = entries.length - count
+  rules?.report('appendEntries.append', true, { entryCount: entries.length, appended })
+  out.fact({
+    kind: 'EntriesAppended',
+    server: id,
+    rule: '§5.3',
+    leader,
+    ...appended,
+    ...(known > 0 && { known }),
+  })
+}
+
+/** The follower is about to set commitIndex to `to`, if that is higher. */
+export function leaderCommitChecked(
+  { id, commitIndex }: Server,
+  request: AppendEntries,
+  to: LogIndex,
+  { out, rules }: RaftContext,
+): void {
+  const { leaderId: leader, leaderCommit } = request
+  const lastNewIndex = indexOfLastNewEntry(request)
+  rules?.report('appendEntries.commit', to > commitIndex, { leaderCommit, lastNewIndex, commitIndex, to })
+  if (to <= commitIndex) return
+  out.fact({
+    kind: 'CommitLearned',
+    server: id,
+    rule: '§5.3',
+    first: logIndex(commitIndex + 1),
+    last: to,
+    leader,
+  })
+}
+
+// Leaders
+
+/** The leader is about to record that a follower's log matches its own up to `index`. */
+export function acknowledged(
+  { id }: Server,
+  { id: follower, matchIndex, nextIndex: was }: RaftPeerState,
+  index: LogIndex,
+  { out, rules }: RaftContext,
+): void {
+  const nextIndex = logIndex(Math.max(was, index + 1))
+  const common = { server: id, rule: '§5.3', follower } as const
+  if (index > matchIndex) out.fact({ kind: 'MatchAdvanced', ...common, from: matchIndex, to: index })
+  else if (nextIndex > was) out.fact({ kind: 'NextCorrected', ...common, from: was, to: nextIndex })
+  else out.fact({ kind: 'AppendReplyIgnored', ...common, success: true, why: 'NothingNew' })
+  rules?.report('leader.success', index > matchIndex, {
+    peer: follower,
+    matchIndex,
+    acknowledged: index,
+    nextIndex,
+  })
+}
+
+/** The leader has lowered a follower's nextIndex after a rejection. */
+export function backedUp(
+  { id }: Server,
+  { id: follower }: RaftPeerState,
+  { prevLogIndex, conflict }: AppendEntriesReply,
+  backUp: BackUp,
+  { out, rules }: RaftContext,
+): void {
+  rules?.report('leader.backUp', true, { peer: follower, rejectedIndex: prevLogIndex, to: backUp.to })
+  const conflictTerm = conflict?.conflictTerm ?? null
+  out.fact({ kind: 'NextBackedUp', server: id, rule: '§5.3', follower, ...backUp, conflictTerm })
+}
+
+/** The server has ignored a reply that no longer applies. */
+export function appendReplyIgnored(
+  server: Server,
+  reply: AppendEntriesReply,
+  why: IgnoredAppendReplyReason,
+  context: RaftContext,
+): void {
+  const { from: follower, success } = reply
+  staleReply(server, reply, context)
+  context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
+}
+
+/** The leader has sent a follower the entries from its nextIndex through `sentThrough`. */
+export function entriesSent(
+  { log }: Server,
+  { id: peer, nextIndex }: RaftPeerState,
+  sentThrough: LogIndex,
+  { rules }: RaftContext,
+): void {
+  rules?.report('leader.send', true, { peer, nextIndex, lastIndex: lastIndex(log), sentThrough })
+}

@@ -1,0 +1,76 @@
+import { millis } from '../../base/ids.ts'
+import type { SafetyPropertyId } from '../../check/properties.ts'
+import type { InitialServerState, Intervention } from '../../simulation/model/script.ts'
+import {
+  buildGetCommand,
+  buildPutCommand,
+  clientRequest,
+  cutLink,
+} from '../../simulation/model/script-builders.ts'
+import type { Settings } from '../../simulation/model/settings.ts'
+
+/** How a bug or an unsafe setting is explained, in words and by a run. */
+export interface BugDescription {
+  /** The mistake, as a short command. */
+  readonly label: string
+  /** The correct behavior, worded so that a switch beside it is on while the rule is enforced. */
+  readonly requirement: string
+  /** What a server does instead, and the harm that follows or the reason why none does. */
+  readonly about: string
+  /** Appears while the bug is on, in place of a general warning. */
+  readonly warning?: string
+  readonly demonstration: Demonstration
+}
+
+/**
+ * A short scripted run that shows what happens without one rule. Every message takes 10 ms, so a server that times
+ * out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and committed at t + 30.
+ */
+export interface Demonstration {
+  /** Defaults to the length of `initial`, or to 3. */
+  readonly servers?: number
+  /** Changes to basic Raft, apart from the broken rule. */
+  readonly settings?: Partial<Settings>
+  readonly initial?: readonly InitialServerState[]
+  /** The interventions, grouped by their time in milliseconds. */
+  readonly steps: readonly (readonly [ms: number, ...interventions: Intervention[]])[]
+  readonly outcome: DemonstrationOutcome
+}
+
+/** The facts whose absence shows a stall. The tour has a sentence for each. */
+export type ProgressFactKind = 'BecameLeader' | 'Committed'
+
+/** What a demonstration has shown by `atMs`. With the rule intact, the same script shows no harm. */
+export type DemonstrationOutcome = { readonly atMs: number } & (
+  | { readonly kind: 'violation'; readonly property: SafetyPropertyId }
+  /** No fact of the `missing` kind occurs from `fromMs` on. */
+  | { readonly kind: 'stall'; readonly missing: ProgressFactKind; readonly fromMs: number }
+  /** An election starts after `fromMs`, although nothing has failed. */
+  | { readonly kind: 'disruption'; readonly fromMs: number }
+  /** The rule is broken, and a client's command succeeds all the same. */
+  | { readonly kind: 'harmless' }
+)
+
+/** Builds an intervention in which the client asks a server to write `value` to `key`. */
+export const put = (server: number, key: string, value: string): Intervention =>
+  clientRequest(server, buildPutCommand(key, value))
+
+/** Builds an intervention in which the client asks a server for the value of `key`. */
+export const get = (server: number, key: string): Intervention => clientRequest(server, buildGetCommand(key))
+
+/** Builds an intervention that delays the nth message (counting from 1) from one server to another by `ms`. */
+export const delay = (from: number, to: number, n: number, ms: number): Intervention => ({
+  kind: 'Delay',
+  message: { from, to, n, copy: 0 },
+  by: millis(ms),
+})
+
+/** Builds the interventions that cut the link between two servers in both directions. */
+export const disconnect = (a: number, b: number): Intervention[] => [cutLink(a, b), cutLink(b, a)]
+
+/** Builds the outcome in which a read has missed a finished write by `atMs`. */
+export const staleReadAt = (atMs: number): DemonstrationOutcome => ({
+  kind: 'violation',
+  property: 'Linearizability',
+  atMs,
+})

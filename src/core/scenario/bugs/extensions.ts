@@ -1,0 +1,238 @@
+import { millis } from '../../base/ids.ts'
+import { t } from '../../i18n/translate.ts'
+import {
+  crashServer,
+  cutLink,
+  HEAL_NETWORK,
+  isolateServer,
+  restartServer,
+  setClockRate,
+  expireElectionTimer as timeOut,
+  transferLeadershipTo as transfer,
+} from '../../simulation/model/script-builders.ts'
+import { type BugDescription, delay, disconnect, get, put, staleReadAt } from './description.ts'
+
+/** Delays S1's third message to S2, which follows a RequestVote and the no-op. */
+const delayTimeoutNow = (ms: number) => delay(1, 2, 3, ms)
+
+/** The text and demonstration of each bug in `bugs/extensions.ts`. */
+export const EXTENSION_BUG_DESCRIPTIONS = {
+  readBeforeOwnEntry: {
+    label: t('Read before the first commit'),
+    requirement: t('Commit an entry in the new term before serving reads'),
+    about: t(
+      'A new leader serves a read before it knows which entries are committed. The read can miss the latest write.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry from its own term.',
+    ),
+    // S1 crashes before it has told anyone that the write is committed.
+    demonstration: {
+      settings: { reads: 'readIndex' },
+      steps: [
+        [1, timeOut(1)],
+        [50, put(1, 'x', '1')],
+        [91, crashServer(1), timeOut(2)],
+        [120, get(2, 'x')],
+      ],
+      outcome: staleReadAt(160),
+    },
+  },
+  reuseHeartbeatRound: {
+    label: t('Confirm a read with earlier heartbeats'),
+    requirement: t('Send new heartbeats to confirm each read'),
+    about: t(
+      'A leader answers a read at once if a majority replied within the last heartbeat interval. Another leader may have committed a write since those replies were sent.',
+    ),
+    warning: t(
+      'Reads that use ReadIndex can be stale. To see this, delay a heartbeat’s reply until another leader has committed a write.',
+    ),
+    // S1 last heard from a majority at 141 ms, which is less than a heartbeat interval before the read.
+    demonstration: {
+      settings: { reads: 'readIndex', noOp: true, heartbeatInterval: millis(100) },
+      steps: [
+        [1, timeOut(1)],
+        [142, isolateServer(1), timeOut(2)],
+        [160, put(2, 'x', '1')],
+        [201, get(1, 'x')],
+      ],
+      outcome: staleReadAt(221),
+    },
+  },
+  startLeaseOnReply: {
+    label: t('Start the lease when replies arrive'),
+    requirement: t('Count a lease from when the heartbeats were sent'),
+    about: t(
+      'A slow reply makes the lease last longer than the followers wait. They can elect another leader while the old one still serves reads.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, delay a heartbeat’s reply, and cut the leader off once the reply has arrived.',
+    ),
+    // S3 replies to S1's last heartbeat at 231 ms, but the reply takes 110 ms.
+    demonstration: {
+      settings: { reads: 'lease', noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [235, { kind: 'Delay', message: { from: 3, to: 1, n: 3, copy: 0 }, by: millis(100) }],
+        [245, cutLink(1, 2), cutLink(1, 3), cutLink(2, 1)],
+        [385, timeOut(2)],
+        [400, put(2, 'x', '1')],
+        [441, get(1, 'x')],
+      ],
+      outcome: staleReadAt(461),
+    },
+  },
+  readBeforeApplying: {
+    label: t('Read before applying the readIndex'),
+    requirement: t('Apply the log up to the readIndex before serving a follower read'),
+    about: t(
+      'A follower answers as soon as it has a readIndex. If it has not applied that many entries, the value can be stale.',
+    ),
+    warning: t('Reads can be stale. To see this, send a read to a follower that has just missed a write.'),
+    // With its lease, S1 sends the readIndex at once, before a heartbeat has told S3 that the write is committed.
+    demonstration: {
+      settings: { reads: 'lease', followerReads: 'readIndex', heartbeatInterval: millis(100) },
+      steps: [
+        [151, timeOut(1)],
+        [180, put(1, 'x', '1')],
+        [221, get(3, 'x')],
+      ],
+      outcome: staleReadAt(261),
+    },
+  },
+  forgetLeaseOnRestart: {
+    label: t('Forget a lease on restart'),
+    requirement: t('With leases, wait for an election timeout before voting after a restart'),
+    about: t(
+      'A server that has just renewed a leader’s lease restarts and votes at once. A new leader can then commit writes while the old one still serves reads.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, cut one follower off from the leader, and restart the other just before it is asked for its vote.',
+    ),
+    // S3 renews S1's lease at 331 ms, restarts, and votes for S2.
+    demonstration: {
+      settings: { reads: 'lease', noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [200, cutLink(1, 2), cutLink(2, 1)],
+        [345, isolateServer(1), crashServer(3), restartServer(3), timeOut(2)],
+        [360, put(2, 'x', '1')],
+        [401, get(1, 'x')],
+      ],
+      outcome: staleReadAt(421),
+    },
+  },
+  leadWithoutQuorum: {
+    label: t('Keep leading without a majority'),
+    requirement: t('With CheckQuorum, step down when a majority stops replying'),
+    about: t(
+      'A leader that can send but not receive commits nothing, while its heartbeats keep the others from electing a new leader.',
+    ),
+    demonstration: {
+      settings: { checkQuorum: true },
+      steps: [
+        [1, timeOut(1)],
+        [50, cutLink(2, 1), cutLink(3, 1)],
+      ],
+      outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 50, atMs: 900 },
+    },
+  },
+  clearVoteOnLostQuorum: {
+    label: t('Clear the vote on losing the quorum'),
+    requirement: t('With CheckQuorum, keep votedFor when stepping down'),
+    about: t(
+      'A leader that steps down for lack of a quorum forgets that it voted for itself. It can then vote for a rival, who becomes the second leader of that term.',
+    ),
+    // S2 elects S1 and crashes. S3, whose clock is slow, starts its election for term 1 just after S1 steps down.
+    demonstration: {
+      settings: { checkQuorum: true },
+      steps: [
+        [1, setClockRate(3, 250), ...disconnect(1, 3), timeOut(1)],
+        [15, crashServer(2)],
+        [330, HEAL_NETWORK, timeOut(3)],
+      ],
+      outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 350 },
+    },
+  },
+  voteDespiteLeader: {
+    label: t('Vote while a leader is active'),
+    requirement: t('With CheckQuorum or leases, disregard candidates while a leader is active'),
+    about: t(
+      'A server votes although it has just heard from a leader. A new leader can then commit writes while the old one still holds a lease.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, cut one follower off from the leader, and let the other follower vote for it.',
+    ),
+    // S2 stops hearing from S1 and wins S3's vote, although S3 has just renewed S1's lease.
+    demonstration: {
+      settings: { reads: 'lease', noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [200, cutLink(1, 2), cutLink(2, 1)],
+        [345, isolateServer(1), timeOut(2)],
+        [360, put(2, 'x', '1')],
+        [401, get(1, 'x')],
+      ],
+      outcome: staleReadAt(421),
+    },
+  },
+  keepLeaseDuringTransfer: {
+    label: t('Keep the lease during a transfer'),
+    requirement: t('Give up the lease when a leadership transfer starts'),
+    about: t(
+      'Voters do not wait for the lease to end when the target of a transfer asks for their votes. It can take over while the old leader still serves reads.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, delay a TimeoutNow until the leader has abandoned the transfer, then cut the leader off.',
+    ),
+    // TimeoutNow arrives at 510 ms, just after S1 has abandoned the transfer.
+    demonstration: {
+      settings: { reads: 'lease', noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [200, transfer(1, 2)],
+        [207, delayTimeoutNow(300)],
+        [511, isolateServer(1)],
+        [530, put(2, 'x', '1')],
+        [571, get(1, 'x')],
+      ],
+      outcome: { kind: 'violation', property: 'Linearizability', atMs: 591 },
+    },
+  },
+  obeyStaleTimeoutNow: {
+    label: t('Obey a TimeoutNow from an older term'),
+    requirement: t('Ignore a TimeoutNow from an older term'),
+    about: t(
+      'A delayed TimeoutNow deposes a leader that never asked for a transfer. Voters do not wait for that leader’s lease to end, so its reads can be stale.',
+    ),
+    warning: t(
+      'Reads can be stale. To see this, delay a TimeoutNow until another server leads, then cut that leader off.',
+    ),
+    // S1 gives up on S2 and hands over to S3. S2 receives the old TimeoutNow at 610 ms.
+    demonstration: {
+      settings: { reads: 'lease', noOp: true },
+      steps: [
+        [151, timeOut(1)],
+        [200, transfer(1, 2)],
+        [207, delayTimeoutNow(400)],
+        [510, transfer(1, 3)],
+        [611, isolateServer(3)],
+        [630, put(2, 'x', '1')],
+        [671, get(3, 'x')],
+      ],
+      outcome: { kind: 'violation', property: 'Linearizability', atMs: 691 },
+    },
+  },
+  neverAbortTransfer: {
+    label: t('Never abort a transfer'),
+    requirement: t('Abort a leadership transfer after an election timeout'),
+    about: t('If the target does not take over, the leader keeps waiting and rejects every command.'),
+    demonstration: {
+      steps: [
+        [1, timeOut(1)],
+        [50, crashServer(2), transfer(1, 2), put(1, 'x', '1')],
+      ],
+      outcome: { kind: 'stall', missing: 'Committed', fromMs: 50, atMs: 1000 },
+    },
+  },
+} satisfies Record<string, BugDescription>

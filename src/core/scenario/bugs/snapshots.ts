@@ -1,0 +1,187 @@
+import { millis, serverId } from '../../base/ids.ts'
+import { t } from '../../i18n/translate.ts'
+import {
+  crashServer,
+  cutLink,
+  dropNthMessage,
+  HEAL_NETWORK,
+  initialDiskState,
+  isolateServer,
+  restartServer,
+  expireElectionTimer as timeOut,
+} from '../../simulation/model/script-builders.ts'
+import { type BugDescription, type Demonstration, put } from './description.ts'
+
+const messageToS3 = (n: number) => ({ from: 1, to: 3, n, copy: 0 })
+
+/** S3 misses two writes. S1 compacts them, and at 100 ms it finds that S3 needs its snapshot. */
+const S3_FALLS_BEHIND: Demonstration['steps'] = [
+  [1, timeOut(1)],
+  [40, isolateServer(3), put(1, 'x', '1'), put(1, 'y', '1')],
+  [90, HEAL_NETWORK],
+]
+
+/** Without S2, the next write needs S3. */
+const S3_IS_NEEDED: Demonstration = {
+  settings: { snapshotAt: 2 },
+  steps: [...S3_FALLS_BEHIND, [130, crashServer(2), put(1, 'z', '1')]],
+  outcome: { kind: 'stall', missing: 'Committed', fromMs: 130, atMs: 600 },
+}
+
+/** The text and demonstration of each bug in `bugs/snapshots.ts`. */
+export const SNAPSHOT_BUG_DESCRIPTIONS = {
+  ignoreSnapshotBoundary: {
+    label: t('Ignore the last entry in a snapshot'),
+    requirement: t('Remember the last entry in a snapshot'),
+    about: t(
+      'The last entry in a snapshot is ignored when logs are compared. A server with only a snapshot can vote for a candidate that is behind.',
+    ),
+    warning: t(
+      'Leader Completeness can be violated. To see this, let a server that lacks entries request a vote from one that has only a snapshot.',
+    ),
+    // S2's log is empty after its snapshot, so S3's empty log looks just as up-to-date.
+    demonstration: {
+      settings: { snapshotAt: 1 },
+      steps: [
+        [1, timeOut(1)],
+        [40, isolateServer(3), put(1, 'x', '1')],
+        [120, crashServer(1), HEAL_NETWORK, timeOut(3)],
+      ],
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 140 },
+    },
+  },
+  acceptStaleSnapshot: {
+    label: t('Accept a stale snapshot'),
+    requirement: t('Ignore a stale snapshot'),
+    about: t(
+      'A delayed snapshot rolls a follower back. The follower loses entries that it has already acknowledged.',
+    ),
+    warning: t(
+      'Commit indexes can go backward. To see this, delay an InstallSnapshot or let it arrive twice.',
+    ),
+    demonstration: {
+      settings: { snapshotAt: 2 },
+      steps: [
+        ...S3_FALLS_BEHIND,
+        [105, { kind: 'Delay', message: messageToS3(5), by: millis(200) }],
+        [180, put(1, 'z', '1')],
+      ],
+      outcome: { kind: 'violation', property: 'CommitRises', atMs: 311 },
+    },
+  },
+  snapshotWithoutSessions: {
+    label: t('Leave sessions out of a snapshot'),
+    requirement: t('Save client sessions in a snapshot'),
+    about: t(
+      'A snapshot holds the keys but not the client sessions. A server that loads it then skips commands that the others apply.',
+    ),
+    warning: t(
+      'State machines can diverge. To see this, turn on client sessions, restart a server that has a snapshot, then send another command.',
+    ),
+    // S2 restarts from its snapshot, and no longer knows the session of the second write.
+    demonstration: {
+      settings: { snapshotAt: 2, sessions: true },
+      steps: [
+        [1, timeOut(1)],
+        [30, put(1, 'x', '1')],
+        [160, crashServer(2), restartServer(2), put(1, 'y', '1')],
+      ],
+      outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 230 },
+    },
+  },
+  neverSendSnapshot: {
+    label: t('Never send a snapshot'),
+    requirement: t('Send the snapshot to a follower that needs compacted entries'),
+    about: t(
+      'A follower that needs compacted entries gets only heartbeats and stays behind. If the majority depends on it, nothing can be committed.',
+    ),
+    demonstration: S3_IS_NEEDED,
+  },
+  keepNextIndexAfterSnapshot: {
+    label: t('Keep nextIndex after a snapshot'),
+    requirement: t('Advance nextIndex once a follower has the snapshot'),
+    about: t(
+      'The leader sends the same snapshot again instead of the entries after it. If the majority depends on that follower, commits stall.',
+    ),
+    demonstration: S3_IS_NEEDED,
+  },
+  installPartialSnapshot: {
+    label: t('Install a partial snapshot'),
+    requirement: t('Wait for the last chunk of a snapshot'),
+    about: t(
+      'A follower installs a snapshot after its first chunk. Its state machine then lacks the keys in the other chunks.',
+    ),
+    warning: t(
+      'State machines can diverge. To see this, send snapshots in small chunks, and let a follower fall behind.',
+    ),
+    // The first chunk holds the header and x, but not y.
+    demonstration: {
+      settings: { snapshotAt: 2, snapshotChunk: 36 },
+      steps: S3_FALLS_BEHIND,
+      outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 111 },
+    },
+  },
+  discardLogOnSnapshot: {
+    label: t('Always discard the log for a snapshot'),
+    requirement: t('Keep the entries that follow a matching snapshot'),
+    about: t(
+      'A follower discards its whole log, even if it matches the snapshot. The leader can then count entries that the follower no longer has.',
+    ),
+    warning: t(
+      'Committed entries can be lost. To see this, let a snapshot reach a follower that has already acknowledged later entries.',
+    ),
+    // S3's first reply is lost, so S1 sends it a snapshot of entry 1. That crosses S3's reply for entry 2.
+    demonstration: {
+      settings: { snapshotAt: 1 },
+      steps: [
+        [1, timeOut(1)],
+        [40, put(1, 'x', '1')],
+        [55, put(1, 'y', '1')],
+        [62, dropNthMessage(3, 1, 3), cutLink(1, 2)],
+        [72, { kind: 'Heartbeat', server: serverId(1) }],
+        [100, crashServer(1), timeOut(2)],
+      ],
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 120 },
+    },
+  },
+  keepLogOnSnapshot: {
+    label: t('Keep a log that conflicts with a snapshot'),
+    requirement: t('Discard a log that conflicts with a snapshot'),
+    about: t(
+      'A follower keeps the entries after a snapshot, although they belong to a different history. Its log can then end in an older term than its snapshot.',
+    ),
+    warning: t(
+      'Terms in a log can go backward. To see this, give a cut-off leader entries that no other server has, then let its successor send it a snapshot.',
+    ),
+    // S3's entry 3 from term 1 ends up after a snapshot that ends in term 3.
+    demonstration: {
+      settings: { snapshotAt: 2 },
+      initial: [
+        initialDiskState(2, null, '2'),
+        initialDiskState(2, null, '2'),
+        initialDiskState(2, null, '111'),
+      ],
+      steps: [
+        [1, timeOut(1), isolateServer(3)],
+        [30, put(1, 'y', '1')],
+        [70, HEAL_NETWORK],
+      ],
+      outcome: { kind: 'violation', property: 'LogTermsRise', atMs: 100 },
+    },
+  },
+  keepStateOnSnapshot: {
+    label: t('Do not load a snapshot’s state'),
+    requirement: t('Reset the state machine from an installed snapshot'),
+    about: t(
+      'A follower saves the snapshot and advances lastApplied, but keeps its old keys and values. It misses the writes that the snapshot covers.',
+    ),
+    warning: t(
+      'State machines can diverge. To see this, let a follower fall behind until it needs a snapshot.',
+    ),
+    demonstration: {
+      settings: { snapshotAt: 2 },
+      steps: S3_FALLS_BEHIND,
+      outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 111 },
+    },
+  },
+} satisfies Record<string, BugDescription>

@@ -1,0 +1,42 @@
+// Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered from 1.
+
+import { millis, serverId } from '../base/ids.ts'
+import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
+import type { Settings } from '../simulation/model/settings.ts'
+import {
+  ENGINE_VERSION,
+  SCENARIO_FORMAT_DEFAULTS,
+  type Scenario,
+  type ScenarioViewState,
+} from './scenario.ts'
+
+/** Builds a scenario's initial view from a time in milliseconds and an optional selected server. */
+export const buildScenarioViewState = (time: number, server?: number): ScenarioViewState => ({
+  at: millis(time),
+  skip: null,
+  selection: server === undefined ? null : { kind: 'server', server: serverId(server) },
+})
+
+/**
+ * The input to `buildScenario`. Omitted fields default to five servers, basic Raft, empty logs and no script.
+ */
+export interface ScenarioOptions {
+  readonly name: string
+  readonly seed: number
+  readonly view: ScenarioViewState
+  readonly servers?: number
+  readonly settings?: Partial<Settings>
+  readonly initial?: readonly InitialServerState[]
+  readonly script?: readonly ScriptItem[]
+}
+
+/** Builds a complete scenario, taking omitted fields and settings from `SCENARIO_FORMAT_DEFAULTS`. */
+export const buildScenario = (options: ScenarioOptions): Scenario => ({
+  engine: ENGINE_VERSION,
+  ...SCENARIO_FORMAT_DEFAULTS,
+  ...options,
+  settings: { ...SCENARIO_FORMAT_DEFAULTS.settings, ...options.settings },
+})
+
+/** A 10-second client timeout, for scenarios in which client retries would be a distraction. */
+export const LONG_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(10_000) }

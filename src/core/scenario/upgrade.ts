@@ -1,0 +1,64 @@
+// Converts the scenarios in older links, files and saved work. It is here, and not with the page's other conversions,
+// because the command line reads them too.
+
+import { NO_BUGS } from '../bugs/bugs.ts'
+import { t } from '../i18n/translate.ts'
+import { isJsonObject } from './encoding/codec.ts'
+
+/** The settings of the bugs that were removed, with their numbers in links. Never reuse either. */
+export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
+  keepOldVotes: 43,
+  ignoreElectedLeader: 159,
+  acceptOldTermSnapshot: 193,
+  matchSnapshotByIndex: 198,
+  acceptCommandsDuringTransfer: 211,
+  transferBeforeCatchUp: 212,
+  dropLowerTermPreVotes: 222,
+}
+
+/**
+ * Brings an unvalidated scenario up to date: drops its fixed playback speed and the removed bugs that are off, and
+ * turns off the bugs that it does not know. Returns the same object if there is nothing to do.
+ */
+export function upgradeScenario(scenario: unknown): unknown {
+  if (!isJsonObject(scenario)) return scenario
+  const { view, settings, script } = scenario
+  const isOld =
+    (isJsonObject(view) && 'slowdown' in view) ||
+    (isJsonObject(settings) && Object.keys(NO_BUGS).some((key) => !(key in settings))) ||
+    listSettings(scenario).some((some) => Object.keys(some).some(isRemovedBug))
+  if (!isOld || !isJsonObject(view) || !isJsonObject(settings) || !Array.isArray(script)) return scenario
+  const { slowdown: _, ...currentView } = view
+  return {
+    ...scenario,
+    view: currentView,
+    settings: { ...NO_BUGS, ...dropUnusedBugs(settings) },
+    script: script.map((item) =>
+      isJsonObject(item?.act?.settings)
+        ? { ...item, act: { ...item.act, settings: dropUnusedBugs(item.act.settings) } }
+        : item,
+    ),
+  }
+}
+
+/** Returns the error message for an upgraded scenario that turns on a removed bug, or `null` if it does not. */
+export function describeRemovedBug(scenario: unknown): string | null {
+  const name = listSettings(scenario).flatMap(Object.keys).find(isRemovedBug)
+  if (name === undefined) return null
+  return t(
+    /* id: usesRemovedBug */ 'This scenario breaks a rule with “{name}”, which Whitewater no longer offers. You can make the same mistake in Build Raft.',
+    { name },
+  )
+}
+
+const isRemovedBug = (key: string): boolean => Object.hasOwn(REMOVED_BUG_NUMBERS, key)
+
+const dropUnusedBugs = (settings: object): object =>
+  Object.fromEntries(Object.entries(settings).filter(([key, isOn]) => !isRemovedBug(key) || isOn))
+
+/** Returns a scenario's initial settings, and those that its script changes. */
+function listSettings(scenario: unknown): object[] {
+  if (!isJsonObject(scenario)) return []
+  const script = Array.isArray(scenario['script']) ? scenario['script'] : []
+  return [scenario['settings'], ...script.map((item) => item?.act?.settings)].filter(isJsonObject)
+}
