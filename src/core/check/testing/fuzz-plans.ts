@@ -283,3 +283,39 @@ export function breakRulesInPlan(plan: FuzzPlan, rules: readonly BreakableRule[]
 export const anyBrokenRuleFuzzPlans = fc
   .tuple(safeFuzzPlans, fc.shuffledSubarray([...BREAKABLE_RULES], { minLength: 1, maxLength: 5 }))
   .map(([plan, rules]) => breakRulesInPlan(plan, rules))
+
+/** Generates short plans in which the only network faults are links that are cut in one direction. */
+export const oneWayCutFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
+  const kinds = [
+    'Cut',
+    'Cut',
+    'Cut',
+    'Cut',
+    'Mend',
+    'Command',
+    'Command',
+    'TimeOut',
+    'Crash',
+    'Restart',
+  ] as const
+  const moves = plan.moves
+    .slice(0, 20)
+    .map((move) => ({ ...move, kind: kinds[move.c % kinds.length] ?? 'Cut' }))
+  const { preVote, checkQuorum, noOp } = plan.settings
+  const settings = { ...DEFAULT_SETTINGS, preVote, checkQuorum, noOp }
+  return { ...plan, servers: 3 + (plan.seed % 3), settings, before: 0, moves, after: 100 }
+})
+
+/** Generates plans with one-way cuts and up to three broken rules. Half of them repair the rules midway. */
+export const oneWayCutAndBrokenRuleFuzzPlans = fc
+  .tuple(oneWayCutFuzzPlans, fc.shuffledSubarray([...BREAKABLE_RULES], { minLength: 1, maxLength: 3 }))
+  .map(([plan, rules]): FuzzPlan => {
+    const { settings, moves } = breakRulesInPlan(plan, rules)
+    const repairAt = plan.seed % 2 === 0 ? moves.length >> 1 : -1
+    const repair = { kind: 'Change', settings: NO_BROKEN_RULES } as const
+    return {
+      ...plan,
+      settings,
+      moves: moves.map((move, i) => (i === repairAt ? { ...move, ...repair } : move)),
+    }
+  })

@@ -2,17 +2,17 @@
 // must not take such entries for copies. `runRandomEdits` rarely makes this edit, because it also draws the terms.
 
 import fc from 'fast-check'
-import { editFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
-import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import { entriesBetween, firstIndex, type LogEntry, lastIndex } from '#core/raft/model/log.ts'
-import type { EditedEntry } from '#core/simulation/model/edit.ts'
+import { entriesBetween, firstIndex, type LogEntry, lastIndex } from '../../raft/model/log.ts'
+import type { EditedEntry } from '../../simulation/model/edit.ts'
 import {
   type Edit,
   isEditKind,
   type ScriptItem,
   type SimulationConfig,
-} from '#core/simulation/model/script.ts'
-import { World } from '#core/simulation/world.ts'
+} from '../../simulation/model/script.ts'
+import { World } from '../../simulation/world.ts'
+import { editFuzzPlans } from './fuzz-plans.ts'
+import { type FuzzPlan, runFuzzPlan } from './fuzz-run.ts'
 
 /** Returns a random run whose only edits give an entry in a log or in a message another command, and its length. */
 export function planRewrittenCommands(seed: number): { setup: SimulationConfig; events: number } {
