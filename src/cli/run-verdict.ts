@@ -1,3 +1,4 @@
+import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationCause } from '#analysis/causes/violation-causes.ts'
 import { summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
@@ -30,7 +31,7 @@ interface Finding {
 /** Reports what the page's Safety panel shows at the history's current position. Leaves the position as it is. */
 export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVerdict {
   const { notes } = summarizeSafetyChecks(history)
-  const position = history.world.events
+  const { setup, events: position } = history.world
   const factsUpTo = (event: number) => {
     // A long run keeps the facts of only a part of it.
     history.record(event + 1)
@@ -44,7 +45,12 @@ export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVer
     }
     const breaksGuarantee = violatesRaftGuarantee(note)
     const sentence = joinSentences(
-      describeViolationWithCause(note, factsUpTo(event), notes),
+      describeViolationWithCause(
+        note,
+        factsUpTo(event),
+        notes,
+        findHarmlessFaults(setup, { at, event, violation: note }),
+      ),
       breaksGuarantee ? '' : 'This property is not guaranteed with these settings.',
     )
     return { kind, at, event, breaksGuarantee, sentence }
@@ -53,7 +59,14 @@ export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVer
   if (history.hasEnded() && end?.fact) {
     const { at, event, fact } = end
     const breaksGuarantee = fact.kind === 'Impossible'
-    const cause = breaksGuarantee ? findViolationCause(factsUpTo(event), null, notes) : null
+    const cause = breaksGuarantee
+      ? findViolationCause(
+          factsUpTo(event),
+          null,
+          notes,
+          findHarmlessFaults(setup, { at, event, violation: null }),
+        )
+      : null
     const sentence = joinSentences(
       `${formatSimulationHaltTitle(fact)}.`,
       breaksGuarantee

@@ -7,8 +7,10 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { findEventsExplainingViolation } from '../search/conflicting-events.ts'
 import type { FoundViolation } from '../search/counterexample.ts'
+import { findHarmlessFaults } from './harmless-faults.ts'
 import type { StateCause } from './state-causes.ts'
 import type { TimeoutCause, TimeoutCauseOrigin } from './timeout-causes.ts'
+import { isHarmless } from './violation-causes.ts'
 
 /** One link in a chain of causes, with its position in the run. */
 export interface CausalEvent {
@@ -54,7 +56,9 @@ export function findEventsBehindViolation<Verdict>(
 ): CausalEvent[] {
   history.seek(finding.event + 1)
   history.record(finding.event)
-  const anchors = [finding.event, ...findEventsExplainingViolation(history.recording.facts, finding)]
+  const harmless = findHarmlessFaults(history.world.setup, finding)
+  const facts = history.recording.facts.filter((record) => !isHarmless(record, harmless))
+  const anchors = [finding.event, ...findEventsExplainingViolation(facts, finding)]
   const found = new Map<number, CausalEvent>()
   for (const anchor of anchors) {
     for (const link of findCausalChain(history, anchor)) found.set(link.event, link)

@@ -1,12 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis, serverId } from '#core/base/ids.ts'
+import { type Micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { violatesRaftGuarantee } from '#core/check/properties.ts'
 import { brokenRuleFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { BREAKABLE_RULES, NO_BROKEN_RULES } from '#core/raft/model/breakable-rules.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import {
   buildGetCommand,
@@ -21,9 +23,15 @@ import {
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
-import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
+import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { listViolations, summarizeSafetyChecks } from '../queries/safety.ts'
-import { READ_AFTER_POWER_CUT, RETRIED_WRITE } from './testing/cases.ts'
+import { findHarmlessFaults } from './harmless-faults.ts'
+import {
+  COMMIT_BEFORE_LONGER_LOG_WINS,
+  READ_AFTER_POWER_CUT,
+  RETRIED_WRITE,
+  UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT,
+} from './testing/cases.ts'
 import { findViolationCause } from './violation-causes.ts'
 
 const atMs = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms), skip: null })
@@ -35,7 +43,8 @@ function listCauses(setup: SimulationConfig, position = atMs(2500)) {
   const { notes } = summarizeSafetyChecks(history)
   return listViolations(notes).map((violation) => {
     const facts = history.recording.facts.filter(({ event }) => event <= violation.event)
-    return { violation, cause: findViolationCause(facts, violation, notes) }
+    const harmless = findHarmlessFaults(setup, { ...violation, violation })
+    return { violation, cause: findViolationCause(facts, violation, notes, harmless) }
   })
 }
 
@@ -111,6 +120,71 @@ test('does not blame a stale read on an earlier duplicate of the write that it r
   const [duplicate, wrongReply] = listCauses(setup)
   expect([duplicate?.violation.kind, wrongReply?.cause?.kind]).toEqual(['ExactlyOnce', 'UnconfirmedRead'])
   expect(wrongReply?.violation).not.toHaveProperty('repeated')
+})
+
+test('blames the loss of an unsynced entry on the crash, not on an old-term commit that did no harm', () => {
+  expect(listCauses(UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT, atMs(647))).toMatchObject([
+    { violation: { kind: 'CommittedStays' }, cause: { kind: 'DataLoss', record: { at: millis(647) } } },
+  ])
+})
+
+/** Describes a run's first violation and its cause, without the event indexes, which a harmless bug may shift. */
+function describeFirstViolation(setup: SimulationConfig, at: Micros) {
+  const [first] = listCauses(setup, { kind: 'time', at, skip: null }).filter(({ violation }) =>
+    violatesRaftGuarantee(violation),
+  )
+  if (first === undefined) return null
+  const { violation, cause } = first
+  const fact = cause !== null && 'record' in cause ? cause.record.fact : null
+  return {
+    kind: violation.kind,
+    violation: `${violation.kind} ${violation.servers} ${violation.at}`,
+    blamed: fact?.kind === 'RuleBroken' ? fact.broken : cause?.kind,
+  }
+}
+
+const UNSAFE_RUNS = [
+  ...DEMONSTRATION_RUNS,
+  ...['lost-vote', 'lost-disk', 'disjoint-majorities', 'bug-of-2015', 'stale-read-slow-clock'].map((id) => ({
+    id,
+    scenario: fromLibrary(id),
+    until: millis(2500),
+  })),
+]
+const ADDED_FAULTS = byTestSize<readonly (keyof Settings)[]>({
+  quick: ['commitOldTerms'],
+  full: ['commitOldTerms', 'truncateAlways', 'forgetVote', 'compareLengthOnly', 'replyBeforeFsync'],
+  long: [...BREAKABLE_RULES, 'replyBeforeFsync'],
+})
+
+test.for(ADDED_FAULTS)(
+  '%s is not blamed for a violation that it does not affect',
+  { tags: 'sized' },
+  (key) => {
+    const add = (setup: SimulationConfig) => ({ ...setup, settings: { ...setup.settings, [key]: true } })
+    for (const { id, scenario, until } of UNSAFE_RUNS) {
+      const alone = describeFirstViolation(scenario, until)
+      if (alone === null) continue
+      const both = describeFirstViolation(add(scenario), until)
+      // If the added fault violates the same property by itself, either may be blamed.
+      const repaired = { ...scenario, settings: { ...scenario.settings, ...NO_BROKEN_RULES } }
+      const isRival =
+        BREAKABLE_RULES.some((rule) => scenario.settings[rule]) &&
+        describeFirstViolation(add(repaired), until)?.kind === alone.kind
+      if (both?.violation === alone.violation && !isRival) expect.soft(both.blamed, id).toBe(alone.blamed)
+    }
+  },
+)
+
+test('does not blame a harmless data loss or edit that follows the broken rule', () => {
+  const setup = withAct(COMMIT_BEFORE_LONGER_LOG_WINS, 100, restartWithDataLoss(3, 'vote'))
+  const edited = withAct(setup, 110, {
+    kind: 'SetVariable',
+    server: serverId(3),
+    name: 'votedFor',
+    value: null,
+  })
+  expect(describeFirstViolation(edited, millis(400))?.blamed).toBe('compareLengthOnly')
 })
 
 test('in random runs, every violation of a guarantee has a cause', { tags: 'sized' }, () => {

@@ -14,6 +14,7 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
 import type { EditableVariable, MessageField } from '#core/simulation/model/edit.ts'
 import { type BrokenAssumption, type Fact, isLogTailLoss } from '#core/simulation/model/facts.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 
 /** What a safety violation is blamed on. */
 export type ViolationCause =
@@ -33,6 +34,17 @@ type BreachKind =
   /** A leader changed the voters before it had committed an entry from its own term. */
   | 'EarlyConfigurationChange'
 
+/** The faults that a violation does not need, as `findHarmlessFaults` finds them. */
+export interface HarmlessFaults {
+  /** Broken rules and unsafe settings. */
+  readonly settings: readonly (keyof Settings)[]
+  /** The event indexes of data losses, forced configurations and edits. */
+  readonly events: readonly number[]
+}
+
+/** Rules out no fault as the cause. */
+export const NO_HARMLESS_FAULTS: HarmlessFaults = { settings: [], events: [] }
+
 type Breach = Extract<ViolationCause, { record: FactRecord }>
 type Records = readonly FactRecord[]
 type LinearizabilityViolation = Extract<SafetyViolation, { kind: 'Linearizability' }>
@@ -43,16 +55,18 @@ type LinearizabilityViolation = Extract<SafetyViolation, { kind: 'Linearizabilit
  * @param facts The run's facts up to and including the violation's event.
  * @param violation The violation, or `null` for a server's failed invariant.
  * @param notes The checker's findings about the run.
+ * @param harmless The faults that are not to be blamed.
  */
 export function findViolationCause(
   facts: Records,
   violation: SafetyViolation | null,
   notes: readonly NonFatalCheckerFinding[],
+  harmless: HarmlessFaults,
 ): ViolationCause | null {
   // The description of this violation gives its cause.
   if (violation?.kind === 'ExactlyOnce' && !violation.promised) return null
-  if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes)
-  const breaches = listBreaches(facts).filter(
+  if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes, harmless)
+  const breaches = listBreaches(facts, harmless).filter(
     ({ record }) =>
       record.fact.kind !== 'RuleBroken' ||
       listViolable(record.fact).some((kind) => kind !== 'Linearizability'),
@@ -67,18 +81,21 @@ function findCauseOfWrongReply(
   facts: Records,
   { evidence, repeated, event }: LinearizabilityViolation,
   notes: readonly NonFatalCheckerFinding[],
+  harmless: HarmlessFaults,
 ): ViolationCause | null {
   const read = evidence.operations.flatMap((operation) => findLaggingRead(facts, operation) ?? []).at(-1)
   if (repeated !== undefined && (read === undefined || read.fact.index >= repeated.index))
     return { kind: 'RepeatedWrite', write: repeated, wasRetried: wasRetried(facts, repeated) }
-  const breaches = listBreaches(facts)
+  const breaches = listBreaches(facts, harmless)
   if (read !== undefined) {
     const { server, way } = read.fact
     const shortcut = breaches.findLast(
       ({ record: { event, fact } }) => event === read.event && canViolate(fact, 'Linearizability', server),
     )
     if (shortcut !== undefined) return shortcut
-    if (way.kind === 'local' || way.kind === 'stale') return { kind: 'UnconfirmedRead', record: read }
+    const setting = way.kind === 'local' ? 'reads' : way.kind === 'stale' ? 'followerReads' : null
+    if (setting !== null && !harmless.settings.includes(setting))
+      return { kind: 'UnconfirmedRead', record: read }
     const leader = way.kind === 'follower' ? way.leader : server
     const bug = breaches.findLast(
       ({ record: { event, fact } }) => event <= read.event && canViolate(fact, 'Linearizability', leader),
@@ -100,6 +117,7 @@ function findCauseOfWrongReply(
       facts.filter((record) => record.event <= earlier.event),
       earlier,
       notes,
+      harmless,
     )
   const edit = breaches.findLast(({ kind }) => kind === 'UnsafeEdit')
   if (edit !== undefined) return edit
@@ -166,8 +184,15 @@ const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean
       isSamePayload(fact.command, command),
   )
 
-/** Lists the events at which the run broke one of Raft's rules or assumptions, oldest first. */
-function listBreaches(facts: Records): Breach[] {
+/** Whether a fact reports the effect of a fault that a violation does not need. */
+export function isHarmless({ event, fact }: FactRecord, { settings, events }: HarmlessFaults): boolean {
+  if (fact.kind === 'RuleBroken') return settings.includes(fact.broken)
+  if (findBrokenAssumption(fact) === null) return false
+  return fact.kind === 'ServerCrashed' ? settings.includes('replyBeforeFsync') : events.includes(event)
+}
+
+/** Lists the events at which the run broke one of Raft's rules or assumptions, oldest first, except harmless ones. */
+function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
   const breaches: Breach[] = []
   const leadersWithoutCommit = new Set<ServerId>()
   for (const record of facts) {
@@ -188,7 +213,11 @@ function listBreaches(facts: Records): Breach[] {
         breaches.push({ kind: 'EarlyConfigurationChange', record })
     }
   }
-  return breaches
+  return breaches.filter(({ kind, record }) => {
+    if (kind === 'ConfigurationJump') return !harmless.settings.includes('membership')
+    if (kind === 'EarlyConfigurationChange') return !harmless.settings.includes('changeAfterOwnEntry')
+    return !isHarmless(record, harmless)
+  })
 }
 
 /** Whether a breach can produce this violation by itself, rather than by way of another violation. */
@@ -210,7 +239,7 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
       return canViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
     }
     case 'CommittedStays':
-      return violation.outside ? losesEntry(fact, violation.index) : changesVoters || byRule
+      return losesEntry(fact, violation.index) || (!violation.outside && (changesVoters || byRule))
     case 'LeaderCompleteness':
     case 'StateMachineSafety':
       return changesVoters || losesEntry(fact, violation.index) || byRule

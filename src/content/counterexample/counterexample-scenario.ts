@@ -1,4 +1,5 @@
 import { findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
+import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import type {
   Counterexample,
   FoundViolation,
@@ -22,7 +23,7 @@ export interface CounterexampleScenario {
 
 /**
  * Turns a counterexample into a scenario that opens at the violation. `title` names the deliberately broken
- * rule, or is empty if there is none.
+ * rule, or is empty if there is none. It is left out if the violation does not need that rule.
  */
 export function buildCounterexampleScenario(
   counterexample: Counterexample,
@@ -37,7 +38,8 @@ export function buildCounterexampleScenario(
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
   }
   const { seed, servers: size, settings, initial, script } = setup
-  const name = formatCounterexampleName(title, summarizeFoundViolation(finding))
+  const isNeeded = findHarmlessFaults(setup, finding).settings.length === 0
+  const name = formatCounterexampleName(isNeeded ? title : '', summarizeFoundViolation(finding))
   const captions = captionCausalEvents(
     findEventsBehindViolation(new SimulationHistory(setup, () => NULL_CHECKER), finding),
   )

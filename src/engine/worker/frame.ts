@@ -1,3 +1,4 @@
+import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
@@ -49,6 +50,8 @@ export function buildFrame(
   const inFlightMessages = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
   const first = firstVisibleIndex(window, world)
   const isEnd = history.end !== null && world.events === history.end.event + 1
+  const violation = findViolationAtEvent(history, world.events - 1)
+  const hasFailed = violation !== null || world.halted?.fact.kind === 'Impossible'
   return {
     epoch,
     events: world.events,
@@ -75,7 +78,10 @@ export function buildFrame(
     firedTimer: findFiredTimer(history),
     upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
-    violation: findViolationAtEvent(history, world.events - 1),
+    violation,
+    ...(hasFailed && {
+      harmlessFaults: findHarmlessFaults(world.setup, { at: world.now, event: world.event, violation }),
+    }),
     safety: summarizeSafetyChecks(history),
     recordDelta,
   }

@@ -24,9 +24,9 @@ export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENS
   const violations = listViolations(frame?.safety.notes ?? [])
   const text =
     format === 'text'
-      ? formatHistoryAsText(facts, violations)
+      ? formatHistoryAsText(scenario, facts, violations)
       : format === 'json'
-        ? formatHistoryAsJson(facts, violations)
+        ? formatHistoryAsJson(scenario, facts, violations)
         : formatHistoryAsMermaid(messages, facts, violations)
   const name = toScenarioFileName(scenario.name).replace('.whitewater.json', HISTORY_EXTENSIONS[format])
   downloadFile(name, text, 'text/plain')

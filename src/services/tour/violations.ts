@@ -1,4 +1,8 @@
-import { findViolationCause, type ViolationCause } from '#analysis/causes/violation-causes.ts'
+import {
+  findViolationCause,
+  NO_HARMLESS_FAULTS,
+  type ViolationCause,
+} from '#analysis/causes/violation-causes.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -22,12 +26,13 @@ export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entri
 
 /** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
 export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
-  const { violation, end, safety, events } = frame
+  const { violation, end, safety, events, harmlessFaults = NO_HARMLESS_FAULTS } = frame
   if (violation === null && end?.fact?.kind !== 'Impossible') return null
   return findViolationCause(
     run.records.facts.slice(0, run.records.factsUpTo(events)),
     violation,
     safety.notes,
+    harmlessFaults,
   )
 }
 

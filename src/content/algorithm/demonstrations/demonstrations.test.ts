@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { findViolationCause } from '#analysis/causes/violation-causes.ts'
+import { findViolationCause, NO_HARMLESS_FAULTS } from '#analysis/causes/violation-causes.ts'
 import { listViolations, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -119,7 +119,9 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
     const { notes } = summarizeSafetyChecks(history)
     const violation = listViolations(notes).find(({ kind }) => kind === outcome.property) ?? null
     const facts = history.recording.facts.filter(({ event }) => event <= (violation?.event ?? -1))
-    expect(findViolationCause(facts, violation, notes)).toMatchObject({ record: { fact: { broken: rule } } })
+    expect(findViolationCause(facts, violation, notes, NO_HARMLESS_FAULTS)).toMatchObject({
+      record: { fact: { broken: rule } },
+    })
   })
 })
 

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { type Micros, millis, serverId, setServerNames, term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { formatHistoryAsJson, formatHistoryAsMermaid, formatHistoryAsText } from './history-export.ts'
 
@@ -27,7 +28,7 @@ const message = (event: number, more: Partial<MessageRecord>): MessageRecord => 
 })
 
 test('the text export has one line per fact', () => {
-  expect(formatHistoryAsText(facts).split('\n')).toEqual([
+  expect(formatHistoryAsText(DEFAULT_SCENARIO, facts).split('\n')).toEqual([
     expect.stringMatching(/^ {2}150\.2 ms {2}S1 /),
     expect.stringMatching(/^ 1200\.0 ms {2}S1 /),
     '',
@@ -35,7 +36,7 @@ test('the text export has one line per fact', () => {
 })
 
 test('the JSON export is parseable', () => {
-  expect(JSON.parse(formatHistoryAsJson(facts))).toMatchObject([
+  expect(JSON.parse(formatHistoryAsJson(DEFAULT_SCENARIO, facts))).toMatchObject([
     { ms: 150.2, fact: { kind: 'ServerPaused' } },
     { ms: 1200 },
   ])
@@ -78,9 +79,9 @@ test('every export has the safety violations, after the facts of their event', (
     event: 0,
     at: millis(150.2),
   }
-  const lines = JSON.parse(formatHistoryAsJson(facts, [violation]))
+  const lines = JSON.parse(formatHistoryAsJson(DEFAULT_SCENARIO, facts, [violation]))
   expect(lines).toMatchObject([{ fact: {} }, { violation }, { fact: {} }])
-  expect(formatHistoryAsText(facts, [violation])).toContain(lines[1].sentence)
+  expect(formatHistoryAsText(DEFAULT_SCENARIO, facts, [violation])).toContain(lines[1].sentence)
   expect(formatHistoryAsMermaid([], facts, [violation])).toContain('Note over S1: Election Safety')
 })
 

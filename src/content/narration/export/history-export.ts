@@ -1,7 +1,9 @@
+import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { formatDefaultNodeName, formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { describeFact, findFactSubject } from '../facts/describe-fact.ts'
 import { formatMessageTitle } from '../messages.ts'
 import { describeViolationWithCause } from '../safety/causes.ts'
@@ -18,20 +20,22 @@ import {
  * §5.2`.
  */
 export const formatHistoryAsText = (
+  setup: SimulationConfig,
   facts: readonly FactRecord[],
   violations: readonly SafetyViolation[] = [],
 ): string =>
-  listHistoryLines(facts, violations)
+  listHistoryLines(setup, facts, violations)
     .map(({ at, sentence }) => `${describeDuration(at).padStart(10)}  ${sentence}\n`)
     .join('')
 
 /** Formats a run's history as a JSON array of `{ ms, sentence, fact }` and `{ ms, sentence, violation }` objects. */
 export const formatHistoryAsJson = (
+  setup: SimulationConfig,
   facts: readonly FactRecord[],
   violations: readonly SafetyViolation[] = [],
 ): string =>
   `${JSON.stringify(
-    listHistoryLines(facts, violations).map(({ at, sentence, data }) => ({
+    listHistoryLines(setup, facts, violations).map(({ at, sentence, data }) => ({
       ms: at / 1000,
       sentence,
       ...data,
@@ -41,7 +45,11 @@ export const formatHistoryAsJson = (
   )}\n`
 
 /** The sort is stable, so a violation follows the facts of its event. */
-const listHistoryLines = (facts: readonly FactRecord[], violations: readonly SafetyViolation[]) =>
+const listHistoryLines = (
+  setup: SimulationConfig,
+  facts: readonly FactRecord[],
+  violations: readonly SafetyViolation[],
+) =>
   [
     ...facts.map(({ event, at, fact }) => ({
       event,
@@ -52,7 +60,12 @@ const listHistoryLines = (facts: readonly FactRecord[], violations: readonly Saf
     ...violations.map((violation) => ({
       event: violation.event,
       at: violation.at,
-      sentence: describeViolationWithCause(violation, facts, violations),
+      sentence: describeViolationWithCause(
+        violation,
+        facts,
+        violations,
+        findHarmlessFaults(setup, { ...violation, violation }),
+      ),
       data: { violation },
     })),
   ].sort((a, b) => a.event - b.event)

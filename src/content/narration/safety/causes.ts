@@ -1,4 +1,8 @@
-import { findViolationCause, type ViolationCause } from '#analysis/causes/violation-causes.ts'
+import {
+  findViolationCause,
+  type HarmlessFaults,
+  type ViolationCause,
+} from '#analysis/causes/violation-causes.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from '#core/check/properties.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -12,17 +16,20 @@ import { describeSafetyViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
 /**
  * Describes a violation in one paragraph: the property, what happened, and its cause or else why it matters.
  * @param facts The run's facts, which may go on past the violation.
+ * @param harmless The faults that the violation does not need.
  */
 export function describeViolationWithCause(
   violation: SafetyViolation,
   facts: readonly FactRecord[],
   notes: readonly NonFatalCheckerFinding[],
+  harmless: HarmlessFaults,
 ): string {
   const [summary, explanation] = describeSafetyViolation(violation)
   const cause = findViolationCause(
     facts.filter(({ event }) => event <= violation.event),
     violation,
     notes,
+    harmless,
   )
   return joinSentences(
     t('{property} is violated.', { property: SAFETY_PROPERTY_TEXT[violation.kind].name }),

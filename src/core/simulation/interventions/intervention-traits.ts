@@ -117,26 +117,41 @@ export function hasBrokenRaftAssumptions({
   setup,
   scriptDone,
   hosts,
-}: {
-  readonly setup: SimulationConfig
-  readonly scriptDone: number
+}: RunProgress & {
   /** The hosts after `scriptDone` interventions. */
   readonly hosts?: readonly Host[]
 }): boolean {
-  let { settings } = setup
-  if (hasUnsafeSetting(settings)) return true
-  for (const { act } of setup.script.slice(0, scriptDone)) {
+  if (hasHadUnsafeSetting({ setup, scriptDone })) return true
+  return setup.script.slice(0, scriptDone).some(({ act }) => {
     const { assumptions } = INTERVENTION_TRAITS[act.kind]
-    if (assumptions === 'kept') continue
-    if (assumptions === 'broken') return true
-    if (!('settings' in act)) {
-      if (hosts === undefined || hasUnsafeEdit({ hosts })) return true
-      continue
-    }
+    if (assumptions === 'kept' || 'settings' in act) return false
+    return assumptions === 'broken' || hosts === undefined || hasUnsafeEdit({ hosts })
+  })
+}
+
+/** A run, and how many of its interventions have been executed. */
+interface RunProgress {
+  readonly setup: SimulationConfig
+  readonly scriptDone: number
+}
+
+/**
+ * Whether a broken rule or another setting has put Raft's invariants at risk so far. The damage may outlast the
+ * setting, so turning it off does not restore the guarantees.
+ */
+export const hasHadUnsafeSetting = (run: RunProgress): boolean =>
+  listSettingsSoFar(run).some(hasUnsafeSetting)
+
+/** Lists the settings that a run has had, starting with the initial ones. */
+export function listSettingsSoFar({ setup, scriptDone }: RunProgress): Settings[] {
+  let { settings } = setup
+  const all = [settings]
+  for (const { act } of setup.script.slice(0, scriptDone)) {
+    if (act.kind !== 'Change') continue
     settings = { ...settings, ...act.settings }
-    if (hasUnsafeSetting(settings)) return true
+    all.push(settings)
   }
-  return false
+  return all
 }
 
 /** Whether the run so far has had an edit that Raft does not tolerate. */
