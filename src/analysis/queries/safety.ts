@@ -10,7 +10,7 @@ import {
   violatesRaftGuarantee,
 } from '#core/check/properties.ts'
 import { findAssumptionBrokenSoFar } from '#core/simulation/interventions/broken-assumptions.ts'
-import { hasUnsafeEdit } from '#core/simulation/interventions/intervention-traits.ts'
+import { hasHadUnsafeSetting, hasUnsafeEdit } from '#core/simulation/interventions/intervention-traits.ts'
 import type { BrokenAssumption } from '#core/simulation/model/facts.ts'
 
 /** The results of the safety checks up to a position in a run. */
@@ -29,6 +29,8 @@ export interface SafetyCheckSummary {
   readonly brokenAssumption: BrokenAssumption | null
   /** Whether there has been an edit that Raft does not tolerate. */
   readonly hasUnsafeEdit: boolean
+  /** Whether a broken rule or another setting has put Raft's invariants at risk, even if it is off by now. */
+  readonly hasHadUnsafeSetting: boolean
 }
 
 /** Summarizes the safety checks up to the history's current position. */
@@ -55,6 +57,7 @@ export function summarizeSafetyChecks({
     serversWithDataLoss,
     brokenAssumption: findAssumptionBrokenSoFar(world.hosts),
     hasUnsafeEdit: hasUnsafeEdit(world),
+    hasHadUnsafeSetting: hasHadUnsafeSetting(world),
   }
 }
 

@@ -6,9 +6,11 @@ import { type Claim, claim } from './claim.ts'
 export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
   claim('isCopyingCommand', '{server} is copying {command} to the followers.', { server, command })
 
-/** Sentences that replace the second sentence of a summary as the cluster changes after the event. */
+/** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
 export const CAPTION_UPDATES = {
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
+  entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
+  entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),
   guaranteeExcludesForcing: claim(
     'guaranteeExcludesForcing',
     'Raft’s guarantee does not cover a forced configuration.',
@@ -19,15 +21,15 @@ export const CAPTION_UPDATES = {
     'Raft’s guarantee assumes that servers flush to disk before they reply.',
   ),
   guaranteeAssumesDisks: claim('guaranteeAssumesDisks', 'Raft’s guarantee assumes that no disk fails.'),
-  guaranteeAssumesMatchIndex: claim(
-    'guaranteeAssumesMatchIndex',
-    'Raft’s guarantee assumes an accurate matchIndex.',
+  guaranteeExcludesUnsafeSettings: claim(
+    'guaranteeExcludesUnsafeSettings',
+    'A broken rule or unsafe setting has voided Raft’s guarantees.',
   ),
   entryIsCommitted: claim('entryIsCommitted', 'It is now committed.'),
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
   leaderLacksMajority: (server: ServerId) =>
-    claim('leaderLacksMajority', 'But {server} cannot reach the majority that a commit needs.', { server }),
+    claim('leaderLacksMajority', 'But {server} cannot exchange messages with a majority.', { server }),
   entryAwaitsDisk: claim('entryAwaitsDisk', 'The entry is waiting to be written to disk.'),
   entryAwaitsStalledDisk: claim(
     'entryAwaitsStalledDisk',

@@ -169,7 +169,7 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
       first === last
         ? claim('isCommitted', 'Entry {index} is committed.', { index: last })
         : claim('areCommitted', 'Entries {first}–{last} are committed.', { first, last }),
-      describeCommitSafety({ ...fact, first: logIndex(first) }, isCurrentTerm),
+      ...listCommitWarnings({ ...fact, first: logIndex(first) }, isCurrentTerm),
     ],
     statement,
     explanation: [
@@ -223,21 +223,20 @@ function describeLateCommit(
 }
 
 /**
- * Returns a sentence saying that the committed entries are safe or, if the leader broke a commit rule, why
- * they are not.
+ * Says why the commit is unsafe, if the leader broke a commit rule. Whether it is safe depends on the whole run, so
+ * that promise is one of the `CAPTION_UPDATES`.
  */
-function describeCommitSafety(
+function listCommitWarnings(
   { first, last, onMinority }: FactOfKind<'Committed'>,
   isCurrentTerm: boolean,
-): Claim {
+): Claim[] {
   if (onMinority)
-    return first === last
-      ? claim('committedOnMinority', 'But only a minority has it.')
-      : claim('committedOnMinority', 'But only a minority has them.')
-  if (!isCurrentTerm) return claim('committedOldTerm', 'But counting old-term replicas is unsafe.')
-  return first === last
-    ? claim('neverLost', 'Raft guarantees it will never be lost.')
-    : claim('neverLost', 'Raft guarantees they will never be lost.')
+    return [
+      first === last
+        ? claim('committedOnMinority', 'But only a minority has it.')
+        : claim('committedOnMinority', 'But only a minority has them.'),
+    ]
+  return isCurrentTerm ? [] : [claim('committedOldTerm', 'But counting old-term replicas is unsafe.')]
 }
 
 function describeReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'CommitHeld'>): Claim {

@@ -22,7 +22,7 @@ export function describeImpossibility(
         explanation: [
           explain(
             remark(
-              'Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
+              'Correct Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
             ),
           ),
         ],
@@ -35,7 +35,9 @@ export function describeImpossibility(
           { server, index: what.index, term: what.term },
         ),
         explanation: [
-          explain(remark('Raft rules this out: a leader only appends to its log (Leader Append-Only).')),
+          explain(
+            remark('Correct Raft rules this out: a leader only appends to its log (Leader Append-Only).'),
+          ),
         ],
       }
     case 'CommitMovesBack':
@@ -47,7 +49,9 @@ export function describeImpossibility(
             to: what.to,
           }),
           explain(
-            remark('Raft rules this out: committed entries stay committed, so commitIndex only increases.'),
+            remark(
+              'Correct Raft rules this out: committed entries stay committed, so commitIndex only increases.',
+            ),
           ),
         ],
       }
@@ -60,7 +64,9 @@ export function describeImpossibility(
         ),
         explanation: [
           explain(
-            remark('Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).'),
+            remark(
+              'Correct Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).',
+            ),
           ),
         ],
       }
@@ -75,7 +81,7 @@ export function describeImpossibility(
           claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: what.commitIndex }),
           explain(
             remark(
-              'Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
+              'Correct Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
             ),
           ),
         ],
@@ -88,7 +94,9 @@ export function describeImpossibility(
           { server, assertion: what.assumed },
         ),
         explanation: [
-          explain(remark('Raft rules this out: the assertion holds as long as every rule is followed.')),
+          explain(
+            remark('Correct Raft rules this out: the assertion holds as long as every rule is followed.'),
+          ),
         ],
       }
     default:

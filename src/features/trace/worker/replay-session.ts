@@ -211,6 +211,7 @@ const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
   serversWithDataLoss: NONE,
   brokenAssumption: null,
   hasUnsafeEdit: false,
+  hasHadUnsafeSetting: false,
 }
 const STATE_FIELDS = ['term', 'vote', 'role', 'commit', 'log'] as const
 const ZERO = 0 as Micros

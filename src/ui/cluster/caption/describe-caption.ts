@@ -11,7 +11,7 @@ import {
 import { CAPTION_UPDATES, describeCopying } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -287,19 +287,25 @@ function currentDetail(fact: Fact, frame: Frame): Claim | null {
         ? CAPTION_UPDATES.nobodyKnowsCommit
         : null
     case 'Committed':
-      if (fact.lostBy !== undefined) return null
-      if (frame.safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
-      if (frame.safety.brokenAssumption === 'ForcedConfiguration')
-        return CAPTION_UPDATES.guaranteeExcludesForcing
-      if (frame.settings.replyBeforeFsync || frame.servers.some(({ cache }) => cache !== null))
-        return CAPTION_UPDATES.guaranteeAssumesFsync
-      // A leader that overcounts may have counted a copy that has not reached the follower's disk.
-      if (frame.settings.matchOwnLastIndex || frame.settings.acceptStaleReplies)
-        return CAPTION_UPDATES.guaranteeAssumesMatchIndex
-      return frame.safety.serversWithDataLoss.length > 0 ? CAPTION_UPDATES.guaranteeAssumesDisks : null
+      // A second sentence says what was wrong with the commit.
+      return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
     default:
       return null
   }
+}
+
+/** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
+function describeGuarantee(
+  { first, last, committedBefore = logIndex(first - 1) }: Extract<Fact, { kind: 'Committed' }>,
+  { safety, settings, servers }: Frame,
+): Claim {
+  if (safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
+  if (safety.brokenAssumption === 'ForcedConfiguration') return CAPTION_UPDATES.guaranteeExcludesForcing
+  if (settings.replyBeforeFsync || servers.some(({ cache }) => cache !== null))
+    return CAPTION_UPDATES.guaranteeAssumesFsync
+  if (safety.hasHadUnsafeSetting) return CAPTION_UPDATES.guaranteeExcludesUnsafeSettings
+  if (safety.serversWithDataLoss.length > 0) return CAPTION_UPDATES.guaranteeAssumesDisks
+  return last - committedBefore === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
 }
 
 /** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */

@@ -52,8 +52,8 @@ export const getCaptionStore = memoizePerRun((run) => {
       isPaused: !run.state.getState().playing,
     })
     const { record = null, firstEvent = null } = subject ?? {}
-    const text =
-      subject && (sentences?.buildCaptionText(subject, moment, { isTrace: run.isRecorded }) ?? null)
+    const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram }
+    const text = subject && (sentences?.buildCaptionText(subject, moment, source) ?? null)
     const before = caption.getState()
     const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)
     if (!isSame || before.isLoading) caption.setState({ record, firstEvent, text, isLoading: false })

@@ -242,6 +242,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
     let answered: ObservedEvent['answered'] = []
     let before = world.snapshot()
     let instant: WorldState[] = []
+    const settingsSoFar = [before.settings]
     while (world.events < events && this.nextEventTime() <= time) {
       this.flights = []
       this.lost = []
@@ -259,6 +260,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       const { what, steps } = this.lastEvent
       const after = world.snapshot()
       const { flights, lost } = this
+      if (after.settings !== before.settings) settingsSoFar.push(after.settings)
       instant = after.now === before.now ? [...instant, before] : [before]
       yield {
         instant,
@@ -271,6 +273,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
         answered,
         committedTerms,
         committedCommands,
+        settingsSoFar,
         committedBefore,
         committedAfter: committedTerms.length,
       }

@@ -41,6 +41,8 @@ export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
   readonly committedTerms: readonly number[]
   /** Their commands, as the first server to commit each had it. `undefined` if it was compacted at once. */
   readonly committedCommands: readonly (LogEntry['command'] | undefined)[]
+  /** Every set of settings that the run has had. Grows as the run goes on. */
+  readonly settingsSoFar: readonly WorldState['settings'][]
   /** How many entries had been committed before and after the event. */
   readonly committedBefore: number
   readonly committedAfter: number

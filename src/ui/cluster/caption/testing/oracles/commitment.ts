@@ -1,4 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
+import { isUnsafe } from '#core/check/testing/unsafe-settings.ts'
 import { lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import { getStoredLog, type Host } from '#core/simulation/cluster/host.ts'
@@ -99,6 +100,10 @@ export const COMMIT_ORACLES: Oracles = {
       !isMajority(e.is, (id) => acknowledgedBy(e, id) >= e.is.commitIndex)),
   committedOldTerm: (e) => isOld(e, e.is.commitIndex),
   neverLost: (e) =>
+    !e.event.settingsSoFar.some(isUnsafe) &&
+    !e.now.hosts.some(
+      ({ hasLostLogTail, wasConfigurationForced }) => hasLostLogTail || wasConfigurationForced,
+    ) &&
     e.now.hosts.every(({ unsafeEditCount }) => unsafeEditCount === 0) &&
     !isOld(e, e.is.commitIndex) &&
     listCommitSteps(e).some(({ last }) =>
@@ -113,7 +118,7 @@ export const COMMIT_ORACLES: Oracles = {
     ),
   guaranteeAssumesFsync: ({ now }) =>
     now.settings.replyBeforeFsync || now.hosts.some(({ writing }) => writing.cache !== null),
-  guaranteeAssumesMatchIndex: ({ now }) => now.settings.matchOwnLastIndex || now.settings.acceptStaleReplies,
+  guaranteeExcludesUnsafeSettings: (e) => e.event.settingsSoFar.some(isUnsafe),
   guaranteeAssumesDisks: ({ now }) =>
     now.hosts.some(({ diskFailureCount, hasLostLogTail }) => diskFailureCount > 0 || hasLostLogTail),
 }
