@@ -4,6 +4,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { describe, expect, test } from 'vitest'
+import {
+  LEADER_THAT_CANNOT_HEAR,
+  UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT,
+} from '#analysis/causes/testing/cases.ts'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -293,6 +297,24 @@ test('entries that are retained behind a snapshot stay in the logs', async () =>
   await renderScenario(afterOneWrite({ snapshotAt: 2, retainedEntries: 1 }), 300)
   expect(logCells(/entry 2: .*covered by the snapshot but retained/)).toHaveLength(3)
   expect(logCells(/snapshot of entries 1 to 2/)).toHaveLength(3)
+})
+
+test('Why? names every cut that keeps a leader from a majority', async () => {
+  await renderScenario(LEADER_THAT_CANNOT_HEAR, 1500)
+  await expectText(caption, sourceText('statusOneWay', { server: 'S3' }))
+  await press('y')
+  const causes = readTexts('li', screen.getByRole('dialog', { name: 'Why this happened' }))
+  expect(causes.filter((text) => text.includes('Intervention'))).toEqual([
+    expect.stringMatching(inOrder('S2', 'S3')),
+    expect.stringMatching(inOrder('S1', 'S3')),
+  ])
+})
+
+test('a violation is not blamed on a broken rule that it does not need', async () => {
+  await renderDebugger(UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT, 647, 'safety')
+  await expectText(runEndBanner, 'Reply before fsync')
+  await expectText(() => document.querySelector('.safety-violation .causal-chain'), 'Reply before fsync')
+  expect(document.querySelector('.safety-violation')?.textContent).not.toContain('breaks a rule')
 })
 
 test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async () => {

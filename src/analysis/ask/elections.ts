@@ -15,8 +15,10 @@ import {
   canVoteForOutdatedLog,
   carriesEntries,
   countVotersTowardQuorum,
+  findOneWayLinks,
   isCandidateUnableToWin,
   isQuorum,
+  type OneWayLinks,
   type ServerSummary,
 } from '../queries/cluster.ts'
 import { isLogBehind, lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
@@ -26,6 +28,8 @@ import { maxRoundTripMicros } from './forked-simulation.ts'
 export interface ElectionForecast extends ElectionTrial {
   /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
+  /** Its one-way links, if it has any and cannot exchange messages with a quorum. */
+  readonly oneWayLinks: OneWayLinks | null
   readonly lacksCommitted: boolean
   /**
    * True if it is proven that this server cannot win the next election. Losing the simulated election does
@@ -77,6 +81,7 @@ export function forecastElections(setup: SimulationConfig, from: WorldState): re
       ...trial,
       ...compareWithPresent(trial, from),
       reachesQuorum: canServerReachQuorum(cluster, server),
+      oneWayLinks: findOneWayLinks(cluster, server),
       lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
       isRuledOut: isCandidateUnableToWin(cluster, server),
     }

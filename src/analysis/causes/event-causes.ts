@@ -4,7 +4,8 @@ import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { findViolationAtEvent } from '../queries/safety.ts'
 import { type CausalEvent, type CausalSubject, replayEvent } from './causal-events.ts'
-import { findStateCauses, type StateCause } from './state-causes.ts'
+import { findHarmlessFaults } from './harmless-faults.ts'
+import { findMissingQuorumCauses, findStateCauses, type StateCause } from './state-causes.ts'
 import { findTimeoutCauseOrigin } from './timeout-causes.ts'
 import { explainTimeout, type TimeoutExplanation } from './timeouts.ts'
 import { findViolationCause } from './violation-causes.ts'
@@ -38,7 +39,7 @@ export function findEventCauses<Verdict>(history: SimulationHistory<Verdict>, ev
     }
     history.seek(executed.event + 1)
     const explanation = explainTimeout(history, executed)
-    contributing.push(...linksToRefusals(history, explanation))
+    contributing.push(...linksToRefusals(history, explanation), ...linksToOtherFaults(history, explanation))
     history.seek(executed.event + 1)
     next =
       explanation === null
@@ -65,10 +66,34 @@ export function findCheckedEventCauses(
   const violation = findViolationAtEvent(history, event)
   if (violation === null) return chain
   const facts = history.recording.facts.filter((record) => record.event <= event)
-  const cause = findViolationCause(facts, violation, history.notes)
+  const harmless = findHarmlessFaults(history.world.setup, { ...violation, violation })
+  const cause = findViolationCause(facts, violation, history.notes, harmless)
   if (cause?.kind !== 'UnsafeEdit' || chain.some((link) => link.event === cause.record.event)) return chain
   const edit = replayEvent(history, cause.record.event)
   return edit === null ? chain : [...chain, linkToEvent(history, edit)]
+}
+
+/**
+ * Answers "Why?" for a leader or a candidate that lacks a quorum after an event: returns every fault in its way, latest
+ * first. If there is none, explains the event instead. Changes the history's position.
+ */
+export function findQuorumCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
+  const links = findMissingQuorumCauses(history, event).flatMap((cause) => linksToStateCause(history, cause))
+  return links.length > 0 ? links : findCheckedEventCauses(history, event)
+}
+
+/** Finds the interventions behind the lost messages for which a timeout's cause gives only one example. */
+function linksToOtherFaults<Verdict>(
+  history: SimulationHistory<Verdict>,
+  explanation: TimeoutExplanation | null,
+): CausalEvent[][] {
+  const others =
+    explanation?.timeoutCauses.flatMap((cause) => ('others' in cause && cause.others) || []) ?? []
+  return others.flatMap((cause) => {
+    const origin = findTimeoutCauseOrigin(history, cause, -1)
+    const fault = origin.kind === 'event' ? replayEvent(history, origin.event) : null
+    return fault?.what.kind === 'Act' ? [[linkToEvent(history, fault)]] : []
+  })
 }
 
 /** Finds the faults that left a candidate's log behind, if it timed out because voters refused it. */

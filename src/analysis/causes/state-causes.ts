@@ -81,6 +81,18 @@ export function findStateCauses(
   return { causes: contributing, next: null }
 }
 
+/**
+ * Finds the faults that keep the running leaders and candidates from a quorum just after an event, latest first.
+ * Changes the history's position.
+ */
+export function findMissingQuorumCauses(history: History, event: number): StateCause[] {
+  const ids = worldAfter(history, event)
+    .hosts.filter(({ up, paused, server }) => up && !paused && server.role !== 'follower')
+    .map(({ id }) => id)
+  const causes = ids.flatMap((id) => explainMissingQuorum(history, event, id))
+  return withoutRepeatedOrigins(causes).sort((a, b) => b.origin - a.origin)
+}
+
 const withoutRepeatedOrigins = (causes: readonly StateCause[]): StateCause[] =>
   causes.filter(({ origin }, i) => origin < 0 || causes.findIndex((other) => other.origin === origin) === i)
 
@@ -145,7 +157,9 @@ function explainFact(
       return fact.why === 'ServerDown' && isServer(fact.to) ? findOutage(history, event, fact.to) : []
     case 'ClientTimedOut': {
       const direct = unanswered(fact.client, fact.server)
-      return direct.length > 0 ? direct : explainMissingQuorum(history, event, fact.server)
+      if (direct.length > 0) return direct
+      const { role } = hostOf(worldAfter(history, event), fact.server).server
+      return role === 'leader' ? explainMissingQuorum(history, event, fact.server) : []
     }
     case 'CatchUpGivenUp':
       return fact.learners.flatMap((id) => [
@@ -320,10 +334,9 @@ function findForgetfulVoters(history: History, event: number, fact: Fact): State
 const hasVotedAgainst = ({ currentTerm, votedFor }: Server, candidate: ServerId, term: Term): boolean =>
   currentTerm > term || (currentTerm === term && votedFor !== null && votedFor !== candidate)
 
-/** Finds what keeps a leader from a quorum. Returns nothing if it has one, or if the server is not a leader. */
+/** Finds what keeps a leader or a candidate from a quorum. Returns nothing if it has one. */
 function explainMissingQuorum(history: History, event: number, leader: ServerId): StateCause[] {
   const { server } = hostOf(worldAfter(history, event), leader)
-  if (server.role !== 'leader') return []
   const configuration = currentConfiguration(server)
   const blockers = new Map(
     server.peers
@@ -361,17 +374,16 @@ function findOutage(history: History, event: number, server: ServerId): StateCau
   return stall === null ? [] : [{ kind: 'DiskStalled', server, event, origin: stall.cause }]
 }
 
-/** Explains the first of the links that is cut. */
+/** Explains each of the links that is cut. */
 function findCuts(
   history: History,
   event: number,
   links: readonly (readonly [NodeId, NodeId])[],
 ): StateCause[] {
   const { network } = worldAfter(history, event)
-  const link = links.find(([from, to]) => network.isCut(from, to))
-  if (link === undefined) return []
-  const [from, to] = link
-  return [{ kind: 'Cut', from, to, event, origin: findCutOrigin(history, event, from, to) }]
+  return links
+    .filter(([from, to]) => network.isCut(from, to))
+    .map(([from, to]) => ({ kind: 'Cut', from, to, event, origin: findCutOrigin(history, event, from, to) }))
 }
 
 /** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */

@@ -20,6 +20,8 @@ export type TimeoutCause = { readonly event: number } & (
       readonly to: ServerId
       /** How many messages met this fate. */
       readonly count: number
+      /** The same fate on the links to or from other servers, which `count` includes. */
+      readonly others?: readonly TimeoutCause[]
     }
   /** The leader or candidate that the server was waiting for stopped acting as one. */
   | {

@@ -234,17 +234,18 @@ function explainMissingReplies(
       fate === 'Disk' || fate === 'InFlight' ? duration : Number.MAX_VALUE
     return exchange.toSorted((a, b) => severity(b) - severity(a)).slice(0, 1)
   })
-  for (const fault of worst) {
-    const { fate: kind, from, to, event } = fault
-    const alike = worst.filter(({ fate }) => fate === kind)
+  const toCause = ({ fate: kind, kind: sent, from, to, event }: MessageFault) => {
+    const message = from !== sender ? 'reply' : isHeartbeat(sent) ? 'request' : 'vote request'
+    return { kind, message, from, to, count: 1, event } as const
+  }
+  const causes = worst.map(toCause)
+  for (const cause of causes) {
+    const alike = causes.filter(({ kind, message }) => kind === cause.kind && message === cause.message)
+    const weight = alike.length + 0.5
     // Each crash or pause is a cause of its own. One example stands for the others.
-    const isSeparate = kind === 'RecipientDown' || kind === 'RecipientPaused'
-    const message = from !== sender ? 'reply' : isHeartbeat(fault.kind) ? 'request' : 'vote request'
-    if (isSeparate || alike[0] === fault)
-      weighted.push([
-        { kind, message, from, to, count: isSeparate ? 1 : alike.length, event },
-        alike.length + 0.5,
-      ])
+    if (cause.kind === 'RecipientDown' || cause.kind === 'RecipientPaused') weighted.push([cause, weight])
+    else if (alike[0] === cause)
+      weighted.push([{ ...cause, count: alike.length, others: alike.slice(1) }, weight])
   }
   return weighted
 }

@@ -44,7 +44,7 @@ test('a deposed leader cannot win', () => {
   const electionForecasts = forecastElections(setup, state)
   expect(describeElectionWinners(electionForecasts)).toBe('S2 and S3 can win.')
   expect(electionForecasts.map(describeElectionForecast)[0]).toContain(
-    'cannot win: it cannot reach a majority and lacks a committed entry',
+    'it cannot exchange messages with a majority and lacks a committed entry',
   )
 })
 

@@ -6,6 +6,7 @@ import {
   hasQuorum,
   isLearner,
   listLearners,
+  listVoters,
   NO_CONFIGURATION,
   quorumSize,
 } from '#core/raft/model/configuration.ts'
@@ -185,6 +186,29 @@ export const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId):
 export const canServerReachQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
+/** The running voters with which a server's messages pass in only one direction. */
+export interface OneWayLinks {
+  readonly server: ServerId
+  /** They get the server's messages, but it does not get theirs. */
+  readonly onlyReaches: readonly ServerId[]
+  /** The server gets their messages, but they do not get its own. */
+  readonly onlyHears: readonly ServerId[]
+}
+
+/** Returns a server's one-way links if it cannot exchange messages with a quorum. Otherwise, or if it has none, `null`. */
+export function findOneWayLinks(cluster: ClusterSummary, server: ServerLogSummary): OneWayLinks | null {
+  if (canServerReachQuorum(cluster, server)) return null
+  const { id, members } = server
+  const unconnected = listVoters(members).filter((voter) => !areConnected(cluster, id, voter))
+  const onlyReaches = unconnected.filter((voter) => canSendMessage(cluster, id, voter))
+  const onlyHears = unconnected.filter((voter) => canSendMessage(cluster, voter, id))
+  return onlyReaches.length + onlyHears.length === 0 ? null : { server: id, onlyReaches, onlyHears }
+}
+
+/** Returns the one-way links of each leader and candidate that they keep from a quorum. */
+export const listOneWayLinks = (cluster: ClusterSummary): OneWayLinks[] =>
+  cluster.servers.flatMap((server) => (server.role !== 'follower' && findOneWayLinks(cluster, server)) || [])
+
 /** Returns the followers that have lost entries after acknowledging them to this leader. */
 const followersWithLostEntries = (
   { servers }: Pick<ClusterSummary, 'servers'>,
@@ -276,10 +300,12 @@ export type CommitObstacle =
   /** Enough members are running, but no server can exchange messages with a quorum. */
   | { readonly kind: 'NoConnectedQuorum' }
   /**
-   * The leader cannot reach a quorum. `followers` lists the servers that can reach one but still follow this
+   * The leader cannot exchange messages with a quorum. `followers` lists the servers that can, but still follow this
    * leader.
    */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
+  /** One-way links keep a leader or a candidate from a quorum. */
+  | ({ readonly kind: 'OneWayLinks' } & OneWayLinks)
   /** The follower has lost entries that it acknowledged, but the leader still counts them as stored. */
   | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }
   /** The disks of these running servers cannot finish any write for now. */
@@ -302,6 +328,7 @@ export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObs
     )
     obstacles.push({ kind: 'LeaderCutOff', leader: leader.id, followers: followers.map(({ id }) => id) })
   }
+  for (const links of listOneWayLinks(cluster)) obstacles.push({ kind: 'OneWayLinks', ...links })
   if (leader !== null)
     for (const follower of followersWithLostEntries(cluster, leader))
       obstacles.push({ kind: 'LostEntries', leader: leader.id, follower })

@@ -128,6 +128,24 @@ test('an earlier fault that was repaired, or a later one elsewhere, is not blame
   expect(interventions.map(({ at }) => at)).toEqual([millis(300)])
 })
 
+test.for<[string, Script, Partial<Settings>, (fact: Fact) => boolean]>([
+  ['a candidate that cannot hear', [[0, cutLink(2, 1)], [0.5, cutLink(3, 1)], ...ELECT_S1], {}, isTimeout],
+  ['a candidate that cannot send', [[0, cutLink(1, 2)], [0.5, cutLink(1, 3)], ...ELECT_S1], {}, isTimeout],
+  ['a candidate with a cut each way', [[0, cutLink(1, 2)], [0.5, cutLink(3, 1)], ...ELECT_S1], {}, isTimeout],
+  [
+    'a leader that steps down because it cannot hear',
+    [...ELECT_S1, [100, cutLink(2, 1)], [110, cutLink(3, 1)]],
+    { checkQuorum: true },
+    ({ kind }) => kind === 'SteppedDown',
+  ],
+])('the causes of the timeout of %s include both cuts', ([, script, settings, matches]) => {
+  const setup = configure(script, settings)
+  // The other servers must not time out first.
+  const slowClocks = [2, 3].map((id) => scriptItemAtMs(0, setClockRate(id, 100)))
+  const causes = findCauses({ ...setup, script: [...slowClocks, ...setup.script] }, matches)
+  expect(causes?.filter((text) => /^\[intervention\].*LinkCut/.test(text))).toHaveLength(2)
+})
+
 const isElected = ({ kind }: Fact) => kind === 'BecameLeader'
 
 test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([

@@ -27,5 +27,5 @@ it('warns if the cluster still has a quorum', () => {
 })
 
 it('warns if the survivors cannot elect the chosen server', () => {
-  expect(risks(4, [crashServer(1), crashServer(2), isolateServer(4)], [3, 4])).toMatch(/^S4 cannot reach/)
+  expect(risks(4, [crashServer(1), crashServer(2), isolateServer(4)], [3, 4])).toMatch(/^S4 cannot exchange/)
 })

@@ -45,7 +45,7 @@ export function describeForcedConfigurationRisks(
   if (!hasQuorum(createConfiguration(survivors), isReachable))
     risks.push(
       t(
-        '{server} cannot reach a majority of the surviving servers, so it cannot be elected until the network is repaired.',
+        '{server} cannot exchange messages with a majority of the surviving servers, so it cannot be elected until the network is repaired.',
         { server: formatNodeName(source) },
       ),
     )

@@ -3,6 +3,7 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
+import type { HarmlessFaults } from '#analysis/causes/violation-causes.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
@@ -58,9 +59,10 @@ export interface FrameSource {
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /**
    * Returns the events that led to the violation at `event`, oldest first. With
-   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first.
+   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first. With `of: 'quorum'`,
+   * returns the faults that keep a leader or a candidate from a quorum after the event.
    */
-  causes(request: { event: number; of?: 'violation' | 'event' }): { links: readonly CausalEvent[] }
+  causes(request: { event: number; of?: CauseTopic }): { links: readonly CausalEvent[] }
 }
 
 /** The requests that the simulation worker answers. `load` must be sent first. */
@@ -195,6 +197,8 @@ export interface Frame {
   readonly end: RunEndViewModel | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
+  /** The faults that this violation, or else the last event's failed invariant, does not need. */
+  readonly harmlessFaults?: HarmlessFaults
   readonly safety: SafetyCheckSummary
   readonly recordDelta: RunRecordsDelta
   /** Set if the servers run a learner's program. Build Raft defines its contents. */
@@ -447,3 +451,6 @@ export interface RunRecordsDelta {
   /** Whether the worker has more records to send, which another frame request will fetch. */
   readonly unfinished: boolean
 }
+
+/** What a list of causes explains. */
+export type CauseTopic = 'violation' | 'event' | 'quorum'

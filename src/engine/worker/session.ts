@@ -1,7 +1,7 @@
 import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
-import { findCheckedEventCauses } from '#analysis/causes/event-causes.ts'
+import { findCheckedEventCauses, findQuorumCauses } from '#analysis/causes/event-causes.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import {
   createSafetyCheckedHistory,
@@ -130,8 +130,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { executed: history.seek(event + 1) === event + 1 ? history.lastEvent : null }
   }
 
-  causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    const find = of === 'event' ? findCheckedEventCauses : findViolationCauses
+  causes({ event, of = 'violation' }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    const find = { event: findCheckedEventCauses, quorum: findQuorumCauses, violation: findViolationCauses }[
+      of
+    ]
     return { links: find(this.requireHistory(), event) }
   }
 

@@ -1,12 +1,13 @@
 import { createStore } from 'zustand/vanilla'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
+import type { CauseTopic, Position } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from './playback.ts'
 
 /** The open list of causes behind "Why?". */
 export interface OpenCauseList {
   /** The index of the event to explain, or `null` until the view has chosen the one in its caption. */
   readonly event: number | null
+  readonly topic: CauseTopic
   /** Where the playhead was when the list opened. */
   readonly position: Extract<Position, { kind: 'time' }>
 }
@@ -22,9 +23,9 @@ export const getCauseListStore = memoizePerRun((run) => {
 })
 
 /** Closes the list of causes if it is open, and otherwise acts like `openCauseList`. */
-export function toggleCauseList(run: Run, event: number | null = null): void {
+export function toggleCauseList(run: Run, event: number | null = null, topic?: CauseTopic): void {
   const store = getCauseListStore(run)
-  if (store.getState().list === null) openCauseList(run, event)
+  if (store.getState().list === null) openCauseList(run, event, topic)
   else store.setState({ list: null })
 }
 
@@ -32,10 +33,10 @@ export function toggleCauseList(run: Run, event: number | null = null): void {
  * Pauses and opens the list of causes.
  * @param event The index of the event to explain. Defaults to the one in the caption after pausing.
  */
-export function openCauseList(run: Run, event: number | null): void {
+export function openCauseList(run: Run, event: number | null, topic: CauseTopic = 'event'): void {
   pausePlayback(run)
   const { frame } = run.state.getState()
   if (frame === null) return
   const position = run.player.currentPosition(frame)
-  getCauseListStore(run).setState({ list: { event, position } })
+  getCauseListStore(run).setState({ list: { event, topic, position } })
 }

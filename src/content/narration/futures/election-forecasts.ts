@@ -3,6 +3,7 @@ import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
+import { describeOneWayLinks } from '../one-way-links.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
@@ -20,6 +21,14 @@ export function describeElectionWinners(electionForecasts: readonly ElectionFore
  * `loses: S2 and S3 have more up-to-date logs`.
  */
 export function describeElectionForecast(candidacy: ElectionForecast): string {
+  const { wins, oneWayLinks } = candidacy
+  const result = describeResult(candidacy)
+  return wins || oneWayLinks === null
+    ? result
+    : t('{result}. {explanation}', { result, explanation: describeOneWayLinks(oneWayLinks) })
+}
+
+function describeResult(candidacy: ElectionForecast): string {
   const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
   if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
   if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
@@ -62,9 +71,9 @@ function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionFo
         )
   return lacksCommitted
     ? t(
-        /* id: leadsCutOffWithoutCommitted */ 'still acts as leader, but cannot win: it cannot reach a majority and lacks a committed entry',
+        /* id: leadsCutOffWithoutCommitted */ 'still acts as leader, but it cannot exchange messages with a majority and lacks a committed entry',
       )
-    : t(/* id: leadsCutOff */ 'still acts as leader, but it cannot reach a majority')
+    : t(/* id: leadsCutOff */ 'still acts as leader, but it cannot exchange messages with a majority')
 }
 
 const NO_ELECTION_TEXT = {

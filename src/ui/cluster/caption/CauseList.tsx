@@ -3,7 +3,8 @@ import { X } from 'lucide-react'
 import { type RefObject, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { getCauseListStore } from '#services/actions/causes.ts'
+import type { CauseTopic } from '#engine/protocol/protocol.ts'
+import { getCauseListStore, type OpenCauseList } from '#services/actions/causes.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
@@ -14,13 +15,12 @@ import './why.css'
 interface CauseListPopoverProps {
   /** The button that opened the list, and that gets the focus back. */
   readonly trigger: RefObject<HTMLElement | null>
-  /** The index of the event to explain, or `null` until it is known. */
-  readonly event: number | null
+  readonly list: OpenCauseList
   readonly onClose: () => void
 }
 
 /** The open list of causes as a popover, in the font size of its button. */
-export function CauseListPopover({ trigger, event, onClose }: CauseListPopoverProps) {
+export function CauseListPopover({ trigger, list: { event, topic }, onClose }: CauseListPopoverProps) {
   const [fontSize, setFontSize] = useState<string>()
   useLayoutEffect(() => {
     // The list is rendered at the end of the page, where it cannot inherit the size.
@@ -56,7 +56,7 @@ export function CauseListPopover({ trigger, event, onClose }: CauseListPopoverPr
                 }
               />
             </div>
-            {event !== null && <Causes key={event} event={event} />}
+            {event !== null && <Causes key={event} event={event} topic={topic} />}
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
@@ -88,7 +88,7 @@ export function CauseListPanel() {
       {list?.event == null ? (
         <p>{t('Nothing has happened yet.')}</p>
       ) : (
-        <Causes key={list.event} event={list.event} />
+        <Causes key={list.event} event={list.event} topic={list.topic} />
       )}
     </div>
   )
@@ -109,8 +109,8 @@ function ReturnButton() {
 /** How many causes are shown at each end of a long chain until it is expanded. */
 const CAUSES_AT_EACH_END = 3
 
-function Causes({ event }: { event: number }) {
-  const chain = useCausalChain(event, 'event')
+function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
+  const chain = useCausalChain(event, topic)
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const [showAll, setShowAll] = useState(false)
   if (chain === null) return <p>{t('Looking for the causes…')}</p>

@@ -19,13 +19,13 @@ const CauseListPopover = lazyComponent(() =>
  */
 export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }) {
   const run = useRun()
-  const { list, captioned } = useCauseList()
+  const { list, captioned, topic } = useCauseList()
   const trigger = useRef<HTMLButtonElement>(null)
   useLayoutEffect(() => {
     if (list?.event === null && captioned === null) toggleCauseList(run)
   }, [run, list, captioned])
   if (list === null && (captioned === null || onlyWhileOpen)) return null
-  const toggle = () => toggleCauseList(run, captioned)
+  const toggle = () => toggleCauseList(run, captioned, topic)
   return (
     <>
       <button
@@ -41,7 +41,7 @@ export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }
       </button>
       {list !== null && (
         <ToastErrorBoundary onError={toggle}>
-          <CauseListPopover trigger={trigger} event={list.event} onClose={toggle} />
+          <CauseListPopover trigger={trigger} list={list} onClose={toggle} />
         </ToastErrorBoundary>
       )}
     </>

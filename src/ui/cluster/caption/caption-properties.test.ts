@@ -12,16 +12,18 @@ import {
   anyBrokenRuleFuzzPlans,
   brokenRuleFuzzPlans,
   crashFuzzPlans,
+  oneWayCutAndBrokenRuleFuzzPlans,
+  oneWayCutFuzzPlans,
   runRandomEdits,
   safeFuzzPlans,
 } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
+import { planRewrittenCommands } from '#core/check/testing/rewritten-commands.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { ClaimChecker } from './testing/claim-checker.ts'
 import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
-import { planRewrittenCommands } from './testing/rewritten-commands.ts'
 
 const RANDOM_EVENTS = byTestSize({ quick: 1_000, full: 20_000, long: 500_000 })
 /** The library's runs under load go on for thousands of events, with nothing new to say. */
@@ -83,8 +85,8 @@ const plans = fc.oneof(
 )
 
 /** Returns the number of events checked. */
-function checkRandomRun(checker: ClaimChecker, seed: number): number {
-  const [plan] = fc.sample(plans, { seed, numRuns: 1 })
+function checkRandomRun(checker: ClaimChecker, seed: number, source = plans): number {
+  const [plan] = fc.sample(source, { seed, numRuns: 1 })
   const { setup, world } = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
   return checker.checkRun(`seed ${seed}`, setup, { events: world.events })
 }
@@ -102,6 +104,17 @@ test.each([
 ])('every sentence is true in the random run with seed %i, in which %s', (seed) => {
   const checker = new ClaimChecker()
   checkRandomRun(checker, seed)
+  expect([...checker.failures.values()]).toEqual([])
+})
+
+const ONE_WAY_RUNS = byTestSize({ quick: 4, full: 60, long: 600 })
+
+test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and broken rules`, {
+  tags: 'sized',
+}, () => {
+  const checker = new ClaimChecker()
+  for (let seed = (FUZZ_SEED - 1) * ONE_WAY_RUNS + 1; seed <= FUZZ_SEED * ONE_WAY_RUNS; seed++)
+    checkRandomRun(checker, seed, seed % 4 === 0 ? oneWayCutFuzzPlans : oneWayCutAndBrokenRuleFuzzPlans)
   expect([...checker.failures.values()]).toEqual([])
 })
 

@@ -1,9 +1,11 @@
-import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import { canServerReachQuorum, listOneWayLinks, runningLeaders } from '#analysis/queries/cluster.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
+import { describeOneWayLinks } from '#content/narration/one-way-links.ts'
 import { describeDuration, formatNodeList, formatSentenceParts } from '#content/narration/sentence.ts'
 import { formatNodeName } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -23,6 +25,8 @@ export interface CaptionText {
   readonly rule: string | null
   /** Set once the event is old, and the cluster has one leader with a quorum. */
   readonly isIdle?: true
+  /** Whether the event is old, and the caption is about a leader or a candidate that lacks a quorum instead. */
+  readonly isCutOff?: boolean
 }
 
 /** The viewing time after which a caption gives way to the state of the cluster, if it still holds and if not. */
@@ -32,18 +36,21 @@ const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
  * Returns the caption for a subject as it is true at a moment. Once nothing has happened for a while, it says who
  * leads instead.
  * @param options.isTrace A trace may not show every server's role, so its caption never describes the whole cluster.
+ * @param options.hasProgram Raft's guarantees are not promised for the user's own program, nor for a trace.
  */
 export function buildCaptionText(
   { record, neighbors }: CaptionSubject,
   moment: PlaybackMoment,
-  { isTrace = false } = {},
+  { isTrace = false, hasProgram = false } = {},
 ): CaptionText {
   const { parts, rule } = describeFact(record.fact)
   const event = t('At {time}: {event}', {
     time: describeDuration(record.at),
     event: formatSentenceParts(parts),
   })
-  const current = listCurrentClaims(record, moment.frame)
+  const current = listCurrentClaims(record, moment.frame).filter(
+    ({ id }) => id !== 'neverLost' || !(isTrace || hasProgram),
+  )
   const isOld = moment.ageOf(record) > LIFETIME_MS[current.length > 0 ? 'current' : 'outdated']
   const status = isOld && !isTrace ? describeLeadership(moment.frame) : null
   if (status !== null) return { ...status, event, rule }
@@ -84,28 +91,34 @@ function describeLeadership(frame: Frame): Omit<CaptionText, 'event' | 'rule'> |
   if (frame.servers.some(({ role, state }) => role === 'leader' && state === 'paused')) return null
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders
-  const needsMajority = t('A leader needs a majority to commit a command.')
+  const oneWay = joinSentences(...listOneWayLinks(frame).map(describeOneWayLinks))
+  // A broken rule may do without a majority.
+  const explain = (rule: string) => oneWay || (frame.safety.hasHadUnsafeSetting ? '' : rule)
+  const isCutOff = oneWay !== '' || leaders.some((other) => !canServerReachQuorum(frame, other))
   if (leader === undefined)
     return {
       headline: t(/* id: statusNoLeader */ 'There is no leader.'),
-      detail: t('A candidate needs the votes of a majority.'),
+      detail: explain(t('A candidate needs the votes of a majority.')),
+      isCutOff,
     }
+  const detail = explain(t('A leader needs a majority to commit a command.'))
   if (leaders.length > 1) {
     const servers = formatNodeList(leaders.map(({ id }) => id).sort((a, b) => a - b))
-    return {
-      headline: t(/* id: statusRivals */ '{servers} each think they are the leader.', { servers }),
-      detail: needsMajority,
-    }
+    const headline = t(/* id: statusRivals */ '{servers} each think they are the leader.', { servers })
+    return { headline, detail, isCutOff }
   }
   const server = formatNodeName(leader.id)
-  return canServerReachQuorum(frame, leader)
-    ? {
-        headline: t(/* id: statusLeads */ '{server} leads the cluster.', { server }),
-        detail: '',
-        isIdle: true,
-      }
-    : {
-        headline: t(/* id: statusCutOff */ '{server} leads, but it cannot reach a majority.', { server }),
-        detail: needsMajority,
-      }
+  if (canServerReachQuorum(frame, leader))
+    return {
+      headline: t(/* id: statusLeads */ '{server} leads the cluster.', { server }),
+      detail: '',
+      isIdle: true,
+    }
+  const headline =
+    oneWay === ''
+      ? t(/* id: statusCutOff */ '{server} leads, but it cannot reach a majority.', { server })
+      : t(/* id: statusOneWay */ '{server} leads, but it cannot exchange messages with a majority.', {
+          server,
+        })
+  return { headline, detail, isCutOff }
 }

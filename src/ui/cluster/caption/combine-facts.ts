@@ -38,7 +38,11 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
   const ends = [fact.from, fact.to]
   const isAlike = (other: Fact) => (other.kind === 'LinkChanged') === (fact.kind === 'LinkChanged')
   return keepLast(records, (other) =>
-    isLinkChange(other) && isAlike(other) && ends.includes(other.from) && ends.includes(other.to)
+    isLinkChange(other) &&
+    isAlike(other) &&
+    other.from !== other.to &&
+    ends.includes(other.from) &&
+    ends.includes(other.to)
       ? other.from
       : null,
   )

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import { emphasizeLeadingName } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { CauseTopic } from '#engine/protocol/protocol.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { requestCauses } from '#services/actions/request-causes.ts'
 import { Button } from '../../components/Button.tsx'
@@ -53,8 +54,8 @@ export function CausalChainList({ event, events }: Props) {
   )
 }
 
-/** Asks the worker for the causes of an event, or of the violation at that event. `null` until it answers. */
-export function useCausalChain(event: number, of: 'violation' | 'event'): CausalChain | null {
+/** Asks the worker for the causes of an event, or of the violation or missing quorum there. `null` until it answers. */
+export function useCausalChain(event: number, of: CauseTopic): CausalChain | null {
   const run = useRun()
   const [links, setLinks] = useState<CausalChain | null>(null)
   useEffect(() => {
