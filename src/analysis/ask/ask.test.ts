@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { explainWhetherEntryCanBeLost } from '#content/narration/futures/answers.ts'
+import { explainHowEntryCanCommit, explainWhetherEntryCanBeLost } from '#content/narration/futures/answers.ts'
 import { logIndex, type Micros, millis, serverId, term } from '#core/base/ids.ts'
-import { crashServer, scriptItemAtMs as line } from '#core/scenario/script-builders.ts'
+import { buildPutCommand, crashServer, scriptItemAtMs as line } from '#core/scenario/script-builders.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
+import { TWO_COMMANDS_IN_ONE_ENTRY } from '../causes/testing/cases.ts'
 import { getEntryCommitOutcome } from '../queries/world.ts'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from './ask.ts'
 import { type ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
@@ -122,6 +123,27 @@ describe('Can this entry still be lost?', () => {
   test('a committed entry is not guaranteed to survive when a rule is broken', () => {
     const lost = analyzeEntryLoss(at('disjoint-majorities', 1), entry(1, 1))
     expect(lost.rulesIntact).toBe(false)
+  })
+})
+
+describe('after an edit has put two commands at one index and term', () => {
+  const ask = (value: string, ms: number) =>
+    analyzeEntryLoss(forkAt(TWO_COMMANDS_IN_ONE_ENTRY, ms), {
+      ...entry(1, 1),
+      command: buildPutCommand('x', value),
+    })
+
+  test('a server with the other command does not count as storing the entry', () => {
+    expect(ask('1', 171)).toMatchObject({ holders: [2, 3], isStoredOnAllServers: false })
+    expect(ask('2', 171)).toMatchObject({ holders: [1], isStoredOnAllServers: false })
+  })
+
+  test('both answers say who has the other command', () => {
+    const sentence = sourceText('hasOtherCommand', { servers: 'S1', count: 1, command: 'x←2' })
+    const loss = ask('1', 171)
+    const commit = analyzeEntryCommit(forkAt(TWO_COMMANDS_IN_ONE_ENTRY, 171), loss.entry)
+    expect(explainWhetherEntryCanBeLost(loss).reasons).toContain(sentence)
+    expect(explainHowEntryCanCommit(commit).reasons).toContain(sentence)
   })
 })
 

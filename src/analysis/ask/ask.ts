@@ -19,10 +19,12 @@ import {
   type QuorumCount,
 } from '../queries/cluster.ts'
 import {
+  type CommandConflict,
   findLeaderHost,
   findServersStoringEntry,
   getEntryCommitOutcome,
   type LogEntryRef,
+  listCommandConflicts,
   logHasEntry,
   summarizeCluster,
 } from '../queries/world.ts'
@@ -93,6 +95,9 @@ export interface EntryCommitAnalysis {
   readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no Raft rule has been broken so far in this run. */
   readonly rulesIntact: boolean
+  /** Whether a broken rule lets a leader count the replicas of an entry from an earlier term (§5.4.2). */
+  readonly commitsOldTerms: boolean
+  readonly conflicts: readonly CommandConflict[]
   /** The running servers whose commitIndex has reached the entry's index. */
   readonly knownBy: readonly ServerId[]
   /** How many voters have the log entry on disk, and how many a quorum needs. */
@@ -131,6 +136,8 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
     entry,
     outcome,
     rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts }),
+    commitsOldTerms: state.settings.commitOldTerms,
+    conflicts: listCommandConflicts(hosts, entry),
     knownBy: getCommitStateAtIndex(cluster, entry.index).knownBy,
     stored: countVotersTowardQuorum(clusterConfiguration(cluster.servers), state.settings, (id) =>
       holders.includes(id),

@@ -6,11 +6,13 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import {
+  type CommandConflict,
   findLeaderHost,
   findServersStoringEntry,
   getEntryCommitOutcome,
   isLogBehind,
   type LogEntryRef,
+  listCommandConflicts,
   logHasEntry,
 } from '../queries/world.ts'
 import {
@@ -29,7 +31,10 @@ export interface EntryLossAnalysis {
   readonly rulesIntact: boolean
   /** The servers that have the entry on disk. */
   readonly holders: readonly ServerId[]
+  readonly conflicts: readonly CommandConflict[]
   readonly servers: number
+  /** Whether a server has compacted the entry's index. Unless `rulesIntact`, it may have had another entry there. */
+  readonly isCompacted: boolean
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
   readonly isStoredOnAllServers: boolean
   /**
@@ -65,7 +70,9 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
     outcome,
     rulesIntact,
     holders,
+    conflicts: listCommandConflicts(hosts, entry),
     servers: hosts.length,
+    isCompacted: hosts.some(({ server }) => server.log.base >= entry.index),
     isStoredOnAllServers,
     lossExample,
     tried: forkCount,

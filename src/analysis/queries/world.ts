@@ -1,7 +1,8 @@
 // Queries on a simulation's state, and its adapter to the queries in cluster.ts.
-import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import type { ConfigurationWithLogIndex } from '#core/raft/model/configuration.ts'
-import { type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import { entryAt, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import {
@@ -88,6 +89,8 @@ function summaryOf(host: Host): ServerSummary {
 export interface LogEntryRef {
   readonly index: LogIndex
   readonly term: Term
+  /** Tells entries apart once a broken rule or an edit has violated Log Matching. Any command matches if omitted. */
+  readonly command?: EntryPayload
 }
 
 /**
@@ -102,14 +105,14 @@ export function getEntryCommitOutcome(
 ): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
-  const loggedTerms = world.hosts.flatMap(({ server: { log, commitIndex } }) =>
-    log.base <= index && index <= Math.min(commitIndex, log.length) ? [termAt(log, index)] : [],
+  const committers = world.hosts.filter(
+    ({ server: { log, commitIndex } }) => log.base <= index && index <= Math.min(commitIndex, log.length),
   )
-  const terms =
-    loggedTerms.length > 0
-      ? loggedTerms
-      : [world.committedTerms.findLast((first) => first.index <= index)?.term]
-  return terms.every((other) => other === term) ? 'committed' : 'replaced'
+  const isCommitted =
+    committers.length > 0
+      ? committers.every(({ server }) => logHasEntry(server.log, entry))
+      : world.committedTerms.findLast((first) => first.index <= index)?.term === term
+  return isCommitted ? 'committed' : 'replaced'
 }
 
 /** Whether a log lacks the last committed entry. Such a server cannot be elected while the rules hold (§5.4.1). */
@@ -119,9 +122,29 @@ export function lacksCommittedEntry({ committed, committedTerms }: WorldState, l
 }
 
 /** Whether a log contains the entry. A compacted index was committed, so it is assumed to match. */
-export function logHasEntry(log: Log, { index, term }: LogEntryRef): boolean {
+export function logHasEntry(log: Log, entry: LogEntryRef): boolean {
+  const { index, term } = entry
   if (index > log.length) return false
-  return index < log.base || termAt(log, logIndex(index)) === term
+  return index < log.base || (termAt(log, index) === term && findOtherCommand(log, entry) === null)
+}
+
+/** A server that has another command with the index and term of some entry, against Log Matching (§5.3). */
+export interface CommandConflict {
+  readonly server: ServerId
+  readonly command: EntryPayload
+}
+
+/** Lists the servers whose logs have another command with the entry's index and term. */
+export const listCommandConflicts = (hosts: readonly Host[], entry: LogEntryRef): CommandConflict[] =>
+  hosts.flatMap(({ id, server }) => {
+    const command = findOtherCommand(server.log, entry)
+    return command === null ? [] : { server: id, command }
+  })
+
+function findOtherCommand(log: Log, { index, term, command }: LogEntryRef): EntryPayload | null {
+  if (command === undefined || index <= log.base || index > log.length) return null
+  const own = entryAt(log, index)
+  return own.term === term && !isSamePayload(own.command, command) ? own.command : null
 }
 
 /** Returns the servers that have an entry both in their in-memory log and on disk. */

@@ -17,6 +17,7 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isSamePayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -131,7 +132,7 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
       }}
     >
       {entries.map((item, i) => (
-        <option key={`${item.index} ${item.term}`} value={i}>
+        <option key={i} value={i}>
           {formatEntryOption(item)}
         </option>
       ))}
@@ -148,9 +149,10 @@ function formatEntryOption({ index, term, command }: LogEntry): string {
 
 /** Returns the distinct entries of all logs, sorted by index and then term. */
 function listDistinctEntries({ servers }: Frame): readonly LogEntry[] {
-  const found = new Map<string, LogEntry>()
-  for (const { entries } of servers) for (const item of entries) found.set(`${item.index} ${item.term}`, item)
-  return [...found.values()].sort((a, b) => a.index - b.index || a.term - b.term)
+  const found: LogEntry[] = []
+  for (const item of servers.flatMap(({ entries }) => entries))
+    if (!found.some((other) => isSameEntry(other, item))) found.push(item)
+  return found.sort((a, b) => a.index - b.index || a.term - b.term)
 }
 
 /** Picks the first entry that is neither committed nor on every server, or else the last entry. */
@@ -159,11 +161,11 @@ const pickDefaultEntry = ({ committed, servers }: Frame, entries: readonly LogEn
   entries.at(-1) ??
   null
 
-const storesEntry = ({ entries }: ServerViewModel, item: LogEntryRef): boolean =>
+const storesEntry = ({ entries }: ServerViewModel, item: LogEntry): boolean =>
   entries.some((other) => isSameEntry(other, item))
 
-const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
-  a.index === b?.index && a.term === b.term
+const isSameEntry = (a: LogEntry, b: LogEntryRef | null): boolean =>
+  a.index === b?.index && a.term === b.term && isSamePayload(a.command, b.command ?? a.command)
 
 /** Dialog with questions about the current cluster state. In present mode, it opens beside the stage. */
 export function ClusterQuestionsDialog() {

@@ -73,8 +73,7 @@ export function getExpandedQuestion(run: Run): ClusterQuestionTopic | null {
 }
 
 /** Selects the log entry to ask about. If a question about an entry is expanded, answers it again. */
-export function selectLogEntryForQuestion(run: Run, { index, term }: LogEntryRef): void {
-  const entry = { index, term }
+export function selectLogEntryForQuestion(run: Run, entry: LogEntryRef): void {
   getClusterQuestionsStore(run).setState({ entry })
   const topic = getExpandedQuestion(run)
   if (topic === 'loss' || topic === 'commit') void submitClusterQuestion(run, topic, entry)

@@ -12,6 +12,8 @@ export const LONG_TEST_PARTS = {
   edits: 'src/core/check/edits-fuzz.',
   liveness: 'src/core/check/liveness.',
   linearizability: 'src/core/check/linearizability/',
+  ask: 'src/analysis/ask/',
+  blame: 'src/analysis/causes/',
   search: 'src/analysis/search/',
   'log-board': 'src/features/log-board/model/',
   episodes: 'src/analysis/episodes/',

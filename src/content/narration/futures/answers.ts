@@ -2,10 +2,13 @@ import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask
 import type { CommitRecoveryPlan, CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
 import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import type { CommitObstacle } from '#analysis/queries/cluster.ts'
+import type { CommandConflict } from '#analysis/queries/world.ts'
 import { unreachable } from '#core/base/assert.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import { describeOneWayLinks } from '../one-way-links.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import { describeDuration, formatNodeList } from '../sentence.ts'
 
@@ -18,7 +21,29 @@ export interface ClusterQuestionAnswerText {
 }
 
 /** Returns the text that answers "Can this entry still be lost?" */
-export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
+export const explainWhetherEntryCanBeLost = (loss: EntryLossAnalysis): ClusterQuestionAnswerText =>
+  addConflicts(answerLoss(loss), loss.conflicts)
+
+/** Begins the reasons with the servers that seem to have the entry, but have another command in it. */
+function addConflicts(
+  text: ClusterQuestionAnswerText,
+  conflicts: readonly CommandConflict[],
+): ClusterQuestionAnswerText {
+  const serversByCommand = new Map<string, ServerId[]>()
+  for (const { server, command } of conflicts) {
+    const name = formatEntryPayload(command)
+    serversByCommand.set(name, [...(serversByCommand.get(name) ?? []), server])
+  }
+  const sentences = [...serversByCommand].map(([command, ids]) =>
+    t(
+      /* id: hasOtherCommand */ '{servers} {count, plural, one {has} other {have}} {command} instead, with the same index and term.',
+      { servers: formatNodeList(ids), count: ids.length, command },
+    ),
+  )
+  return { ...text, reasons: [...sentences, ...text.reasons] }
+}
+
+function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
@@ -37,7 +62,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
       '§5.4.1',
     )
   if (lossExample !== null) {
-    const reason = explainLoss(lossExample)
+    const reason = explainLoss(lossExample, loss.conflicts)
     return outcome === 'committed'
       ? explained(
           t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
@@ -46,6 +71,12 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
         )
       : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
+  if (loss.isCompacted && !rulesIntact)
+    return explained(
+      t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
+      [t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.')],
+      null,
+    )
   if (isStoredOnAllServers)
     return rulesIntact
       ? explained(
@@ -65,6 +96,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
               /* id: storedEverywhereWithBrokenRule */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
               { servers },
             ),
+            t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.'),
           ],
           null,
         )
@@ -84,12 +116,17 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
   )
 }
 
-function explainLoss({
-  leader,
-  isCurrentLeader,
-  needsPowerCut,
-}: NonNullable<EntryLossAnalysis['lossExample']>): string {
+function explainLoss(
+  { leader, isCurrentLeader, needsPowerCut }: NonNullable<EntryLossAnalysis['lossExample']>,
+  conflicts: readonly CommandConflict[],
+): string {
   const server = formatNodeName(leader)
+  // The consistency check compares only terms, so such a leader overwrites nothing.
+  if (conflicts.some((conflict) => conflict.server === leader))
+    return t(
+      /* id: couldCommitOtherCommand */ 'As leader, {server} could commit its own command at that index.',
+      { server },
+    )
   if (needsPowerCut)
     return t(
       /* id: notFlushed */ '{server} has not flushed the entry to disk and could become leader without it after a power failure.',
@@ -109,18 +146,23 @@ function explainLoss({
 }
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
-export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
+export const explainHowEntryCanCommit = (commit: EntryCommitAnalysis): ClusterQuestionAnswerText =>
+  addConflicts(answerCommit(commit), commit.conflicts)
+
+function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, recoveryPlan } = commit
   if (outcome === 'committed')
     return knownBy.length > 0
       ? explained(t(/* id: knownCommitted */ 'Nothing: it is committed.'), [], null)
       : explained(
           t(/* id: unknownCommitted */ 'It is committed, but no running server knows that.'),
-          [
-            t(
-              /* id: howLeaderFindsOut */ 'A leader that stores the entry finds out by committing an entry from its own term.',
-            ),
-          ],
+          commit.commitsOldTerms
+            ? []
+            : [
+                t(
+                  /* id: howLeaderFindsOut */ 'A leader that stores the entry finds out by committing an entry from its own term.',
+                ),
+              ],
           '§5.4.2',
         )
   if (outcome === 'replaced')
@@ -133,9 +175,10 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
       : REPLACED_UNDER_BROKEN_RULE
   const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
   const isOld =
-    leader?.hasEntry === true
+    !commit.commitsOldTerms &&
+    (leader?.hasEntry === true
       ? entry.term < leader.term
-      : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
+      : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true)
   const reasons = [
     stored.count * 2 > stored.size
       ? t(
@@ -198,11 +241,11 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
  * Returns a sentence on what an uncommitted entry is waiting for, assuming that it will commit without the
  * user's help.
  */
-function describeCommitWait({ entry, stored, leader }: EntryCommitAnalysis): string {
+function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCommitAnalysis): string {
   const missing = stored.needed - stored.count
   if (leader === null || !leader.hasEntry)
     return t(/* id: awaitsLeader */ 'The entry is waiting for a leader that stores it.')
-  if (entry.term < leader.term)
+  if (entry.term < leader.term && !commitsOldTerms)
     return t(/* id: awaitsOwnTermEntry */ 'It is waiting for a leader to commit an entry from its own term.')
   if (missing <= 0)
     return t(
@@ -289,10 +332,12 @@ function describeObstacle(obstacle: CommitObstacle): string {
         ),
       )
     }
+    case 'OneWayLinks':
+      return describeOneWayLinks(obstacle)
     case 'LostEntries': {
       const [leader, follower] = [formatNodeName(obstacle.leader), formatNodeName(obstacle.follower)]
       return t(
-        /* id: matchCountsLostEntries */ '{leader}’s matchIndex counts entries that {follower} does not have, so {leader} does not send them. Raft never lowers matchIndex within a term.',
+        /* id: matchCountsLostEntries */ '{leader}’s matchIndex counts entries that {follower} does not have, so {leader} does not send them. Correct Raft never lowers matchIndex within a term.',
         { leader, follower },
       )
     }
