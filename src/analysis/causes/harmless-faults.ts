@@ -27,7 +27,7 @@ interface Failure {
   readonly violation: SafetyViolation | null
 }
 
-/** The most events to replay for one failure, which takes about a second. */
+/** The limit on a run's events times its suspects, which keeps the replays to a few seconds at most. */
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**
@@ -47,10 +47,12 @@ export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): H
       ? (original.breaches.findLast(({ rule, event }) => rule === suspect && event <= failure.event)?.event ??
         -1)
       : failure.event
-  const harmless: Suspect[] = []
-  for (const suspect of suspects.toSorted((a, b) => lastBreach(a) - lastBreach(b)))
-    if (lastBreach(suspect) < 0 || getReplay(setup, script, [...harmless, suspect]).repeats(failure))
-      harmless.push(suspect)
+  suspects.sort((a, b) => lastBreach(a) - lastBreach(b))
+  const harmless = suspects.filter((suspect) => lastBreach(suspect) < 0)
+  // Faults that make no difference at all are removed before those that shift the failure in time.
+  for (const slack of [0, setup.settings.electionTimeoutMax])
+    for (const suspect of suspects.filter((other) => !harmless.includes(other)))
+      if (getReplay(setup, script, [...harmless, suspect]).repeats(failure, slack)) harmless.push(suspect)
   return {
     settings: harmless.filter((suspect) => typeof suspect === 'string'),
     events: harmless.flatMap((suspect) =>
@@ -139,9 +141,8 @@ class Replay implements SimulationObserver {
   ended(): void {}
   redirected(): void {}
 
-  /** Whether the run has the same failure, give or take an election timeout. */
-  repeats({ at, violation }: Failure): boolean {
-    const slack = this.world.setup.settings.electionTimeoutMax
+  /** Whether the run has the same failure, give or take `slack` microseconds. */
+  repeats({ at, violation }: Failure, slack: number): boolean {
     this.runUntil(at + slack)
     return this.failures.some(
       (other) => Math.abs(other.at - at) <= slack && dequal(identify(other.violation), identify(violation)),
