@@ -22,7 +22,7 @@ export function describeImpossibility(
         explanation: [
           explain(
             remark(
-              'Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
+              'Correct Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
             ),
           ),
         ],
@@ -36,7 +36,9 @@ export function describeImpossibility(
             to: what.to,
           }),
           explain(
-            remark('Raft rules this out: committed entries stay committed, so commitIndex only increases.'),
+            remark(
+              'Correct Raft rules this out: committed entries stay committed, so commitIndex only increases.',
+            ),
           ),
         ],
       }
@@ -49,7 +51,9 @@ export function describeImpossibility(
         ),
         explanation: [
           explain(
-            remark('Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).'),
+            remark(
+              'Correct Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).',
+            ),
           ),
         ],
       }
@@ -64,7 +68,7 @@ export function describeImpossibility(
           claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: what.commitIndex }),
           explain(
             remark(
-              'Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
+              'Correct Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
             ),
           ),
         ],
@@ -77,7 +81,9 @@ export function describeImpossibility(
           { server, assertion: what.assumed },
         ),
         explanation: [
-          explain(remark('Raft rules this out: the assertion holds as long as every rule is followed.')),
+          explain(
+            remark('Correct Raft rules this out: the assertion holds as long as every rule is followed.'),
+          ),
         ],
       }
     default:
