@@ -32,7 +32,7 @@ export interface Bug extends Patch {
 
 /**
  * Records that a server makes the mistake now: emits a `RuleBroken` fact, and marks one evaluation of a rule as broken.
- * Both methods return `true`, so that a call can end a condition.
+ * The methods that do so return `true`, so that a call can end a condition.
  */
 export interface BugReporter {
   /** Marks the rule that was reported last, for a mistake that overrules a correct decision. */
@@ -42,7 +42,7 @@ export interface BugReporter {
    * @param values Replaces some of the values that it reports.
    */
   breaksNext<Id extends RuleId>(rule: Id, context: RaftContext, values?: Partial<RuleValues[Id]>): true
-  /** Returns a context in which a decision can be tried without any report. */
+  /** Returns a context in which neither rules nor mistakes are reported, to try out a decision. */
   silence(context: RaftContext): RaftContext
 }
 

@@ -18,7 +18,6 @@ const bug = (number: number, harm: BugHarm, caption: string) => ({ number, harm,
 
 /** Every bug. The list is closed: for any other mistake, change the solution in Build Raft. */
 export const BUGS = {
-  // elections.ts
   voteWithoutComparing: bug(
     31,
     'safety',
@@ -98,14 +97,6 @@ export const BUGS = {
     'progress',
     msg('{server} breaks a rule: it <b>ignores a higher term in a reply</b>.'),
   ),
-  // majority.ts
-  countMinority: bug(38, 'safety', msg('{server} breaks a rule: it <b>counts a minority as a majority</b>.')),
-  // replication.ts
-  stopCommitAtOldTerm: bug(
-    232,
-    'progress',
-    msg('{server} breaks a rule: it <b>does not commit past an entry from an earlier term</b>.'),
-  ),
   commitOldTerms: bug(
     35,
     'safety',
@@ -113,6 +104,12 @@ export const BUGS = {
       /* id: commitOldTerms */ '{server} breaks a rule: it <b>commits an entry from an earlier term by counting replicas</b>.',
     ),
   ),
+  stopCommitAtOldTerm: bug(
+    232,
+    'progress',
+    msg('{server} breaks a rule: it <b>does not commit past an entry from an earlier term</b>.'),
+  ),
+  countMinority: bug(38, 'safety', msg('{server} breaks a rule: it <b>counts a minority as a majority</b>.')),
   truncateAlways: bug(
     36,
     'safety',
@@ -193,7 +190,6 @@ export const BUGS = {
     'none',
     msg('{server} breaks a rule: it <b>ignores a client instead of redirecting it</b>.'),
   ),
-  // snapshots.ts
   ignoreSnapshotBoundary: bug(
     41,
     'safety',
@@ -239,7 +235,6 @@ export const BUGS = {
     'safety',
     msg('{server} breaks a rule: it <b>keeps its old state instead of loading the snapshot</b>.'),
   ),
-  // extensions.ts
   readBeforeOwnEntry: bug(
     40,
     'safety',

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { runChecked } from '../check/testing/checked-run.ts'
+import {
+  buildRequestVote,
+  buildRequestVoteReply,
+  createCandidateBench,
+} from '../raft/testing/server-test-bench.ts'
 import { findSettingsWarnings } from '../scenario/settings/warnings.ts'
 import type { Intervention } from '../simulation/model/script.ts'
 import { crashServer, expireElectionTimer, isolateServer } from '../simulation/model/script-builders.ts'
@@ -73,5 +78,19 @@ describe('with skipOwnVote', () => {
     const { run } = runChecked(script, 100)
     expect(run.factsOfKind('VoteCounted')).toHaveLength(2)
     expect(run.factsOfKind('BecameLeader')).toEqual([])
+  })
+})
+
+describe('two bugs that are safe alone do not add up to a second vote', () => {
+  test('a vote that was cast in a later term does not count with ignoreTermsInReplies', () => {
+    const bench = createCandidateBench({ term: 3, settings: { ignoreTermsInReplies: true } })
+    bench.receive({ ...buildRequestVoteReply({ from: 2, term: 4 }), requestTerm: bench.server.currentTerm })
+    expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 3 })
+  })
+
+  test('a candidate keeps its vote for a rival with skipOwnVote and retryInSameTerm', () => {
+    const bench = createCandidateBench({ term: 3, settings: { skipOwnVote: true, retryInSameTerm: true } })
+    bench.receive(buildRequestVote({ from: 2, term: 3 })).step({ kind: 'ElectionTimeout' })
+    expect(bench.server).toMatchObject({ currentTerm: 3, votedFor: 2 })
   })
 })

@@ -183,7 +183,6 @@ export const ELECTION_BUGS = {
     override: (_, report) => ({
       voteForSelf(server, context) {
         report.breaksNext('candidate.start', context)
-        server.votedFor = null
         server.hasOwnVote = false
       },
     }),

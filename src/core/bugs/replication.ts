@@ -8,7 +8,7 @@ import { deleteEntriesFrom } from '../raft/replication/append-entries.ts'
 import { applyUpTo, isFromCurrentTerm, setCommitIndex } from '../raft/replication/commit.ts'
 import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
 import { staleReply } from '../raft/reports/elections.ts'
-import { backedUp, entriesSent, leaderCommitChecked } from '../raft/reports/replication.ts'
+import { backedUp, leaderCommitChecked, requestFilled } from '../raft/reports/replication.ts'
 import { afterMistake } from './amended-facts.ts'
 import { type Bug, type BugReporter, LOST_ENTRY, MIXED_LOG } from './bug.ts'
 
@@ -86,6 +86,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // The follower takes leaderCommit for a statement about its own log, however little of that the request has matched.
   commitPastLastNewEntry: {
     section: '§5.3',
     rules: ['appendEntries.commit'],
@@ -321,7 +322,7 @@ export const REPLICATION_BUGS = {
     override: (correct, report) => ({
       sendEntries(server, peer, reason, context) {
         if (reason !== 'NewCommand') return correct.sendEntries(server, peer, reason, context)
-        entriesSent(server, peer, logIndex(peer.nextIndex - 1), context)
+        requestFilled(server, peer, logIndex(peer.nextIndex - 1), context)
         report.breaksLast(context)
       },
     }),

@@ -43,8 +43,8 @@ import {
   resetStateMachine,
 } from './replication/install-snapshot.ts'
 import { retry } from './replication/retry.ts'
-import { queueDueHeartbeats, sendEntries, startSnapshotTransfer } from './replication/send-entries.ts'
-import { resumeAfterSnapshot } from './replication/send-snapshot.ts'
+import { queueDueHeartbeats, sendEntries } from './replication/send-entries.ts'
+import { resumeAfterSnapshot, startSnapshotTransfer } from './replication/send-snapshot.ts'
 
 /**
  * The decisions and actions that the handlers call through `context.steps`, so that a caller can replace one. Read

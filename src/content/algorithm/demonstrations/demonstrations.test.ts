@@ -136,6 +136,15 @@ describe('in random runs', { tags: 'slow' }, () => {
     expect(seeds.some(reaches)).toBe(true)
   })
 
+  it('the bugs that are safe alone are safe together', () => {
+    const bugSets = fc.shuffledSubarray(
+      BUG_IDS.filter((id) => BUGS[id].harm !== 'safety'),
+      { minLength: 2 },
+    )
+    const runs = fc.sample(fc.tuple(safeFuzzPlans, bugSets), { numRuns: 20 * numRuns, seed: FUZZ_SEED })
+    for (const [plan, ids] of runs) expect(runFuzzPlan(breakRulesInPlan(plan, ids)).violation).toBeNull()
+  })
+
   it.for(BUG_IDS)('%s changes nothing until it is reported, and is unsafe only if it says so', (rule) => {
     const mayBreak = BUGS[rule].harm === 'safety'
     for (const plan of plansFor(rule)) {

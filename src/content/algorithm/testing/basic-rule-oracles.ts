@@ -224,7 +224,12 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
       currentTerm >= before.currentTerm && to === after.currentTerm,
       keepsTerm || to === currentTerm + 1,
       votedFor === after.votedFor &&
-        votedFor === (settings.skipRecordingOwnVote || settings.skipOwnVote ? null : after.id),
+        votedFor ===
+          (settings.skipOwnVote && keepsTerm
+            ? before.votedFor
+            : settings.skipRecordingOwnVote || settings.skipOwnVote
+              ? null
+              : after.id),
       outcome === expected(true, keepsTerm || votedFor === null),
     ]
   },

@@ -25,7 +25,10 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
   const result = describeResult(candidacy)
   return wins || oneWayLinks === null
     ? result
-    : t('{result}. {explanation}', { result, explanation: describeOneWayLinks(oneWayLinks) })
+    : t(/* id: resultAndReason */ '{result}. {explanation}', {
+        result,
+        explanation: describeOneWayLinks(oneWayLinks),
+      })
 }
 
 function describeResult(candidacy: ElectionForecast): string {

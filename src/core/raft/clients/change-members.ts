@@ -1,7 +1,7 @@
 // Extension: requests to add, promote and remove servers (§6, Thesis chapter 4).
 
 import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
-import { rejectClientRequest } from '../election/terms.ts'
+import { rejectClientRequest } from '../election/client-replies.ts'
 import type {
   ChangeMembersCommand,
   CommandResult,

@@ -1,35 +1,26 @@
-import { type Micros, NEVER } from '../../base/ids.ts'
+import { rejectClientRequest } from '../election/client-replies.ts'
 import { appendLeaderEntry } from '../election/leadership.ts'
-import { rejectClientRequest } from '../election/terms.ts'
-import type { EntryPayload } from '../model/commands.ts'
+import {
+  type ClientCommand,
+  type EntryPayload,
+  isKeyValueCommand,
+  type KeyValueCommand,
+} from '../model/commands.ts'
 import type { RaftContext } from '../model/effects.ts'
-import { lastIndex } from '../model/log.ts'
 import type { ClientRequest } from '../model/messages.ts'
 import { queueAppendEntries, type Server } from '../model/server.ts'
 import * as report from '../reports/commitment.ts'
+import { joinBatch } from './batching.ts'
 import { onMembershipChangeRequest } from './change-members.ts'
 
-/**
- * Handles a client request (§5.3, §8; Figure 2, "If command received from client: append entry to local
- * log"). A server that is not the leader redirects the client, unless it can serve a follower read.
- */
+/** Handles a client's request (§5.3, §8; Figure 2, "If command received from client"). */
 export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
-  const { from: client, serial, command } = request
-  const { steps, settings } = context
+  const { steps } = context
   if (server.role !== 'leader') {
-    if (command.kind !== 'Get' || !steps.acceptFollowerRead(server, request, command.key, context))
-      steps.redirectClient(server, request, context)
-  }
-  // Extensions: leadership transfer, membership changes, client sessions and reads that bypass the log.
-  else if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
-  else if (command.kind === 'ChangeMembers' || 'server' in command)
-    onMembershipChangeRequest(server, request, command, context)
-  else if (command.kind === 'OpenSession')
-    steps.appendCommand(server, request, { kind: 'OpenSession', most: settings.mostSessions }, context)
-  else if (command.kind === 'Get' && settings.reads !== 'log')
-    steps.onReadRequest(server, { client, serial, key: command.key }, context)
-  // Basic Raft.
-  else steps.appendCommand(server, request, command, context)
+    if (!servesFollowerRead(server, request, context)) steps.redirectClient(server, request, context)
+  } else if (isBasicCommand(server, request.command, context))
+    steps.appendCommand(server, request, request.command, context)
+  else onExtensionRequest(server, request, context)
 }
 
 /** Appends a client's command to the leader's log and replicates it. The leader responds once it has applied the entry. */
@@ -43,13 +34,38 @@ export function appendCommand(
   const entry = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
   report.commandAppended(server, request, entry, context)
   if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
-  else if (server.batchDue === NEVER) startBatch(server, context)
+  else joinBatch(server, context) // for batching
 }
 
 /** Rejects a client's request and names the leader, if the server knows it (§8). */
 export function redirectClient(server: Server, request: ClientRequest, context: RaftContext): void {
   report.clientRedirected(server, request, context)
   rejectClientRequest(server, { client: request.from, serial: request.serial }, server.leaderId, context)
+}
+
+// Extensions: follower reads, leadership transfer, membership changes, client sessions and reads that bypass the log.
+
+const servesFollowerRead = (server: Server, request: ClientRequest, context: RaftContext): boolean =>
+  request.command.kind === 'Get' &&
+  context.steps.acceptFollowerRead(server, request, request.command.key, context)
+
+/** Whether no extension has a say in how the leader handles a command. */
+const isBasicCommand = (
+  { transfer }: Server,
+  command: ClientCommand,
+  { settings }: RaftContext,
+): command is KeyValueCommand =>
+  transfer === null && isKeyValueCommand(command) && (command.kind !== 'Get' || settings.reads === 'log')
+
+function onExtensionRequest(server: Server, request: ClientRequest, context: RaftContext): void {
+  const { from: client, serial, command } = request
+  const { steps, settings } = context
+  if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
+  else if (isKeyValueCommand(command))
+    steps.onReadRequest(server, { client, serial, key: command.key }, context)
+  else if (command.kind === 'OpenSession')
+    steps.appendCommand(server, request, { kind: 'OpenSession', most: settings.mostSessions }, context)
+  else onMembershipChangeRequest(server, request, command, context)
 }
 
 /**
@@ -66,21 +82,4 @@ function rejectDuringTransfer(
   context.rules?.report('transfer.rejectCommand', true, { target: to })
   context.out.fact({ kind: 'CommandHeldOff', server: id, rule: 'Thesis §3.10', client, to, command })
   rejectClientRequest(server, { client, serial }, id, context)
-}
-
-/** Starts the timer during which the leader collects commands to replicate as one batch (Thesis §10.2.2). */
-function startBatch(server: Server, { now, settings, out, rules }: RaftContext): void {
-  server.batchDue = (now + settings.batchDelay) as Micros
-  server.batchFrom = lastIndex(server.log)
-  rules?.report('batch.collect', true, { first: server.batchFrom, delay: settings.batchDelay })
-  out.fact({ kind: 'BatchStarted', server: server.id, rule: 'Thesis §10.2.2', due: server.batchDue })
-}
-
-/** Closes the leader's current batch of commands and queues it for all followers (Thesis §10.2.2). */
-export function flushCommandBatch(server: Server, { out, rules }: RaftContext): void {
-  server.batchDue = NEVER
-  const { id, log, batchFrom: first } = server
-  rules?.report('batch.send', true, { first, last: lastIndex(log) })
-  out.fact({ kind: 'BatchSent', server: id, rule: 'Thesis §10.2.2', first, last: lastIndex(log) })
-  queueAppendEntries(server.peers, 'NewCommand')
 }

@@ -1,7 +1,7 @@
 // Extension: reads that a follower serves, with a readIndex from the leader (Thesis §6.4).
 
 import type { LogIndex } from '../../base/ids.ts'
-import { rejectClientRequest, sendReadIndexReply } from '../election/terms.ts'
+import { rejectClientRequest, sendReadIndexReply } from '../election/client-replies.ts'
 import { listMembers } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { ClientRequest, ReadIndex, ReadIndexReply } from '../model/messages.ts'

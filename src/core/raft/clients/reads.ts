@@ -1,7 +1,7 @@
 // Extension: reads that bypass the log, by ReadIndex or under a lease (§8, Thesis §6.4).
 
 import type { Micros, ServerId } from '../../base/ids.ts'
-import { sendReadIndexReply } from '../election/terms.ts'
+import { sendReadIndexReply } from '../election/client-replies.ts'
 import type { ReadMethod } from '../model/client-facts.ts'
 import { listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'

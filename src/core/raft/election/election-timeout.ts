@@ -10,21 +10,25 @@ import { findReasonNotToStartElection } from './election-timer.ts'
 import { startPreVote } from './pre-vote.ts'
 
 /**
- * Starts an election, unless an extension keeps the server from being a candidate.
- * @param forced Whether the user fired the timer, which is also the only way for a leader to get here.
+ * If the election timeout elapses, starts an election.
+ * @param forced Whether the user fired the timer.
  */
 export function onElectionTimeout(server: Server, forced: boolean, context: RaftContext): void {
-  if (server.role === 'leader') return report.leaderCannotTimeOut(server, context)
-  const obstacle =
-    findReasonNotToStartElection(server) ??
-    (forced && mustWaitForLeaderLease(server, context) ? 'Lends' : null)
-  report.electionTimedOut(server, forced, obstacle, context)
-  if (obstacle === null) context.steps.campaign(server, forced, context)
-  else if (obstacle !== 'Lends') server.electionDue = NEVER
+  if (server.role === 'leader') report.leaderCannotTimeOut(server, context)
+  else if (mayBecomeCandidate(server, forced, context)) context.steps.campaign(server, forced, context)
 }
 
 /** Starts an election or, with PreVote, the round that comes before one (Thesis §9.6). */
 export function campaign(server: Server, forced: boolean, context: RaftContext): void {
   if (context.settings.preVote) startPreVote(server, forced, context)
   else startElection(server, forced ? 'Forced' : 'TimedOut', context)
+}
+
+/** In basic Raft, every server may. Extensions hold back one that has no vote, or that a read lease depends on. */
+function mayBecomeCandidate(server: Server, forced: boolean, context: RaftContext): boolean {
+  const ineligibility = findReasonNotToStartElection(server)
+  const obstacle = ineligibility ?? (forced && mustWaitForLeaderLease(server, context) ? 'Lends' : null)
+  report.electionTimedOut(server, forced, obstacle, context)
+  if (ineligibility !== null) server.electionDue = NEVER
+  return obstacle === null
 }

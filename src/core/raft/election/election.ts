@@ -31,9 +31,10 @@ export function startElection(server: Server, why: CandidacyReason, context: Raf
   becomeLeaderOnMajority(server, context)
 }
 
-/** Moves the server to the next term. */
+/** Moves the server to the next term, in which it has not voted yet. */
 export function incrementTerm(server: Server, _context: RaftContext): void {
   server.currentTerm = nextTerm(server.currentTerm)
+  server.votedFor = null
 }
 
 function convertToCandidate(server: Server, why: CandidacyReason): void {
@@ -97,8 +98,7 @@ export function findReasonToIgnoreVote(
   { settings }: RaftContext,
 ): IgnoredVoteReason | null {
   if (requestTerm < server.currentTerm) return 'OldElection'
-  // Only a server that has lost its term can get a reply to a request from a later one.
-  if (requestTerm > server.currentTerm) return 'LaterElection'
+  if (requestTerm > server.currentTerm || term > server.currentTerm) return 'LaterElection'
   // A voter stays in an earlier term only if it disregarded the request (Thesis §4.2.3). Then it refuses.
   if (term < server.currentTerm && (voteGranted || !isLeaderStickinessEnabled(settings))) return 'OldElection'
   if (server.role !== 'candidate') return 'NotCandidate'

@@ -1,8 +1,9 @@
-import { type ClientId, type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../../base/ids.ts'
+import { NEVER, type Term } from '../../base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messages.ts'
-import { type Server, syncPeersWithConfiguration } from '../model/server.ts'
+import type { Server } from '../model/server.ts'
 import * as report from '../reports/elections.ts'
+import { rejectPendingRequests } from './client-replies.ts'
 import { postponeElection, resetElectionTimer } from './election-timer.ts'
 
 /**
@@ -77,41 +78,3 @@ export function yieldToLeader(
 
 /** Returns the term after `current`, in which a server's next election takes place (§5.2). */
 export const nextTerm = (current: Term): Term => (current + 1) as Term
-
-/** Tells a client to retry its request. `leader` is the server to try next, or `null` if unknown (§8). */
-export function rejectClientRequest(
-  { id }: Server,
-  { client: to, serial }: { readonly client: ClientId; readonly serial: number },
-  leader: Server['leaderId'],
-  { out }: RaftContext,
-): void {
-  out.send({ kind: 'ClientReply', from: id, to, leader, serial, result: null, upTo: logIndex(0) })
-}
-
-/** Answers a follower's ReadIndex request. A `null` readIndex refuses it (Thesis §6.4). */
-export function sendReadIndexReply(
-  { id: from, currentTerm: term, leaderId: leader }: Server,
-  to: ServerId,
-  { client, serial }: { readonly client: ClientId; readonly serial: number },
-  readIndex: LogIndex | null,
-  { out }: RaftContext,
-): void {
-  out.send({ kind: 'ReadIndexReply', from, to, leader, term, client, serial, readIndex })
-}
-
-/** Rejects the pending reads and membership change of a deposed leader, so that the clients retry elsewhere. */
-function rejectPendingRequests(server: Server, context: RaftContext): void {
-  const { id, reads, change } = server
-  if (reads.length > 0) {
-    server.reads = []
-    context.out.fact({ kind: 'ReadsDropped', server: id, rule: 'Thesis §6.4', count: reads.length })
-    for (const read of reads)
-      if (read.follower === undefined) rejectClientRequest(server, read, null, context)
-      else sendReadIndexReply(server, read.follower, read, null, context)
-  }
-  if (change !== null) {
-    server.change = null
-    syncPeersWithConfiguration(server, context.now)
-    rejectClientRequest(server, change.request, null, context)
-  }
-}

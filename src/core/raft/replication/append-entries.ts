@@ -76,7 +76,10 @@ export function appendNewEntries(server: Server, request: AppendEntries, context
   adoptConfigurationsIn(server, newEntries, context)
 }
 
-/** Step 5. It stops at the request's last entry, because the ones after that may differ from the leader's. */
+/**
+ * Step 5. It stops at the request's last entry, because the ones after that may differ from the leader's. That minimum
+ * is what must exceed commitIndex: taken literally, the figure would let a delayed request lower it.
+ */
 export function followLeaderCommit(server: Server, request: AppendEntries, context: RaftContext): void {
   const index = logIndex(Math.min(request.leaderCommit, indexOfLastNewEntry(request)))
   report.leaderCommitChecked(server, request, index, context)

@@ -20,7 +20,7 @@ import {
 /** Learns from a follower's reply how much of the log it has. Call `adoptHigherTerm` first. */
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
   const { steps } = context
-  recordContact(server, reply, context)
+  recordContact(server, reply, context) // for CheckQuorum and reads
   const ignored = steps.findReasonToIgnoreAppendReply(server, reply, context)
   if (ignored !== null) return steps.ignoreAppendReply(server, reply, ignored, context)
 
@@ -38,7 +38,7 @@ export function onAppendSucceeded(
   context: RaftContext,
 ): void {
   assertInLog(server, follower, index, context)
-  acknowledgePipelinedRpcs(server, follower, index, context)
+  acknowledgePipelinedRpcs(server, follower, index, context) // for pipelining
   context.steps.updateProgress(server, follower, index, context)
   queueRemainingEntries(server, follower)
 }
@@ -52,7 +52,7 @@ export function updateProgress(
 ): void {
   report.acknowledged(server, follower, index, context)
   follower.nextIndex = logIndex(Math.max(follower.nextIndex, index + 1))
-  if (index > follower.matchIndex) advanceMatchIndex(follower, index)
+  if (index > follower.matchIndex) setMatchIndex(follower, index)
 }
 
 /** If AppendEntries fails because of log inconsistency: decrement nextIndex and retry. */
@@ -63,7 +63,7 @@ export function onAppendRejected(
   context: RaftContext,
 ): void {
   const backUp = chooseLowerNextIndex(server, follower, reply, context)
-  resetPipeline(server, follower, 'Refused', context)
+  resetPipeline(server, follower, 'Refused', context) // for pipelining
   follower.nextIndex = backUp.to
   report.backedUp(server, follower, reply, backUp, context)
   follower.sendReason = 'AfterRefusal'
@@ -135,10 +135,8 @@ function assertInLog(server: Server, { id }: RaftPeerState, vouched: LogIndex, c
   })
 }
 
-/** Raises a follower's matchIndex and keeps its nextIndex ahead of it. */
-export function advanceMatchIndex(peer: RaftPeerState, to: LogIndex): void {
+function setMatchIndex(peer: RaftPeerState, to: LogIndex): void {
   peer.matchIndex = to
-  peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
   // The snapshot has arrived, even if its answer has not.
   if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
 }

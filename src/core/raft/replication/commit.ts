@@ -11,7 +11,8 @@ import { scheduleCompactionIfNeeded } from './compaction.ts'
 
 /**
  * The commit rule (§5.3, §5.4.2): if there is an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
- * log[N].term = currentTerm, set commitIndex = N. Terms never decrease along a log, so only the highest N can qualify.
+ * log[N].term = currentTerm, set commitIndex = N. Terms never decrease along a log, so if the highest N on a majority
+ * fails, so does every lower one.
  */
 export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const { steps } = context

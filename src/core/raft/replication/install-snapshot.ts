@@ -25,13 +25,15 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   if (steps.isSnapshotObsolete(server, request, context))
     return acknowledgeObsoleteSnapshot(server, request, context)
 
-  // 2. Create a new snapshot file for the first chunk. 3. Write the data into it at the given offset.
+  // 2. Create a new snapshot file if this is the first chunk.
   const file = findSnapshotFile(server, request) ?? createSnapshotFile(request)
-  if (!isNextChunk(server, request, file, context)) return reply(server, request, file.received, context)
+
+  // 3. Write the data into it at the given offset, unless an earlier chunk was lost.
+  if (leavesGap(server, request, file, context)) return reply(server, request, file.received, context)
   server.incoming = writeChunk(file, request)
 
-  // 4. Reply and wait for more chunks if this is not the last.
-  if (server.incoming.received < request.snapshot.bytes) steps.awaitMoreChunks(server, request, context)
+  // 4. Reply and wait for more chunks if done is false.
+  if (!request.done) steps.awaitMoreChunks(server, request, context)
   else installSnapshot(server, request, request.snapshot, context)
 }
 
@@ -98,11 +100,16 @@ const createSnapshotFile = ({ leaderId, snapshot }: InstallSnapshot): SnapshotFi
   received: 0,
 })
 
-/** Whether the chunk can be written without leaving a gap. If not, the reply tells the leader where to resume. */
-function isNextChunk(server: Server, request: InstallSnapshot, file: SnapshotFile, context: RaftContext) {
-  const isNext = request.offset <= file.received
-  report.chunkChecked(server, request, isNext ? writeChunk(file, request) : file, isNext, context)
-  return isNext
+/** Whether the chunk starts after the end of the file. The reply then tells the leader where to resume. */
+function leavesGap(
+  server: Server,
+  request: InstallSnapshot,
+  file: SnapshotFile,
+  context: RaftContext,
+): boolean {
+  const hasGap = request.offset > file.received
+  report.chunkChecked(server, request, hasGap ? file : writeChunk(file, request), hasGap, context)
+  return hasGap
 }
 
 const writeChunk = (file: SnapshotFile, { offset, bytes, snapshot }: InstallSnapshot): SnapshotFile => ({

@@ -7,13 +7,28 @@ import type { InstallSnapshotReply } from '../model/messages.ts'
 import type { SnapshotSendReason } from '../model/replication-facts.ts'
 import { findPeer, type RaftPeerState, type Server } from '../model/server.ts'
 import * as report from '../reports/snapshots.ts'
-import { advanceMatchIndex, endSnapshotTransfer } from './append-replies.ts'
+import { endSnapshotTransfer } from './append-replies.ts'
 import { clearInFlightRpcs, recordContact, trackSentRpc } from './pipeline.ts'
 
-/**
- * Sends the next snapshot chunk to a follower that needs compacted entries, starting the transfer if
- * necessary (§7; Figure 13).
- */
+/** Whether the leader must start sending a snapshot, having compacted the entry that the follower needs. */
+export const needsSnapshot = ({ log }: Server, { mode, nextIndex }: RaftPeerState): boolean =>
+  mode !== 'snapshot' && nextIndex <= log.base
+
+/** Starts sending the leader's latest snapshot to a follower. */
+export function startSnapshotTransfer(
+  server: Server,
+  peer: RaftPeerState,
+  why: 'TooFarBehind' | 'CompactedAgain',
+  context: RaftContext,
+): void {
+  assert(server.snapshot !== null, 'a leader without the next entry has a snapshot')
+  clearInFlightRpcs(peer)
+  peer.mode = 'snapshot'
+  peer.sending = { snapshot: server.snapshot, offset: 0 }
+  sendSnapshot(server, peer, why, context)
+}
+
+/** Sends the next chunk of the snapshot that a follower is receiving. */
 export function sendSnapshot(
   server: Server,
   peer: RaftPeerState,
@@ -22,12 +37,6 @@ export function sendSnapshot(
 ): void {
   const { settings, now, out } = context
   const { id, currentTerm: term } = server
-  if (peer.mode !== 'snapshot') {
-    assert(server.snapshot !== null, 'a leader without the next entry has a snapshot')
-    clearInFlightRpcs(peer)
-    peer.mode = 'snapshot'
-    peer.sending = { snapshot: server.snapshot, offset: 0 }
-  }
   assert(peer.sending !== null, 'the leader knows which snapshot it is sending')
   const { snapshot, offset } = peer.sending
   const { lastIncludedIndex, lastIncludedTerm, bytes: total } = snapshot
@@ -97,6 +106,7 @@ export function resumeAfterSnapshot(
 ): void {
   endSnapshotTransfer(peer)
   report.snapshotAcknowledged(server, peer, lastIncludedIndex, context)
-  advanceMatchIndex(peer, logIndex(Math.max(peer.matchIndex, lastIncludedIndex)))
+  peer.matchIndex = logIndex(Math.max(peer.matchIndex, lastIncludedIndex))
+  peer.nextIndex = logIndex(Math.max(peer.nextIndex, peer.matchIndex + 1))
   peer.sendReason = 'AfterSnapshot'
 }

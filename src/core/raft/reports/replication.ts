@@ -1,11 +1,11 @@
 // What followers and leaders report about AppendEntries (§5.3). Nothing here changes their state.
 
-import { type LogIndex, logIndex } from '../../base/ids.ts'
+import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex, sampleEntriesFrom, termAt } from '../model/log.ts'
 import { type AppendEntries, type AppendEntriesReply, indexOfLastNewEntry } from '../model/messages.ts'
 import type { BackUp, IgnoredAppendReplyReason } from '../model/replication-facts.ts'
-import type { RaftPeerState, Server } from '../model/server.ts'
+import type { AppendEntriesReason, RaftPeerState, Server } from '../model/server.ts'
 import { staleReply } from './elections.ts'
 
 // Followers
@@ -182,12 +182,54 @@ export function appendReplyIgnored(
   context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
 }
 
-/** The leader has sent a follower the entries from its nextIndex through `sentThrough`. */
-export function entriesSent(
+/** The leader has put in a request the entries from the follower's nextIndex through `sentThrough`. */
+export function requestFilled(
   { log }: Server,
   { id: peer, nextIndex }: RaftPeerState,
   sentThrough: LogIndex,
   { rules }: RaftContext,
 ): void {
   rules?.report('leader.send', true, { peer, nextIndex, lastIndex: lastIndex(log), sentThrough })
+}
+
+/** The leader has sent a follower a range of entries, other than with a heartbeat. */
+export function entriesSent(
+  { id, log }: Server,
+  { id: to }: RaftPeerState,
+  range: { readonly first: LogIndex; readonly last: LogIndex },
+  reason: Exclude<AppendEntriesReason, 'Heartbeat'>,
+  { out }: RaftContext,
+): void {
+  // Older entries may fill the message, so that the new one has to wait.
+  const why = reason === 'NewCommand' && range.last < log.length ? 'StillBehind' : reason
+  out.fact({ kind: 'EntriesSent', server: id, rule: '§5.3', to, ...range, why })
+}
+
+/** The leader has sent heartbeats. Those to the followers that are `behind` carry entries. */
+export function heartbeatsSent(
+  { id }: Server,
+  peers: readonly RaftPeerState[],
+  behind: readonly ServerId[],
+  { out, rules }: RaftContext,
+): void {
+  const to = peers.map((peer) => peer.id)
+  rules?.report('leader.heartbeat', true, { peers: to })
+  out.fact({ kind: 'HeartbeatsSent', server: id, rule: '§5.2', to, behind })
+}
+
+/** The leader holds entries back, because the follower has too many unanswered requests (Thesis §10.2.2). */
+export function pipelineFull({ id }: Server, peer: RaftPeerState, { out, rules }: RaftContext): void {
+  const inFlight = peer.inFlight.filter(({ last }) => last > 0).length
+  rules?.report('pipeline.limit', true, { peer: peer.id, inFlight })
+  out.fact({ kind: 'PipelineFull', server: id, rule: 'Thesis §10.2.2', to: peer.id, inFlight })
+}
+
+/** The leader is about to replace a nextIndex that is past the end of its log. */
+export function correctingNextIndex(
+  { id }: Server,
+  peer: RaftPeerState,
+  to: LogIndex,
+  { out }: RaftContext,
+): void {
+  out.fact({ kind: 'NextCorrected', server: id, rule: '§5.3', follower: peer.id, from: peer.nextIndex, to })
 }

@@ -46,11 +46,11 @@ export function chunkChecked(
   { id }: Server,
   { leaderId: leader, offset, snapshot }: InstallSnapshot,
   { received }: { readonly received: number },
-  isNext: boolean,
+  hasGap: boolean,
   { out, rules }: RaftContext,
 ): void {
-  rules?.report('installSnapshot.chunk', isNext, { offset, received, total: snapshot.bytes })
-  if (isNext) return
+  rules?.report('installSnapshot.chunk', !hasGap, { offset, received, total: snapshot.bytes })
+  if (!hasGap) return
   const why = { kind: 'ChunkMissing', received, offset } as const
   out.fact({ kind: 'SnapshotRefused', server: id, rule: '§7', leader, why })
 }

@@ -139,8 +139,8 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/append-replies.ts': [
     [
       'a success vouches for the whole log',
-      'advanceMatchIndex(follower, index)',
-      'advanceMatchIndex(follower, lastIndex(server.log))',
+      'setMatchIndex(follower, index)',
+      'setMatchIndex(follower, lastIndex(server.log))',
     ],
     ['matchIndex is one too high', 'peer.matchIndex = to\n', 'peer.matchIndex = logIndex(to + 1)\n'],
     [

@@ -144,9 +144,7 @@ class RingOracle {
   private checkPreVoteWon(was: Server, voter: ServerId, card: Label | undefined): void {
     const { voters, next } = currentConfiguration(was)
     const agrees = (id: ServerId) =>
-      (id === was.id && was.hasOwnVote) ||
-      id === voter ||
-      was.peers.some((peer) => peer.id === id && peer.vote === 'granted')
+      id === was.id || id === voter || was.peers.some((peer) => peer.id === id && peer.vote === 'granted')
     const isMajority = [voters, next ?? voters].every((set) => 2 * set.filter(agrees).length > set.length)
     if (!read(card).startsWith('a majority')) return
     expect(isMajority).toBe(true)
@@ -173,7 +171,9 @@ class RingOracle {
       this.seen.add(next === null ? kind : 'joint tally')
     }
     const hasVoted = (voter: ServerId) =>
-      voter === id ? durableTerm === currentTerm : this.votes.get(`${id} ${currentTerm}`)?.has(voter) === true
+      voter === id
+        ? server.hasOwnVote && durableTerm === currentTerm
+        : this.votes.get(`${id} ${currentTerm}`)?.has(voter) === true
     const pendingRead = leads ? server.reads.find(({ index }) => index !== null) : undefined
     const acked = (voter: ServerId) => server.peers.find((peer) => peer.id === voter)?.ackedRpc ?? Infinity
     if (isUp && role === 'candidate') expectTallies(hasVoted, 'votes')

@@ -28,10 +28,10 @@ export class OracleRun {
   host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
   isRunning = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
   forkPoint = (): SimulationForkPoint => new SimulationForkPoint(this.world.setup, this.world.snapshot())
-  isCommitted = ({ index, term }: LogEntry): boolean =>
-    this.commits.get(index)?.some((other) => other.term === term) === true
-  isReplaced = ({ index, term }: LogEntry): boolean =>
-    this.commits.get(index)?.some((other) => other.term !== term) === true
+  isCommitted = (entry: LogEntry): boolean =>
+    this.commits.get(entry.index)?.some((other) => isSame(other, entry)) === true
+  isReplaced = (entry: LogEntry): boolean =>
+    this.commits.get(entry.index)?.some((other) => !isSame(other, entry)) === true
 
   /** Whether a committed entry has given way to another after log tails were lost. The oracles cannot follow that. */
   hasLostCommit = (): boolean =>
@@ -108,6 +108,7 @@ export class OracleRun {
 /** One set of voters, or two in joint consensus. */
 export type VoterSets = readonly (readonly ServerId[])[]
 
+const isSame = (a: LogEntry, b: LogEntry) => a.term === b.term && dequal(a.command, b.command)
 const setsOf = ({ voters, next }: Configuration): VoterSets => (next === null ? [voters] : [voters, next])
 export const configurationsIn = (entries: readonly LogEntry[]) =>
   entries.flatMap(({ command }) => (command.kind === 'Configuration' ? [setsOf(command.configuration)] : []))

@@ -144,12 +144,15 @@ export const IDS_WITHOUT_ORACLE: readonly string[] = [
   ...new Set(Object.values(REMEDY_STEP_IDS).flat()),
   ...['canWin', 'oneWayToCommit', 'oneWayToRecover', 'countOfVoters', 'countOfMembers', 'countOfServers'],
   ...['canProgress', 'progressUnaided', 'progressAfterElection', 'progressAfterRemedy'],
+  // Checked against the logs in the tests of Ask, whose runs rewrite commands.
+  ...['hasOtherCommand', 'couldCommitOtherCommand'],
   // Titles, connecting words, and general statements about Raft.
   ...[
     'howEntryIsLost',
     'howEntryCommits',
     'howCommandCommits',
     'eitherRemedy',
+    'resultAndReason',
     'remedyPhases',
     'sendNewCommand',
   ],

@@ -192,7 +192,7 @@ export function votedForItself({ was, is, settings, clock }: Evidence): boolean 
   const retries = settings.retryInSameTerm && was.role === 'candidate' && is.electionSetAt === clock
   return (
     (is.currentTerm > was.currentTerm || retries) &&
-    is.votedFor === (settings.skipRecordingOwnVote ? null : is.id)
+    (settings.skipOwnVote || is.votedFor === (settings.skipRecordingOwnVote ? null : is.id))
   )
 }
 
@@ -223,7 +223,8 @@ function listSupporters(e: Evidence): ServerId[] {
   const earlier = isSameElection
     ? e.was.peers.filter(({ vote }) => vote === 'granted').map(({ id }) => id)
     : []
-  const own = votersOf(currentConfiguration(e.is)).includes(e.id) ? [e.id] : []
+  const skippedOwnVote = e.is.role !== 'pre-candidate' && reply?.kind !== 'PreVoteReply' && !e.is.hasOwnVote
+  const own = votersOf(currentConfiguration(e.is)).includes(e.id) && !skippedOwnVote ? [e.id] : []
   return [...own, ...earlier, ...(reply?.voteGranted ? [reply.from] : [])]
 }
 
