@@ -240,7 +240,7 @@ test('scenarios in the retired localStorage format are kept, and listed for down
 
 describe('work from an older engine', () => {
   const warning = () => run.state.getState().replayMismatchWarning
-  const notice = describeOlderEngine({ engine: 3 })
+  const notice = describeOlderEngine({ engine: 3, script: [] })
 
   async function editOlderScenario(): Promise<void> {
     void openScenario(run, { ...named('Old'), engine: 3 })

@@ -1,6 +1,11 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
-import { listServersAddedBy, type MessageId, type SimulationConfig } from '../simulation/model/script.ts'
+import {
+  isInitialSettingsChange,
+  listServersAddedBy,
+  type MessageId,
+  type SimulationConfig,
+} from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/model/settings.ts'
 import type { TourStep } from './tour-step.ts'
 
@@ -8,14 +13,20 @@ import type { TourStep } from './tour-step.ts'
  * The version of the simulator's behavior. Increment it when a change alters the history of existing
  * scenarios. Links, files and saved work from older versions still open, with a notice.
  */
-export const ENGINE_VERSION = 5
+export const ENGINE_VERSION = 6
+
+/** The oldest engine version that runs like this one, unless a scenario changes settings at time 0. */
+export const COMPATIBLE_ENGINE_VERSION = 5
 
 /**
- * Returns a notice if any of the scenarios is from an older engine version, and otherwise an empty string. The old
- * engine is not available for comparison, so the notice does not say whether the history has in fact changed.
+ * Returns a notice if any of the scenarios may have run differently in its engine version, and otherwise an empty string.
+ * The old engine is not available for comparison, so the notice does not say whether the history has in fact changed.
  */
-export const describeOlderEngine = (...scenarios: readonly Pick<Scenario, 'engine'>[]): string =>
-  scenarios.some(({ engine }) => engine < ENGINE_VERSION)
+export const describeOlderEngine = (...scenarios: readonly Pick<Scenario, 'engine' | 'script'>[]): string =>
+  scenarios.some(
+    ({ engine, script }) =>
+      engine < (script.some(isInitialSettingsChange) ? ENGINE_VERSION : COMPATIBLE_ENGINE_VERSION),
+  )
     ? t('This was made with an older version of Whitewater, so the simulation may run differently now.')
     : ''
 

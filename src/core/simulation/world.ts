@@ -57,7 +57,7 @@ import { hasBrokenRaftAssumptions } from './interventions/intervention-traits.ts
 import { executeIntervention } from './interventions/interventions.ts'
 import { placeNewServer } from './interventions/site-interventions.ts'
 import type { Fact, MessageLossReason } from './model/facts.ts'
-import type { ScriptItem, SimulationConfig } from './model/script.ts'
+import { getInitialSettingsChanges, type ScriptItem, type SimulationConfig } from './model/script.ts'
 import type { Settings } from './model/settings.ts'
 import { SimulatedRaftContext } from './server-context.ts'
 
@@ -123,7 +123,7 @@ export class World {
     this.limits = limits
     this.skippedTerms = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
     this.hasCommandsSentOnce = setup.script.some(({ act }) => act.kind === 'Command' && act.once)
-    this.settings = setup.settings
+    this.settings = { ...setup.settings, ...getInitialSettingsChanges(setup.script) }
     this.seed = setup.seed
     this.network = new Network(setup.seed)
     const ids = Array.from({ length: setup.servers }, (_, i) => serverId(i + 1))

@@ -12,6 +12,7 @@ import { hashWorldStateIncrementally } from '#core/simulation/cluster/state-hash
 import type { SimulationHistoryMemoryLimits } from '#core/simulation/history/history.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import { previewForcedConfiguration } from '#core/simulation/interventions/forced-configuration.ts'
+import { getInitialSettingsChanges } from '#core/simulation/model/script.ts'
 import type {
   Frame,
   SimulationWorkerApi,
@@ -186,7 +187,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
 /** Whether two scenarios have the same initial state, so that their common history can be reused. */
 function hasSameStart(a: Scenario, b: Scenario): boolean {
-  const start = ({ seed, servers, settings, initial }: Scenario) =>
-    JSON.stringify([seed, servers, settings, initial])
+  const start = ({ seed, servers, settings, initial, script }: Scenario) =>
+    JSON.stringify([seed, servers, settings, initial, getInitialSettingsChanges(script)])
   return start(a) === start(b)
 }

@@ -3,7 +3,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
-import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
+import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import {
   applyEditOperation,
   type EditOperation,
@@ -31,9 +31,13 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
   if (canEditRun(run)) run.withSettledFrame((frame) => insertInterventions(run, frame, interventions))
 }
 
-function insertInterventions(run: Run, frame: Frame, interventions: readonly Intervention[]): void {
+function insertInterventions(run: Run, frame: Frame, added: readonly Intervention[]): void {
   const { scenario } = run.state.getState()
   if (frame.end !== null) return
+  const pending = scenario.script.slice(frame.scriptDone)
+  // Initial settings apply even before their event, so they are not part of the future that an edit replaces.
+  const interventions = [...pending.filter(isInitialSettingsChange).map(({ act }) => act), ...added]
+  const future = pending.filter((item) => !isInitialSettingsChange(item))
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
       t(
@@ -49,18 +53,15 @@ function insertInterventions(run: Run, frame: Frame, interventions: readonly Int
   const skip = frame.at === at ? frame.eventsNow : 0
   editScenario(run, { at, skip }, { at, skip: skip + interventions.length }, (draft) => {
     const { script } = draft
-    const later = run.keepsLaterInterventions
-      ? shiftByEvents(scenario.script.slice(frame.scriptDone), at, interventions.length)
-      : []
+    const later = run.keepsLaterInterventions ? shiftByEvents(future, at, interventions.length) : []
     const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...later]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
     draft.stops = truncateTourSteps(scenario.stops, { at, skip }) as typeof draft.stops
   })
   if (run.keepsLaterInterventions) return
-  const replaced = scenario.script.length - frame.scriptDone
   // A presenter's edit is temporary, and the tour already offers a way back.
   if (scenario.stops.length > 0 && isPresenting()) return
-  if (replaced > 0) notifyReplaced(run, replaced)
+  if (future.length > 0) notifyReplaced(run, future.length)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
     showUndoToast(run, t('Your change cut the tour short here.'))
 }

@@ -110,7 +110,8 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
   const [opened = ''] = journal.split('\n', 1)
   void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
   const engine = saved.engine ?? read.edits.scenario.engine
-  run.state.setState({ playing, replayMismatchWarning: strayed ?? (describeOlderEngine({ engine }) || null) })
+  const notice = describeOlderEngine({ ...read.edits.scenario, engine })
+  run.state.setState({ playing, replayMismatchWarning: strayed ?? (notice || null) })
   return true
 }
 

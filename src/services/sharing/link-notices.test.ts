@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { encodeLectureLink, type LecturePart } from '#core/scenario/lecture.ts'
 import { describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { scriptItemAtMs } from '#core/scenario/script-builders.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
 import { lecturePlaybackUrlFragment, parseRoute } from '../routing/routes.ts'
 import { describeMissingStep } from './link-notices.ts'
@@ -37,7 +38,7 @@ test('a lecture has one notice for all its scenarios from older engines', async 
   const own = (engine: number): LecturePart => ({ kind: 'own', scenario: { ...scenario, engine }, notes: '' })
   expect(await loadLectureNotice(own(ENGINE_VERSION))).toBe('')
   const notice = await loadLectureNotice(own(ENGINE_VERSION), own(1), own(ENGINE_VERSION - 1))
-  expect(notice).toBe(describeOlderEngine({ engine: 1 }))
+  expect(notice).toBe(describeOlderEngine({ engine: 1, script: [] }))
   expect(notice).toContain('older version')
 })
 
@@ -46,4 +47,14 @@ test('a lecture says how many of its parts are unknown', async () => {
   expect(await loadLectureNotice(lesson('two-leaders'), lesson('gone'), lesson('also-gone'))).toMatch(
     /^2 parts /,
   )
+})
+
+test('engine 5 gets a notice only for a setting changed at time 0', () => {
+  const noticeFor = (engine: number, ms: number) =>
+    describeOlderEngine({
+      engine,
+      script: [scriptItemAtMs(ms, { kind: 'Change', settings: { noOp: true } })],
+    })
+  expect(noticeFor(5, 0)).not.toBe('')
+  expect([noticeFor(5, 1), noticeFor(ENGINE_VERSION, 0)]).toEqual(['', ''])
 })

@@ -2,7 +2,12 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink, describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO, describeOlderEngine, ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import {
+  COMPATIBLE_ENGINE_VERSION,
+  DEFAULT_SCENARIO,
+  describeOlderEngine,
+  ENGINE_VERSION,
+} from '#core/scenario/scenario.ts'
 import { MAX_LINK_NOTE_LENGTH } from '#core/scenario/scenario-codec.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
@@ -124,7 +129,7 @@ test('seeking away from a loading link cancels its seek and its replay check', a
 })
 
 const warning = () => run.state.getState().replayMismatchWarning
-const OLDER_ENGINES = Array.from({ length: ENGINE_VERSION - 1 }, (_, i) => i + 1)
+const OLDER_ENGINES = Array.from({ length: COMPATIBLE_ENGINE_VERSION - 1 }, (_, i) => i + 1)
 
 test.for(OLDER_ENGINES)('a link from engine %i gets the notice although its hash matches', async (engine) => {
   const shared = await decodeScenarioLink(new URL((await respondUntil(createShareLink(run))).url).hash)
@@ -133,7 +138,7 @@ test.for(OLDER_ENGINES)('a link from engine %i gets the notice although its hash
   const link = await encodeScenarioLink({ ...shared.scenario, engine }, shared.stateHash)
   await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
   const again = await respondUntil(createShareLink(run))
-  expect(warning()).toBe(describeOlderEngine({ engine }))
+  expect(warning()).toBe(describeOlderEngine({ engine, script: [] }))
   // The new link stands for what this engine shows.
   await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(again.url).hash)))
   expect(warning()).toBeNull()
@@ -149,7 +154,7 @@ test('a mismatch in a link from an older engine mentions both', async () => {
       await port.respondToAll()
       return warning()
     })
-    .toBe(`${describeSharedReplayMismatch(millis(0))} ${describeOlderEngine({ engine: 3 })}`)
+    .toBe(`${describeSharedReplayMismatch(millis(0))} ${describeOlderEngine({ engine: 3, script: [] })}`)
 })
 
 test('a link to a step that does not exist says so', async () => {

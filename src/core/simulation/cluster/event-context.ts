@@ -4,7 +4,7 @@ import type { Message } from '../../raft/model/messages.ts'
 import type { RuleReporter } from '../../raft/model/rules.ts'
 import type { ServerInput } from '../../raft/step.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
-import type { ScriptItem } from '../model/script.ts'
+import type { ScriptItem, SimulationConfig } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 import type { Client, ClientContext } from './clients.ts'
 import type { Host } from './host.ts'
@@ -15,6 +15,7 @@ import type { InFlightMessage, Network } from './network.ts'
  * time.
  */
 export interface SimulationEventContext {
+  readonly setup: SimulationConfig
   readonly now: Micros
   readonly event: number
   readonly seed: number

@@ -34,7 +34,13 @@ import {
 } from '../cluster/host.ts'
 import { type InFlightMessage, type Network, withMessageDuplicateCount } from '../cluster/network.ts'
 import type { InterventionNoEffectReason } from '../model/facts.ts'
-import { type Edit, type Intervention, listServersAddedBy, type MessageId } from '../model/script.ts'
+import {
+  type Edit,
+  getInitialSettingsChanges,
+  type Intervention,
+  listServersAddedBy,
+  type MessageId,
+} from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 import { listSeparatingSites } from '../model/topology.ts'
 import { executeEdit } from './execute-edit.ts'
@@ -143,7 +149,12 @@ export function executeIntervention(world: SimulationEventContext, intervention:
 /** Updates the settings and notifies every server that is up, including paused ones. */
 function changeSettings(world: SimulationEventContext, settings: Partial<Settings>): void {
   const was = world.settings
-  world.settings = { ...was, ...settings }
+  // Of several changes at time 0, the last one has applied from the start.
+  world.settings = {
+    ...was,
+    ...settings,
+    ...(world.now === 0 && getInitialSettingsChanges(world.setup.script)),
+  }
   if (settings.clientRate !== undefined)
     rescheduleClientWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
   world.fact({ kind: 'SettingsChanged', settings })

@@ -124,3 +124,34 @@ it('a leader with lease reads steps down when it loses its majority (Thesis §6.
   expect(run.factsOfKind('SteppedDown')[0]).toMatchObject({ server: 1, why: { kind: 'NoQuorum' } })
   expect(run.server(2).commitIndex).toBeGreaterThan(100)
 })
+
+describe('a setting changed at time 0 is an initial condition', () => {
+  it('with equal timeouts, nobody wins', () => {
+    const script = [change(0, { electionTimeoutMax: 150_000 })]
+    const settings = { electionTimeoutMin: 150_000, electionTimeoutMax: 300_000 }
+    const run = new RecordingTestSimulation({ servers: 3, settings, script }).until(5000)
+    expect(run.factsOfKind('BecameCandidate').length).toBeGreaterThan(30)
+    expect(run.factsOfKind('BecameLeader')).toEqual([])
+  })
+
+  it.each<[Change, Change]>([
+    [{ electionTimeoutMax: 160_000 }, { electionTimeoutMin: 400_000, electionTimeoutMax: 500_000 }],
+    [{ clientRate: 500 }, { clientRate: 5 }],
+    [{ reads: 'lease' }, { latencyMin: 1000 }],
+    [{ reads: 'lease' }, { reads: 'log' }],
+  ])('%j and then %j give the same run as starting with both', (first, second) => {
+    const timeOut = scriptItemAt(0, { kind: 'TimeOut', server: 1 })
+    const base = { electionTimeoutMin: 150_000, electionTimeoutMax: 300_000 }
+    const changed = new RecordingTestSimulation({
+      settings: base,
+      script: [change(0, first), timeOut, change(0, second)],
+    })
+    const started = new RecordingTestSimulation({
+      settings: { ...base, ...first, ...second },
+      script: [timeOut],
+    })
+    const traffic = (run: RecordingTestSimulation) =>
+      run.until(1000).flights.map(({ at, message }) => [at, message])
+    expect(traffic(changed)).toEqual(traffic(started))
+  })
+})

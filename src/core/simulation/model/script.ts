@@ -221,6 +221,16 @@ export interface SimulationConfig {
   readonly script: readonly ScriptItem[]
 }
 
+/** Whether a script item changes settings at time 0, which makes them initial conditions. */
+export const isInitialSettingsChange = (
+  item: ScriptItem,
+): item is ScriptItem & { readonly act: { readonly kind: 'Change' } } =>
+  item.at === 0 && item.act.kind === 'Change'
+
+/** Returns the settings that a script changes at time 0. The servers start with them, so even their first timers do. */
+export const getInitialSettingsChanges = (script: readonly ScriptItem[]): Partial<Settings> =>
+  Object.assign({}, ...script.filter(isInitialSettingsChange).map(({ act }) => act.settings))
+
 /** Returns the names of the existing sites that an intervention refers to. */
 export function listReferencedSites(intervention: Intervention): readonly string[] {
   if (intervention.kind === 'SetSiteLatency') return [intervention.site, intervention.other]

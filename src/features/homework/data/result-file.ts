@@ -5,7 +5,7 @@ import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
-import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import { COMPATIBLE_ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
@@ -53,7 +53,8 @@ export const listQuestionIds = (assignment: Assignment): readonly string[] => [
 function getQuestionsVersion(assignment: Assignment): string {
   const hasher = new Hasher().string(listQuestionIds(assignment).join())
   if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
-  if (assignment.challenges.length + assignment.removedChallengeIds.length > 0) hasher.number(ENGINE_VERSION)
+  if (assignment.challenges.length + assignment.removedChallengeIds.length > 0)
+    hasher.number(COMPATIBLE_ENGINE_VERSION)
   return hasher.value().toString(36)
 }
 
