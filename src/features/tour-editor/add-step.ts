@@ -19,6 +19,6 @@ function initialStepContent(run: Run): TourStepDraft {
   if (record === null || text === null) return { text: '', targets: [] }
   return {
     text: joinSentences(text.headline, text.detail),
-    targets: findHighlightTargetsForFact(record.fact),
+    targets: 'fact' in record ? findHighlightTargetsForFact(record.fact) : [],
   }
 }

@@ -5,60 +5,56 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
 import { isSameDeed } from './group-facts.ts'
+
+/** The event that has just run. */
+export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
 /** What a caption is about. */
 export interface CaptionSubject {
   /** The index of the first of the events that share the caption. It identifies the subject as more of them happen. */
   readonly firstEvent: number
-  /** The fact that the headline is about. */
-  readonly record: FactRecord
+  /** The fact that the headline is about, or a routine event, such as a heartbeat, whose facts are not recorded. */
+  readonly record: FactRecord | DisplayedEvent
   /** The facts of all of those events so far. */
   readonly neighbors: readonly FactRecord[]
 }
-
-/** How many groups back a key event can join an earlier one. */
-const MAX_INTERLEAVED_GROUPS = 6
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
 const ROUTINE_INTERVAL_MS = 3000
 
 interface SubjectOptions {
   readonly schedule: PlaybackSchedule
-  /**
-   * A step can stop exactly at a notable event that playback would pass without a caption of its own. That event is
-   * then the subject.
-   */
+  /** A step can stop exactly at an event that playback would pass without a caption. That event is then the subject. */
   readonly isPaused: boolean
 }
 
-/** Returns the subject of the caption at a position: the latest group of key events, or `null` before the first. */
+/**
+ * Returns the subject of the caption at a position: the event that a step has stopped at, or else the latest group of
+ * key events. It is `null` before the first.
+ */
 export function findCaptionSubject(
   moment: PlaybackMoment,
   { schedule, isPaused }: SubjectOptions,
 ): CaptionSubject | null {
   const { frame, facts, factCount } = moment
+  const { lastEvent } = frame
   const group = schedule.findKeyEventGroup(frame.events)
   const latest = group ? (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment)) : null
-  const isAtEvent = isPaused && moment.transition === 1 && moment.now === frame.at
-  if (latest !== null && (!isAtEvent || latest.record.event === frame.events - 1)) return latest
+  if (isPaused && lastEvent !== null && moment.transition === 1 && moment.now === frame.at)
+    return latest?.record.event === lastEvent.event ? latest : findSubjectOfStep(lastEvent, moment)
+  if (latest !== null) return latest
   const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)
-  if (record === null || (latest !== null && record.event !== frame.events - 1)) return latest
   // What sets a scenario up, such as its sites, does not replace the opening caption.
-  if (record.at === 0 && !isAtEvent) return null
-  const { keyEventGroups } = schedule
-  const end = countLeadingMatches(keyEventGroups, ({ event }) => event < frame.events)
-  const own = keyEventGroups
-    .slice(Math.max(0, end - MAX_INTERLEAVED_GROUPS), end)
-    .find((other) => other.facts.some(({ event }) => event === record.event))
-  return (
-    (own && findSubjectOfGroup(own, moment, { isStep: true })) ?? {
-      firstEvent: record.event,
-      record,
-      neighbors: [record],
-    }
-  )
+  return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
+}
+
+function findSubjectOfStep(step: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
+  const first = countLeadingMatches(facts, ({ event }) => event < step.event)
+  const neighbors = facts.slice(first, factCount)
+  return { firstEvent: step.event, record: pickRecord(neighbors, facts, factCount) ?? step, neighbors }
 }
 
 /**
@@ -79,13 +75,12 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
 function findSubjectOfGroup(
   group: KeyEventGroup,
   { frame, facts, factCount }: PlaybackMoment,
-  { isStep = false } = {},
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.events)
   const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
   const [first] = keys
   // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
-  const followsLatest = isStep || group.topic === 'serverFault' || group.topic === 'environment'
+  const followsLatest = group.topic === 'serverFault' || group.topic === 'environment'
   const key = keys.findLast((other) => followsLatest || (first !== undefined && isSameDeed(other, first)))
   if (key === undefined) return null
   // A broken rule or a lost disk explains the key event. A candidate that gives up its own election does not.

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { scriptItemAtMs } from '#core/scenario/script-builders.ts'
+import { createPlaybackMoment } from '#engine/client/run/moment.ts'
 import { MIN_SUBJECT_MS } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -82,6 +84,31 @@ test.for(SCENARIO_IDS)(
     for (const { text, frame } of shown) checkLeadership(text?.headline ?? '', frame)
   },
 )
+
+test.for([
+  [
+    'a forced election',
+    { ...DEFAULT_SCENARIO, script: [scriptItemAtMs(300, { kind: 'TimeOut', server: serverId(1) })] },
+  ],
+  ['a split vote', findScenario('split-vote')],
+  ['a repair', findScenario('figure-7')],
+] as const)('in %s, each step describes its own event, forward and backward', ([, scenario]) => {
+  const playback = new HeadlessPlayback(scenario)
+  const { schedule, records } = playback
+  const stepTo = (events: number) => {
+    const frame = playback.frameAt({ kind: 'events', events })
+    const viewingMs = schedule.viewingTimeOf(frame)
+    const moment = createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
+    const subject = findCaptionSubject(moment, { schedule, isPaused: true })
+    expect(subject?.record.event).toBe(events - 1)
+    const text = subject && buildCaptionText(subject, moment)
+    expect(text?.isIdle).toBeUndefined()
+    return text?.headline
+  }
+  const steps = Array.from({ length: 150 }, (_, i) => i + 1)
+  const headlines = steps.map(stepTo)
+  expect(steps.toReversed().map(stepTo)).toEqual(headlines.toReversed())
+})
 
 test('the voters share one caption, and a quiet cluster says who leads', () => {
   const headlines = listHeadlines(DEFAULT_SCENARIO)

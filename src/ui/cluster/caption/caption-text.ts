@@ -1,13 +1,25 @@
 import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
-import { describeFact, listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import {
+  describeEventWithoutFacts,
+  describeFact,
+  listClaimsWithoutFacts,
+  listFactClaims,
+} from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
-import { describeDuration, formatNodeList, formatSentenceParts } from '#content/narration/sentence.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import {
+  describeDuration,
+  type EventSentence,
+  formatNodeList,
+  formatSentenceParts,
+} from '#content/narration/sentence.ts'
+import { formatNodeName, type Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { CaptionSubject } from './caption-subject.ts'
+import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { groupSimilarFacts } from './group-facts.ts'
 
@@ -38,11 +50,8 @@ export function buildCaptionText(
   moment: PlaybackMoment,
   { isTrace = false } = {},
 ): CaptionText {
-  const { parts, rule } = describeFact(record.fact)
-  const event = t('At {time}: {event}', {
-    time: describeDuration(record.at),
-    event: formatSentenceParts(parts),
-  })
+  if (!('fact' in record)) return describeRoutineEvent(record)
+  const { event, rule } = formatTechnicalLine(record.at, describeFact(record.fact))
   const current = listCurrentClaims(record, moment.frame)
   const isOld = moment.ageOf(record) > LIFETIME_MS[current.length > 0 ? 'current' : 'outdated']
   const status = isOld && !isTrace ? describeLeadership(moment.frame) : null
@@ -53,7 +62,7 @@ export function buildCaptionText(
   const loss = neighbors.find((other) => other.fact.kind === 'CommandLost' && other.fact !== record.fact)
   const detail =
     (loss && listCurrentClaims(loss, moment.frame)[0]) ??
-    describeRivalVotes({ record, neighbors }, moment) ??
+    describeRivalVotes(record, neighbors, moment) ??
     shared[1] ??
     current[1]
   return {
@@ -64,9 +73,28 @@ export function buildCaptionText(
   }
 }
 
+const formatTechnicalLine = (
+  at: Micros,
+  { parts, rule }: EventSentence,
+): Pick<CaptionText, 'event' | 'rule'> => ({
+  event: t('At {time}: {event}', { time: describeDuration(at), event: formatSentenceParts(parts) }),
+  rule,
+})
+
+/** Describes an event that only a step stops at, such as a heartbeat or the reply to one. */
+function describeRoutineEvent({ at, what, facts: [fact] }: DisplayedEvent): CaptionText {
+  // A trace has no `what`, but each of its events has a fact.
+  const [sentence, { statement }] =
+    fact === undefined && what !== undefined
+      ? [describeEventWithoutFacts(what), listClaimsWithoutFacts(what)]
+      : [describeFact(fact as Fact), listFactClaims(fact as Fact)]
+  return { headline: formatClaim(statement), detail: '', ...formatTechnicalLine(at, sentence) }
+}
+
 /** In a split vote, says who votes for another candidate than the one in the headline. */
 function describeRivalVotes(
-  { record, neighbors }: Omit<CaptionSubject, 'firstEvent'>,
+  record: FactRecord,
+  neighbors: readonly FactRecord[],
   { facts }: PlaybackMoment,
 ): Claim | undefined {
   const vote = record.fact

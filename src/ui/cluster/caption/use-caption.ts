@@ -1,17 +1,16 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { FactRecord } from '#core/simulation/history/records.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { findCaptionSubject } from './caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText } from './caption-text.ts'
 
 /** What the caption below the cluster diagram describes, and its text. All are `null` before the first key event. */
 interface Caption {
-  readonly record: FactRecord | null
+  readonly record: CaptionSubject['record'] | null
   /** Stays the same while similar events share the caption. */
   readonly firstEvent: number | null
   /** Also `null` until `loadCaptionSentences` has finished. */
