@@ -112,6 +112,7 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
     await settled(page)
     const [controls, marks] = [await listControls(page), await episodeMarks(page).count()]
     expect(controls.length - marks + 1, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
+    await page.getByRole('button', { name: 'Play', exact: true }).press('Enter')
   }
 })
 

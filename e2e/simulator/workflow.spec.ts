@@ -50,6 +50,7 @@ test('a split network takes a write on each side, and healing it repairs the min
   await speedUp(page)
   const place = await button('Split the network').boundingBox()
   await button('Split the network').click()
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
   await button('Send to S3').click()
   await button(/^Send to (?!S3)/).click()
   await runClockUntilVisible(page, leaderButton(page).nth(1))

@@ -20,6 +20,23 @@ export function crashOrRestartServer(run: Run, id: number): void {
   })
 }
 
+/**
+ * Drops the messages in flight that a server has sent, as if they had never left it, and crashes it unless it is
+ * already down. This is one undoable edit.
+ */
+export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): void {
+  run.withSettledFrame(({ servers, inFlightMessages }) => {
+    const server = id === 'leader' ? currentLeader(servers) : servers[id - 1]
+    if (server == null) return showToast(t('There is no leader.'))
+    const interventions: Intervention[] = inFlightMessages
+      .filter(({ message }) => message.from === server.id)
+      .map(({ name }) => ({ kind: 'Drop', message: name }))
+    // The crash comes last, so that the caption is about it.
+    if (server.state !== 'down') interventions.push({ kind: 'Crash', server: server.id })
+    if (interventions.length > 0) addInterventions(run, interventions)
+  })
+}
+
 /** Crashes every server that is up or paused at the same instant, as one undoable edit. */
 export function crashAllServers(run: Run): void {
   run.withSettledFrame(({ servers }) => {

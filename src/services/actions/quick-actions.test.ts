@@ -12,15 +12,21 @@ import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { addServerToCluster, toggleServerIsolation } from './cluster.ts'
+import { uiStore } from '../ui-state/ui-store.ts'
+import {
+  addServerToCluster,
+  crashOrRestartServer,
+  crashServerAndDropMessages,
+  toggleServerIsolation,
+} from './cluster.ts'
 import { undoEdit } from './edit.ts'
-import { pausePlayback, seekToTime } from './playback.ts'
+import { pausePlayback, seekToStart, seekToTime } from './playback.ts'
 import {
   cancelWaitingActions,
   getWaitingActionsStore,
   type QuickAction,
   requestQuickAction,
-  sendCommandAndPlay,
+  sendCommand,
 } from './quick-actions.ts'
 import { listEpisodes } from './replay.ts'
 import { changeRunSettings } from './settings.ts'
@@ -81,7 +87,7 @@ async function playStory(session: Session, pausesMs: readonly number[], isMinori
     const recipient = listRivalRecipients(frame())[side]
     expect(recipient).toBeDefined()
     if (recipient === 'majority') await click('sendToMajority')
-    else await act(() => sendCommandAndPlay(run, recipient ?? null))
+    else await act(() => sendCommand(run, recipient ?? null))
   }
   const clicks = [
     () => click('split').then(() => waitUntil(() => frame().cuts.length > 0)),
@@ -146,7 +152,7 @@ describe('split, write on both sides and heal', () => {
     await playStory(session, [], true)
     const { run, frame, act, wait } = session
     const lost = findCommandToRetry(frame()) ?? undefined
-    await act(() => sendCommandAndPlay(run, null, lost))
+    await act(() => sendCommand(run, null, lost))
     expect(findCommandToRetry(frame())).toBeNull()
     await wait(100)
     expect(frame().clients[0]?.done.at(-1)).toMatchObject({ command: lost, state: 'answered' })
@@ -163,7 +169,7 @@ test.each([
     const { run, frame, act, click, wait, waitUntil, script } = await open({ servers })
     await click('split')
     await waitUntil(() => frame().cuts.length > 0)
-    await act(() => sendCommandAndPlay(run, null))
+    await act(() => sendCommand(run, null))
     await waitUntil(() => typeof listRivalRecipients(frame())[1] === 'number')
     expect(findCommandToOverwrite(frame())).toBeNull()
     await click('heal')
@@ -223,12 +229,49 @@ describe('a split', () => {
   })
 })
 
+describe('while paused', () => {
+  test('actions happen at the chosen moment, and the run stays paused', async () => {
+    const { run, click, wait } = await open()
+    await wait(300)
+    pausePlayback(run)
+    const { now } = run.player
+    for (const action of ['send', 'split', 'heal', 'crashLeader'] as const) await click(action)
+    const { playing, scenario } = run.state.getState()
+    expect(playing).toBe(false)
+    expect(scenario.script).toMatchObject(
+      ['Command', 'Partition', 'Heal', 'Crash'].map((kind) => ({ at: now, act: { kind } })),
+    )
+  })
+
+  test.each([
+    ['with the crash', false],
+    ['after the crash', true],
+  ])('dropping the leader’s messages %s keeps its new entry from the followers', async (_, isDown) => {
+    const { run, frame, act, click, wait, waitUntil, script } = await open({
+      settings: { ...FRESH_SCENARIO.settings, latencyMin: millis(20), latencyMax: millis(20) },
+    })
+    await wait(400)
+    await click('send')
+    await waitUntil(() => currentLeader(frame().servers)?.lastIndex === 1)
+    pausePlayback(run)
+    if (isDown) await act(() => crashOrRestartServer(run, 3))
+    await act(() => crashServerAndDropMessages(run, isDown ? serverId(3) : 'leader'))
+    await wait(100)
+    expect(frame().servers.map(({ lastIndex }) => lastIndex)).toEqual([0, 0, 1, 0, 0])
+    expect(frame().servers[2]?.state).toBe('down')
+    await act(() => undoEdit(run))
+    expect(script()).toHaveLength(isDown ? 2 : 1)
+  })
+})
+
 describe('without a leader', () => {
-  test('Crash the leader resumes playback, and crashes the first one that is elected', async () => {
+  test('Crash the leader offers to play, and crashes the first one that is elected', async () => {
     const { run, frame, click, wait, waiting, script } = await open()
     pausePlayback(run)
     await click('crashLeader')
     await click('crashLeader')
+    expect(run.state.getState().playing).toBe(false)
+    uiStore.getState().toast?.action?.run()
     expect(run.state.getState().playing).toBe(true)
     expect(waiting()).toEqual(['crashLeader'])
     await wait(300)
@@ -277,6 +320,22 @@ test('each suggested command has a new value, also after rewinding', async () =>
 })
 
 describe('in a fresh cluster', () => {
+  test('a setting changed at time 0 applies to the first timers, survives rewinding, and can be undone', async () => {
+    const { run, frame, act, click, script } = await open()
+    const leaderAt = async (ms: number) => {
+      await act(() => seekToTime(run, millis(ms)))
+      return currentLeader(frame().servers)?.id
+    }
+    await act(() => changeRunSettings(run, { electionTimeoutMax: millis(150) }))
+    expect(await leaderAt(1000)).toBeUndefined()
+    await act(() => seekToStart(run))
+    await click('send')
+    expect(script().map(({ kind }) => kind)).toEqual(['Change', 'Command'])
+    await act(() => undoEdit(run))
+    await act(() => undoEdit(run))
+    expect(await leaderAt(1000)).toBe(3)
+  })
+
   test('the first entry is the user’s own command', async () => {
     const { frame, click, wait } = await open()
     await wait(400)
@@ -296,7 +355,7 @@ describe('in a fresh cluster', () => {
     await wait(ms)
     await act(() => changeRunSettings(run, { reads }))
     expect(frame().settings).toMatchObject({ reads, noOp: true })
-    await act(() => sendCommandAndPlay(run, null, GET))
+    await act(() => sendCommand(run, null, GET))
     await wait(600)
     expect(frame().clients[0]?.done).toContainEqual(
       expect.objectContaining({ command: GET, state: 'answered' }),
@@ -310,7 +369,7 @@ describe('in a fresh cluster', () => {
     await act(() => changeRunSettings(run, { noOp: false }))
     await wait(400)
     await act(() => toggleServerIsolation(run, 1))
-    await act(() => sendCommandAndPlay(run, null, GET))
+    await act(() => sendCommand(run, null, GET))
     await wait(50)
     await click('heal')
     expect(frame().cuts).toEqual([])

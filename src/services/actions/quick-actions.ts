@@ -4,6 +4,7 @@
 import { createStore } from 'zustand/vanilla'
 import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
@@ -11,6 +12,7 @@ import type { Intervention } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention } from './edit.ts'
 import { resumePlayback } from './playback.ts'
 import { buildCommandIntervention, chooseMinority, findWorkingLeader, suggestCommand } from './suggestions.ts'
@@ -19,8 +21,12 @@ import { buildCommandIntervention, chooseMinority, findWorkingLeader, suggestCom
 export type QuickAction = 'send' | 'sendToMajority' | 'crashLeader' | 'split' | 'heal'
 
 interface QuickActionTraits {
-  /** Whether the action would miss its point now. `earlier` lists the actions that were waiting before it. */
-  mustWait(frame: Frame, earlier: readonly QuickAction[]): boolean
+  /**
+   * Whether the action would miss its point now.
+   * @param earlier The actions that were waiting before it.
+   * @param isMomentChosen Whether the user has paused to act at exactly this moment.
+   */
+  mustWait(frame: Frame, earlier: readonly QuickAction[], isMomentChosen?: boolean): boolean
   /** Returns the intervention to add, or `null` if there is nothing to act on. */
   build(frame: Frame, scenario: Scenario): Intervention | null
 }
@@ -50,45 +56,42 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   },
   // Healing any sooner would leave the two sides with nothing to disagree about.
   heal: {
-    mustWait: (frame, earlier) => earlier.includes('sendToMajority') || isWriteUnderWay(frame),
+    mustWait: (frame, earlier, isMomentChosen) =>
+      earlier.includes('sendToMajority') || (!isMomentChosen && isWriteUnderWay(frame)),
     build: ({ cuts }) => (cuts.length === 0 ? null : { kind: 'Heal' }),
   },
 }
 
 /**
- * Performs a one-click action as an undoable edit, now or as soon as it makes sense, and resumes playback. Asking
- * again while it waits changes nothing.
+ * Performs a one-click action as an undoable edit, now or as soon as it makes sense. A paused run stays paused.
+ * Asking again while the action waits changes nothing.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
-    if (frame.end !== null) return
-    resumePlayback(run)
-    if (actions.includes(action)) return
-    if (QUICK_ACTIONS[action].mustWait(frame, actions))
-      store.setState({ actions: [...actions, action], since: frame.events })
-    else perform(run, frame, action)
+    if (frame.end !== null || actions.includes(action)) return
+    const isPaused = !run.state.getState().playing
+    if (!QUICK_ACTIONS[action].mustWait(frame, actions, isPaused)) return perform(run, frame, action)
+    store.setState({ actions: [...actions, action], since: frame.events })
+    if (isPaused)
+      showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
+        label: t('Play'),
+        run: () => resumePlayback(run),
+      })
   })
 }
 
 /**
- * Sends a command, by default a new one, and resumes playback.
+ * Sends a command, by default a new one.
  * @param server The recipient, or `null` for the current leader, if there is one.
  */
-export function sendCommandAndPlay(run: Run, server: ServerId | null, command?: KeyValueCommand): void {
+export function sendCommand(run: Run, server: ServerId | null, command?: KeyValueCommand): void {
   run.withSettledFrame((frame) => {
     const recipient = server ?? currentLeader(frame.servers)?.id ?? null
     const sent = command ?? suggestCommand(run.state.getState().scenario)
     addIntervention(run, buildCommandIntervention(frame, recipient, sent))
-    resumePlayback(run)
   })
-}
-
-/** Restarts a crashed server and resumes playback. */
-export function restartServerAndPlay(run: Run, server: ServerId): void {
-  addIntervention(run, { kind: 'Restart', server })
-  resumePlayback(run)
 }
 
 /** Drops the actions that are waiting, and returns whether there were any. */

@@ -6,6 +6,7 @@ import { toggleCauseList } from '../actions/causes.ts'
 import {
   addServerToCluster,
   crashAllServers,
+  crashServerAndDropMessages,
   healAllLinks,
   restartAllServers,
   toggleServerIsolation,
@@ -137,6 +138,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     },
     createQuickCommand('send', t('Send a command')),
     createQuickCommand('crashLeader', t('Crash the leader')),
+    {
+      id: 'cluster.crashLeaderAndDrop',
+      label: t('Crash the leader and drop its messages'),
+      enabled: canEditRun,
+      run: (run) => crashServerAndDropMessages(run, 'leader'),
+    },
     createQuickCommand('split', t('Split the network')),
     { id: 'cluster.heal', label: t('Heal the network'), keys: ['h'], enabled: canEditRun, run: healAllLinks },
     {

@@ -11,6 +11,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
+import { pausePlayback } from '../actions/playback.ts'
 import { findLesson } from '../lessons/lesson-parts.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { revealAnswerOrAdvanceTour } from './questions.ts'
@@ -192,6 +193,15 @@ describe('an intervention in present mode', () => {
     await settle()
     expect(run.state.getState().scenario.script).toEqual([])
     expect(tourPosition().isAtStep).toBe(true)
+  })
+
+  test('leaves playback paused if the presenter has paused since the first one', async () => {
+    addIntervention(run, crash)
+    await settle()
+    pausePlayback(run)
+    addIntervention(run, { kind: 'Restart', server: serverId(1) })
+    await settle()
+    expect(run.state.getState().playing).toBe(false)
   })
 
   test('suspends the tour and starts playback', async () => {

@@ -130,7 +130,9 @@ export const getTourStore = memoizePerRun((run) => {
       // The audience has not seen the next step yet, so fall back to the previous one.
       if (isAnimating)
         tour.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
-      return setPlaying(run, true)
+      // The tour paused at its step, so the first edit plays on. Any later pause is the presenter's own.
+      if (before.scenario === opened.scenario) setPlaying(run, true)
+      return
     }
     const { stops } = before.scenario
     if (steps.length === 0 || scenario.stops.length === 0) tour.setState(createScenarioTour(scenario), true)

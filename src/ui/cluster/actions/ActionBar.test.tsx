@@ -67,7 +67,7 @@ test('with two leaders, only the write to the one that is cut off is sent once',
   expect(lastAct()).toEqual({ kind: 'Command', server: 3, command: expect.anything(), once: true })
   await click(other)
   expect(lastAct()).toEqual({ kind: 'Command', server: Number(other.at(-1)), command: expect.anything() })
-  expect(run.state.getState().playing).toBe(true)
+  expect(run.state.getState().playing).toBe(false)
 })
 
 test('a button says at once that its action is waiting', async () => {

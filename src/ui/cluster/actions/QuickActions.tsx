@@ -6,14 +6,14 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import { addIntervention } from '#services/actions/edit.ts'
 import {
   cancelWaitingAction,
   canElectLeader,
   getWaitingActionsStore,
   type QuickAction,
   requestQuickAction,
-  restartServerAndPlay,
-  sendCommandAndPlay,
+  sendCommand,
 } from '#services/actions/quick-actions.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import {
@@ -61,7 +61,7 @@ function SendButtons() {
         variant="primary"
         {...(recipient === 'majority'
           ? { action: 'sendToMajority' }
-          : { onClick: () => sendCommandAndPlay(run, recipient) })}
+          : { onClick: () => sendCommand(run, recipient) })}
       >
         {recipient === 'majority'
           ? t('Send to majority')
@@ -75,7 +75,7 @@ function SendButtons() {
         : t('Send a command to overwrite {command}', { command: formatCommandAsInLog(stranded) })}
     </ActionButton>,
     lost !== null && (
-      <ActionButton key="1" singleClick onClick={() => sendCommandAndPlay(run, null, lost)}>
+      <ActionButton key="1" singleClick onClick={() => sendCommand(run, null, lost)}>
         {t('Retry {command}', { command: formatCommandAsInLog(lost) })}
       </ActionButton>
     ),
@@ -91,7 +91,7 @@ function CrashButton() {
   const isWaiting = useIsWaiting('crashLeader')
   if (down !== null && !isWaiting)
     return (
-      <ActionButton singleClick onClick={() => restartServerAndPlay(run, down)}>
+      <ActionButton singleClick onClick={() => addIntervention(run, { kind: 'Restart', server: down })}>
         {t('Restart {server}', { server: formatNodeName(down) })}
       </ActionButton>
     )
@@ -211,6 +211,7 @@ function MoreMenu() {
       <Menu.Separator className="menu-separator" />
       {/* Their buttons may be showing a sequel. */}
       <CommandMenuItem command="cluster.crashLeader" />
+      <CommandMenuItem command="cluster.crashLeaderAndDrop" />
       <CommandMenuItem command="cluster.split" />
       <CommandMenuItem command="cluster.heal" showsShortcut />
     </DropdownMenu>

@@ -7,6 +7,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import {
   addMembershipRequest,
   crashOrRestartServer,
+  crashServerAndDropMessages,
   isServerIsolated,
   listLeadershipTransferTargets,
   type MembershipRequest,
@@ -32,7 +33,7 @@ export const SERVER_TOOLBAR_ACTION_COUNT = 5
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
 
 /** The server actions that need nothing but Figure 2, and so work on a learner's program. */
-const PROGRAM_ACTION_KINDS = ['crash', 'pause', 'time out', 'isolate', 'command', 'links']
+const PROGRAM_ACTION_KINDS = ['crash', 'drop', 'pause', 'time out', 'isolate', 'command', 'links']
 
 /**
  * Lists what the user can do to a server, such as crash or pause it, most common first. Unavailable actions
@@ -83,6 +84,14 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
       hotkey: getShortcutHint('tool.command'),
       disabledReason: null,
       onSelect: () => openClientCommandInput(run),
+    },
+    {
+      kind: 'drop',
+      label: isDown ? t('Drop its messages') : t('Crash and drop its messages'),
+      disabledReason: frame.inFlightMessages.some(({ message }) => message.from === id)
+        ? null
+        : t('It has no messages in flight.'),
+      onSelect: () => crashServerAndDropMessages(run, id),
     },
     {
       kind: 'transfer',
