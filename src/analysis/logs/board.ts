@@ -1,9 +1,12 @@
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 
 /** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {
   /** The term of each log entry, starting with any that are not shown (see `getLogBoardNumbering`). */
   readonly log: readonly Term[]
+  /** The commands that the user gave for entries of this log. Look one up with `findEntryCommand`. */
+  readonly commands?: readonly LogBoardCommand[]
   readonly currentTerm: Term | null
   /** The server's vote in `currentTerm`. */
   readonly votedFor: ServerId | 'nobody' | null
@@ -16,6 +19,13 @@ export interface LogBoardServer {
   readonly commitIndex?: number
   /** The user's index of the first entry that is shown, if it is not 1. It is the same for every server. */
   readonly firstIndex?: number
+}
+
+/** The command of the entry with this term at this 1-based index into `log`. */
+export interface LogBoardCommand {
+  readonly index: number
+  readonly term: number
+  readonly command: KeyValueCommand
 }
 
 /**
@@ -57,6 +67,15 @@ export const getLogBoardNumbering = (board: LogBoardState): LogBoardNumbering =>
 /** Converts a 1-based index into the board's logs to the index that the user knows the entry by. */
 export const toShownIndex = (board: LogBoardState, index: number): number =>
   index + getLogBoardNumbering(board).shift
+
+/** Returns the command that the user gave for an entry. By Log Matching (§5.3), it applies to every log with that entry. */
+export const findEntryCommand = (
+  board: LogBoardState,
+  index: number,
+  term: number,
+): KeyValueCommand | undefined =>
+  board.flatMap(({ commands = [] }) => commands).find((given) => given.index === index && given.term === term)
+    ?.command
 
 /** Returns the label of the server with this ID, or its default name such as `S1`. */
 export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`

@@ -1,10 +1,11 @@
 import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
-import type { LogEndPosition } from './board.ts'
+import { findEntryCommand, type LogBoardState, type LogEndPosition } from './board.ts'
 
 /** Settings under which only the script drives a run: timeouts never fire, and latency is constant. */
 const SCRIPTED_SETTINGS: Settings = {
@@ -40,6 +41,8 @@ export class ScriptedCluster {
   private connected: readonly ServerId[]
   /** Messages that stay in flight until `release` is called. */
   private readonly held: MessageId[] = []
+  /** The value of the last command that `write` made up. */
+  private lastValue = 0
 
   constructor(
     servers: number,
@@ -145,10 +148,24 @@ export class ScriptedCluster {
     this.intervene({ kind: 'Restart', server })
   }
 
-  /** Sends client commands to the leader until its log has `length` entries. */
-  write(leader: ServerId, length: number): void {
-    for (let index = this.server(leader).log.length + 1; index <= length; index++) {
-      const command = { kind: 'Put', key: 'x', value: `${index}` } as const
+  /**
+   * Sends client commands to the leader until its log has `length` entries. An entry for which `board` gives no
+   * command sets x to a number that no other entry has, so that conflicting entries look different.
+   */
+  write(leader: ServerId, length: number, board: LogBoardState): void {
+    const { log, currentTerm } = this.server(leader)
+    const others = [
+      ...board.flatMap(({ commands = [] }) => commands),
+      ...(this.setup.initial ?? []).flatMap((server) => server.log),
+    ]
+    const taken = new Set(others.map(({ command }) => 'value' in command && command.value))
+    const inventCommand = (): KeyValueCommand => {
+      do this.lastValue++
+      while (taken.has(`${this.lastValue}`))
+      return { kind: 'Put', key: 'x', value: `${this.lastValue}` }
+    }
+    for (let index = log.length + 1; index <= length; index++) {
+      const command = findEntryCommand(board, index, currentTerm) ?? inventCommand()
       this.intervene({ kind: 'Command', server: leader, command })
     }
     this.runUntil(() => this.server(leader).log.length === length)

@@ -1,5 +1,6 @@
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
+import { buildInitialCommand } from '#core/scenario/script-builders.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
 import { ScriptedCluster } from '../logs/scripted-cluster.ts'
@@ -30,7 +31,7 @@ const toInitialState = (cluster: PracticeCluster): InitialServerState[] =>
   cluster.map(({ log, currentTerm, votedFor, isLeader, commitIndex }) => ({
     currentTerm,
     votedFor: votedFor === 'nobody' ? null : votedFor,
-    log: log.map((entry, i) => ({ term: entry, command: { kind: 'Put', key: 'x', value: `${i + 1}` } })),
+    log: log.map((entry, i) => ({ term: entry, command: buildInitialCommand(i + 1, entry) })),
     ...(commitIndex !== undefined && { commitIndex: logIndex(commitIndex) }),
     ...(isLeader && { isLeader }),
   }))

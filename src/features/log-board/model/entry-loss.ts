@@ -121,7 +121,7 @@ export function simulateEntryLoss(
   cluster.startElection(winner, (latest + 1) as Term, cluster.ids)
   cluster.runUntil(() => cluster.server(winner).role === 'leader')
   const length = cluster.server(winner).log.length + 1
-  cluster.write(winner, length)
+  cluster.write(winner, length, board)
   cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(length, id, winner)))
   return { setup: cluster.setup, end: cluster.now }
 }

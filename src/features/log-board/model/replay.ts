@@ -203,7 +203,7 @@ class ReplayBuilder {
       const leaving = rest.some(isFull) ? isFull : ({ length }: Recipient) => length === now && length < to
       if (rest.some(leaving)) rest = rest.filter((recipient) => !leaving(recipient))
       else if (now === to) return
-      else cluster.write(leader, Math.min(to, ...rest.map(({ length }) => length)))
+      else cluster.write(leader, Math.min(to, ...rest.map(({ length }) => length)), this.board)
     }
   }
 

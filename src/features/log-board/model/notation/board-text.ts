@@ -5,7 +5,7 @@ import {
   type LogBoardState,
   numberLogsFrom,
 } from '#analysis/logs/board.ts'
-import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { MAX_SERVERS, type ServerId, serverId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from '../claims.ts'
@@ -17,13 +17,20 @@ import {
   failAtServer,
 } from './board-error.ts'
 import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
+import { listShownEntries } from './commands.ts'
 import { extractIndexRow } from './index-row.ts'
 import { findPairNotation, PAIR_ORDER_LINE } from './pairs.ts'
-import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM, parseTerm, readLogs } from './read-logs.ts'
+import {
+  MAX_LOG_BOARD_ENTRIES,
+  MAX_LOG_BOARD_TERM,
+  parseTerm,
+  type ReadEntry,
+  readLogs,
+} from './read-logs.ts'
 import { rejectStrayLines } from './stray-lines.ts'
 
 /**
- * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
+ * The maximum length of typed or URL-encoded logs, in characters. Without commands, a valid input needs about 1,000.
  */
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 /** Keeps the patterns that split a line fast. A log of 30 entries with commands needs about 900 characters. */
@@ -134,16 +141,22 @@ function parseBoard(context: BoardTextContext): LogBoardState {
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
   if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
   const { logs, firstIndex } = readLogs(lines, names, indexRow, context)
-  const earlier = Array<Term>(numberLogsFrom(firstIndex).hidden).fill(term(1))
+  const earlier = Array<ReadEntry>(numberLogsFrom(firstIndex).hidden).fill({ term: term(1) })
   const leader = findLeader(lines, remarks, names)
   const leaderTerm = findLeaderTerm(lines[leader], remarks)
   const servers = lines.map((line, s) => ({
-    log: [...earlier, ...(logs[s] ?? [])],
+    ...toBoardLog([...earlier, ...(logs[s] ?? [])]),
     ...parseServerState(s === leader ? { ...line, term: leaderTerm } : line, s, names),
     ...(firstIndex !== 1 && { firstIndex }),
   }))
   const board = leader < 0 ? servers : withLeader(servers, leader, context)
   return withCommitIndex(board, [...lines, ...remarks], context)
+}
+
+/** Converts entries, starting with any that are not shown, to the form in which the board keeps them. */
+export function toBoardLog(entries: readonly ReadEntry[]): Pick<LogBoardServer, 'log' | 'commands'> {
+  const commands = entries.flatMap(({ term, command }, i) => (command ? { index: i + 1, term, command } : []))
+  return { log: entries.map(({ term }) => term), ...(commands.length > 0 && { commands }) }
 }
 
 /** Returns the number that ends a label such as `2`, `S2` or `Node 2`. */
@@ -346,10 +359,10 @@ export function formatClusterLogs(board: LogBoardState): string {
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
   const columns = Math.max(1, ...board.map(({ log }) => log.length - hidden))
   const indexRow = `index ${Array.from({ length: columns }, (_, i) => firstIndex + i).join(' ')}`
-  const lines = board.map(({ log, currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
+  const lines = board.map(({ currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
     [
       `${nameOf(s + 1)}:`,
-      log.slice(hidden).join(' ') || '-',
+      listShownEntries(board, s).map(formatEntry).join(' ') || '-',
       ...(isLeader && label !== 'leader' ? ['leader'] : []),
       ...(currentTerm === null ? [] : [`term ${currentTerm}`]),
       ...(commitIndex === undefined ? [] : [`commit ${commitIndex + shift}`]),
@@ -360,4 +373,9 @@ export function formatClusterLogs(board: LogBoardState): string {
     ].join(' '),
   )
   return [...(firstIndex === 1 ? [] : [indexRow]), ...lines].join('\n')
+}
+
+function formatEntry({ term, command }: { term: number; command: string }): string {
+  if (command === '') return `${term}`
+  return command.includes(' ') ? `${term}(${command})` : `${term}:${command}`
 }

@@ -6,7 +6,9 @@ import {
   isValidServerLabel,
   MAX_BOARD_TEXT_LENGTH,
   parseClusterLogs,
+  toBoardLog,
 } from './board-text.ts'
+import { listShownEntries, readEntryCommand } from './commands.ts'
 
 /**
  * Encodes a log board for a URL. Each digit is one entry's term, and dots separate the servers.
@@ -18,25 +20,29 @@ import {
  * Last come `L` for the leader, `c` and the commit index, and `~` and the label (`124t4Lc1~Node_20_0`). In a
  * label, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
  *
+ * Before the label may come `C` and the entries' commands, escaped like a label and separated by dashes (`11Cx_3d_1-y_3d_2`).
+ *
  * If the first index is not 1, it precedes the logs (`i10.1122.112`).
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
-  const servers = board.map(({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }) => {
-    const log = wholeLog.slice(hidden)
-    const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
-    return [
-      terms || '0',
-      currentTerm === null ? '' : `t${currentTerm}`,
-      votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
-      up ? '' : 'd',
-      isLeader ? 'L' : '',
-      commitIndex === undefined ? '' : `c${commitIndex + shift}`,
-      label === undefined
-        ? ''
-        : `~${label.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)}`,
-    ].join('')
-  })
+  const servers = board.map(
+    ({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }, s) => {
+      const commands = listShownEntries(board, s).map(({ command }) => escapeText(command))
+      const log = wholeLog.slice(hidden)
+      const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
+      return [
+        terms || '0',
+        currentTerm === null ? '' : `t${currentTerm}`,
+        votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
+        up ? '' : 'd',
+        isLeader ? 'L' : '',
+        commitIndex === undefined ? '' : `c${commitIndex + shift}`,
+        commands.some(Boolean) ? `C${commands.join('-')}` : '',
+        label === undefined ? '' : `~${escapeText(label)}`,
+      ].join('')
+    },
+  )
   return [...(firstIndex === 1 ? [] : [`i${firstIndex}`]), ...servers].join('.')
 }
 
@@ -49,18 +55,17 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
     return { ok: false, sentence: t('The link to these logs is too long.') }
   const [prefix = '', firstIndex = '1'] = /^i(\d+)\./.exec(encoded) ?? []
   const lines = [`index ${firstIndex} …`]
-  const labels: (string | undefined)[] = []
+  const extras: { label: string | undefined; commands: string[] }[] = []
   for (const [s, part] of encoded.slice(prefix.length).split('.').entries()) {
-    const [, terms, currentTerm, vote, down, leader, commit, escaped] = SERVER_PATTERN.exec(part) ?? []
-    const label = escaped?.replace(/_([\da-f]{1,5})_/g, (_, code) =>
-      String.fromCodePoint(Number.parseInt(code, 16)),
-    )
+    const [, terms, currentTerm, vote, down, leader, commit, commands = '', escaped] =
+      SERVER_PATTERN.exec(part) ?? []
+    const label = escaped && unescapeText(escaped)
     if (terms === undefined || (label !== undefined && !isValidServerLabel(label)))
       return {
         ok: false,
         sentence: t('The link to these logs is incomplete. Copy the whole link and try again.'),
       }
-    labels.push(label)
+    extras.push({ label, commands: commands.split('-').map(unescapeText) })
     const parts = [
       `S${s + 1}:`,
       terms === '0' ? '-' : terms.split(terms.includes('-') ? '-' : '').join(' '),
@@ -74,9 +79,14 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
   }
   const parsed = parseClusterLogs(lines.join('\n'))
   if (!parsed.ok) return parsed
+  const { hidden } = getLogBoardNumbering(parsed.board)
   const board = parsed.board.map((server, s) => {
-    const label = labels[s]
-    return label === undefined ? server : { ...server, label }
+    const { label, commands = [] } = extras[s] ?? {}
+    const entries = server.log.map((term, i) => ({
+      term,
+      command: readEntryCommand(commands[i - hidden] ?? '')?.command,
+    }))
+    return { ...server, ...toBoardLog(entries), ...(label !== undefined && { label }) }
   })
   const names = board.map((_, s) => getServerLabel(board, s + 1))
   const server = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
@@ -84,4 +94,10 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
   return { ...parsed, board }
 }
 
-const SERVER_PATTERN = /^(-?\d+(?:-\d+)*|-)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:~(\w+))?$/
+const SERVER_PATTERN = /^(-?\d+(?:-\d+)*|-)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:C([\w-]+))?(?:~(\w+))?$/
+
+const escapeText = (text: string): string =>
+  text.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)
+
+const unescapeText = (text: string): string =>
+  text.replace(/_([\da-f]{1,5})_/g, (_, code) => String.fromCodePoint(Number.parseInt(code, 16)))

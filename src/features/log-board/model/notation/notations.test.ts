@@ -28,9 +28,9 @@ test.for([
   ['1:1 2:1 3:2\n1:1', LOGS, /pair/],
   ['S1 1:1 2:1 3:2\nS2 1:1', LOGS, /pair/],
   ['1,1 2,1 3,2\n1,1', LOGS, /pair/],
-  ['1:x←3 1:y←1 2:x<-2\n1:x←3', LOGS, /“x←3”/],
-  ['S1 1 x=3 1 y=1 2 x=2\nS2 1 x=3', LOGS, /“x=3”/],
-  ['(1, x ← 3) (1, y←1) (2, add)\n(1, x←3)', LOGS, /“x←3”/],
+  ['(1, x ← 3) (1, y←1) (2, add)\n(1, x←3)', 'S1: 1:x=3 1:y=1 2:x=add; S2: 1:x=3', /“add”/],
+  ['(1, pay the rent) (1, y←1)', 'S1: 1 1:y=1', /“pay the rent” were left out/],
+  ['1:10 2:20', 'S1: 10 20', /\(term, command\)/],
   ['1 1 2\n1 _ _', LOGS, /“_”/],
   ['[1, 1, 2]\n[1, null, null]', LOGS, /“null”/],
   ['index 0 1 2 3\n0 1 1 2\n0 1', LOGS, /term 0 at index 0/],
@@ -131,10 +131,10 @@ test.for([
 })
 
 test.for([
-  ['(1,2) (2,3)', ['S1: 2 3', 'index 2 3; S1: 1 2']],
+  ['(1,2) (2,3)', ['S1: 2 3', 'index 2 3; S1: 1 2', 'S1: 1:x=2 2:x=3']],
   ['Follower 1 1 2\nFollower 2 2', ['Follower 1: 1 2; Follower 2: 2', 'S1: 1 1 2; S2: 2 2']],
-  ['2.5', ['index 2; S1: 5', 'index 5; S1: 2']],
-  ['S1: (1,2)', ['S1: 2', 'index 2; S1: 1', 'S1: 1 2']],
+  ['2.5', ['index 2; S1: 5', 'index 5; S1: 2', 'S1: 2:x=5']],
+  ['S1: (1,2)', ['S1: 2', 'index 2; S1: 1', 'S1: 1 2', 'S1: 1:x=2']],
   ['5 6\n1 1\n1', ['index 5 6; S1: 1 1; S2: 1', 'S1: 5 6; S2: 1 1; S3: 1']],
 ] as const)('%j is ambiguous, and each choice settles it', ([text, readings]) => {
   expect(reject(text).choices?.map((choice) => read(choice.text).logs)).toEqual(readings)
@@ -157,4 +157,29 @@ test('no symbol between two entries is dropped, unless it is a separator', () =>
     }),
     { seed: 1, numRuns: 500 },
   )
+})
+
+test.for([
+  ['1:x←3 1:y←1 2:x<-2\n1:x←3', 'S1: 1:x=3 1:y=1 2:x=2; S2: 1:x=3'],
+  ['S1 1 x=3 1 y=1 2 x=2\nS2 1', 'S1: 1:x=3 1:y=1 2:x=2; S2: 1:x=3'],
+  ['(1, put x 3) (1, get x) (2, cas x 3 5)\n1:x=3', 'S1: 1:x=3 1(get x) 2(cas x 3 5); S2: 1:x=3'],
+  ['index 10\nA: 1 2:y=-1 3 leader term 3', 'index 10 11 12; A: 1 2(put y -1) 3 leader term 3'],
+  ['(1,1,x=1) (2,3,键=值)', 'S1: 1:x=1 3(put 键 值)'],
+] as const)('the commands of %j are kept in the text and in the link', ([text, logs]) => {
+  const { board } = read(text)
+  const linked = decodeClusterLogsFromUrl(encodeClusterLogsForUrl(board))
+  expect(read(text).logs).toBe(logs)
+  expect(read(formatClusterLogs(board)).logs).toBe(logs)
+  expect(linked.ok && formatClusterLogs(linked.board)).toBe(formatClusterLogs(board))
+  expect(encodeClusterLogsForUrl(board)).toMatch(/^[\w.~-]+$/)
+})
+
+test.for([
+  ['S1: 3:40 3:41\nS2: 4:55', 'S1: 3:x=40 3:x=41; S2: 4:x=55'],
+  ['S1: 3:40\nS2: 4:55', 'S1: 3:x=40; S2: 4:x=55'],
+  ['(1,100) (1,7) (2,300)\n(1,100)', 'S1: 1:x=100 1:x=7 2:x=300; S2: 1:x=100'],
+  ['S1: 1:5 2:y=3\nS2: 1:5', 'S1: 1:x=5 2:y=3; S2: 1:x=5'],
+] as const)('%j can be read as terms and commands', ([text, logs]) => {
+  const choice = reject(text).choices?.find(({ label }) => label === 'Term, then command')
+  expect(read(choice?.text ?? '').logs).toBe(logs)
 })

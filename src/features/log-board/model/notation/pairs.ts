@@ -2,11 +2,11 @@
 // and term 2, but `2.3` means the same.
 
 import { t } from '#core/i18n/translate.ts'
-import { type BoardTextContext, fail } from './board-error.ts'
+import { type BoardTextChoice, type BoardTextContext, fail } from './board-error.ts'
 import type { WrittenEntry } from './entry-tokens.ts'
 
-/** A line such as `(index, term)` that says in which order pairs are written. */
-export const PAIR_ORDER_LINE = /^[^\w\n]*(?:(index)[^\w\n]+term|term[^\w\n]+index)[^\w\n]*$/im
+/** A line such as `(index, term)` or `(term, command)` that says what the numbers of a pair stand for. */
+export const PAIR_ORDER_LINE = /^[^\w\n]*(?:(index)[^\w\n]+term|term[^\w\n]+(?:index|(command)))[^\w\n]*$/im
 
 /**
  * Finds out whether a text writes entries as pairs, which decides what `1:2` and `(1,2)` mean. Returns
@@ -23,6 +23,13 @@ export function findPairNotation(text: string): 'pairs' | 'unclear' | null {
 }
 
 const findOrderLine = (text: string) => PAIR_ORDER_LINE.exec(text.replaceAll(';', '\n'))
+
+/** Whether a line of the text says that each pair is a term and a command. */
+export const hasCommandPairs = (text: string): boolean => findOrderLine(text)?.[2] !== undefined
+
+/** Returns the choice to read each pair as a term and a command, or `null` if the text says how to read them. */
+export const offerCommandPairs = (text: string): BoardTextChoice | null =>
+  findOrderLine(text) === null ? { label: t('Term, then command'), text: `(term, command)\n${text}` } : null
 
 /** An entry with its index. The term is still text. */
 export interface IndexedEntry {

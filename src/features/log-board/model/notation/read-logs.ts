@@ -2,11 +2,13 @@
 
 import { type Term, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { type BoardTextContext, fail, failAtServer } from './board-error.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { type BoardTextContext, BoardTextError, fail, failAtServer } from './board-error.ts'
 import type { BoardLine } from './board-line.ts'
+import { formatEntryCommand, readEntryCommand } from './commands.ts'
 import type { EntryToken, WrittenEntry } from './entry-tokens.ts'
 import type { IndexRow } from './index-row.ts'
-import { type IndexedEntry, orderPairs } from './pairs.ts'
+import { hasCommandPairs, type IndexedEntry, offerCommandPairs, orderPairs } from './pairs.ts'
 
 /** The maximum number of entries that the log board shows for each server. */
 export const MAX_LOG_BOARD_ENTRIES = 30
@@ -15,6 +17,17 @@ export const MAX_LOG_BOARD_TERM = 99
 const MAX_FIRST_INDEX = 999_999_999
 
 type Entry = EntryToken & WrittenEntry
+
+/** An entry's term, and its command if it has one that the simulator can run. */
+export interface ReadEntry {
+  readonly term: Term
+  readonly command?: KeyValueCommand | undefined
+}
+
+interface ReadLogs {
+  readonly logs: readonly (readonly ReadEntry[])[]
+  readonly firstIndex: number
+}
 
 /**
  * Reads each server's log, and the index at which all of them start.
@@ -26,9 +39,40 @@ export function readLogs(
   names: readonly string[],
   indexRow: IndexRow | null,
   context: BoardTextContext,
-): { logs: Term[][]; firstIndex: number } {
+): ReadLogs {
+  const isNumberPair = ({ numbers, isOrdered }: Entry) => numbers.length === 2 && !isOrdered
+  const toCommandEntry = (entry: Entry): Entry =>
+    isNumberPair(entry)
+      ? { ...entry, numbers: entry.numbers.slice(0, 1), command: entry.numbers[1] ?? null }
+      : entry
+  const written = lines.map(({ entries }, s) => listEntries(entries, names[s] as string, indexRow, context))
+  const read = (logs: readonly Entry[][]) => readEntries(logs, lines, names, indexRow, context)
+  if (hasCommandPairs(context.text)) return read(written.map((log) => log.map(toCommandEntry)))
+  const mayHaveCommands = written.flat().some((entry) => isNumberPair(entry) && entry.command === null)
+  const choice = mayHaveCommands ? offerCommandPairs(context.text) : null
+  if (choice === null) return read(written)
+  try {
+    const logs = read(written)
+    context.notes.add(t('If each pair is a term and a command, add the line “(term, command)”.'))
+    return logs
+  } catch (error) {
+    if (!(error instanceof BoardTextError)) throw error
+    const { message: problem, choices } = error
+    if (choices.length > 0) fail(problem, [...choices, choice])
+    fail(t('Is each pair a term and a command? Otherwise, there is a mistake. {problem}', { problem }), [
+      choice,
+    ])
+  }
+}
+
+function readEntries(
+  written: readonly Entry[][],
+  lines: readonly BoardLine[],
+  names: readonly string[],
+  indexRow: IndexRow | null,
+  context: BoardTextContext,
+): ReadLogs {
   const nameOf = (s: number) => names[s] as string
-  const written = lines.map(({ entries }, s) => listEntries(entries, nameOf(s), indexRow, context))
   const isPair = ({ numbers }: Entry) => numbers.length === 2
   const [pair, single] = [written.flat().find(isPair), written.flat().find((entry) => !isPair(entry))]
   if (pair !== undefined && single !== undefined) fail(describeMixedNotation(single, pair))
@@ -48,13 +92,19 @@ export function readLogs(
     const [lead] = lines[s]?.entries ?? []
     if (lead?.kind === 'omitted' && first <= 1) failAtServer(nameOf(s), describeNonEntry(lead))
   }
-  checkCommands(written, indexed, names, context)
+  checkCommands(written, indexed, names)
+  noteChangedCommands(written.flat(), context)
   // Many implementations keep a dummy entry of term 0 at index 0.
   const hasDummy = first === 0 && starts.length > 0 && indexed.every((log) => (log[0]?.term ?? '0') === '0')
   if (hasDummy)
     context.notes.add(t('The entry from term 0 at index 0 was read as a placeholder and left out.'))
+  const readCommand = (text?: string | null) => (text ? readEntryCommand(text)?.command : undefined)
   const logs = indexed.map((log, s) =>
-    log.slice(hasDummy ? 1 : 0).map(({ term }) => parseTerm(term, 1, nameOf(s))),
+    log.flatMap(({ term }, i) =>
+      hasDummy && i === 0
+        ? []
+        : { term: parseTerm(term, 1, nameOf(s)), command: readCommand(written[s]?.[i]?.command) },
+    ),
   )
   const runTogether =
     logs.every(({ length }) => length <= 1) && written.flat().find(({ text }) => /^\d\d$/.test(text))
@@ -169,13 +219,14 @@ function checkCommands(
   written: readonly (readonly Entry[])[],
   indexed: readonly (readonly IndexedEntry[])[],
   names: readonly string[],
-  { notes }: BoardTextContext,
 ): void {
   const seen = new Map<string, { command: string; server: string }>()
   for (const [s, log] of indexed.entries())
     for (const [i, { index, term }] of log.entries()) {
-      const command = written[s]?.[i]?.command?.replace(/[\s"']/g, '').replace('=', '←')
-      if (command === undefined) continue
+      const text = written[s]?.[i]?.command
+      if (text == null) continue
+      const read = readEntryCommand(text)
+      const command = read === null ? text.replace(/[\s"']/g, '') : formatEntryCommand(read.command)
       const other = names[s] as string
       const earlier = seen.get(`${index} ${term}`) ?? { command, server: other }
       if (earlier.command !== command)
@@ -187,9 +238,24 @@ function checkCommands(
         )
       seen.set(`${index} ${term}`, earlier)
     }
-  const command = written.flat().find((entry) => entry.command !== null)?.command
-  if (command)
-    notes.add(t('Commands such as “{command}” were left out, because only the terms matter.', { command }))
+}
+
+function noteChangedCommands(entries: readonly Entry[], { notes }: BoardTextContext): void {
+  const commands = entries.flatMap(({ command }) => command ?? [])
+  const changed = commands.find((text) => readEntryCommand(text)?.isExact === false)
+  const dropped = commands.find((text) => readEntryCommand(text) === null)
+  if (changed !== undefined)
+    notes.add(
+      t('Commands such as “{command}” became values of x, because the simulator runs a key-value store.', {
+        command: changed,
+      }),
+    )
+  if (dropped !== undefined)
+    notes.add(
+      t('Commands such as “{command}” were left out, because the simulator cannot run them.', {
+        command: dropped,
+      }),
+    )
 }
 
 /**

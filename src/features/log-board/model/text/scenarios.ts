@@ -9,7 +9,7 @@ import {
 import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
+import { ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
@@ -50,7 +50,7 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
 
 /**
  * Builds a scenario that starts from the user-entered logs in `board`, with its leader, commit index,
- * crashed servers and labels.
+ * crashed servers, commands and labels. Its leaders append no no-op, as in the board's answers.
  */
 export function buildScenarioStartingFromLogs(
   board: LogBoardState,
@@ -71,7 +71,7 @@ export function buildScenarioStartingFromLogs(
       ...(names[s] && { name: names[s] }),
     }
   })
-  return { ...DEFAULT_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial }
+  return { ...FRESH_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial }
 }
 
 /** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */

@@ -1,0 +1,32 @@
+// The commands in typed logs. The board's answers depend only on terms, but its runs show the commands.
+
+import { findEntryCommand, getLogBoardNumbering, type LogBoardState } from '#analysis/logs/board.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { formatClientCommand } from '#core/raft/model/format-command.ts'
+import { parseClientCommand } from '#core/scenario/parse-command.ts'
+
+/**
+ * Returns the command that the simulator runs for a typed one, such as `x←3` or `get x`. Any other word or number,
+ * such as `add`, becomes the value of x. Returns `null` if the text fits neither.
+ */
+export function readEntryCommand(text: string): { command: KeyValueCommand; isExact: boolean } | null {
+  const unquoted = text.replace(/["']/g, '')
+  const exact = parseClientCommand(unquoted)
+  const parsed = exact.ok ? exact : parseClientCommand(`put x ${unquoted}`)
+  return parsed.ok ? { command: parsed.command, isExact: exact.ok } : null
+}
+
+/** Formats a command as `x=3` if it is that simple, and otherwise as in `get x`. */
+export function formatEntryCommand(command: KeyValueCommand): string {
+  const assignment = command.kind === 'Put' ? `${command.key}=${command.value}` : ''
+  return /^[a-z]\w*=\w+$/i.test(assignment) ? assignment : formatClientCommand(command)
+}
+
+/** Lists the entries of server `s` (0-based) that are shown, with an empty `command` where none was given. */
+export function listShownEntries(board: LogBoardState, s: number): { term: number; command: string }[] {
+  const { hidden } = getLogBoardNumbering(board)
+  return (board[s]?.log ?? []).slice(hidden).map((term, i) => {
+    const command = findEntryCommand(board, hidden + i + 1, term)
+    return { term, command: command === undefined ? '' : formatEntryCommand(command) }
+  })
+}
