@@ -205,8 +205,11 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
           : null
   const source = missing === null && encoded?.draft === draft ? encoded.source : null
   const url = source === null ? '' : toAbsoluteUrl(assignmentUrlFragment(source))
+  // The buttons wait for the link, which may still be being encoded.
+  const getFragment = (toFragment: (source: string) => string) => encodeAssignmentLink(draft).then(toFragment)
   const copy = async () => {
-    if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
+    if (await copyTextToClipboard(getFragment(assignmentUrlFragment).then(toAbsoluteUrl)))
+      showToast(t('Link copied'))
     else showToast(t('The link could not be copied. Select it and copy it manually.'), 'bad')
   }
   return (
@@ -218,19 +221,16 @@ function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: (
         <input className="field" readOnly value={url} onFocus={(event) => event.target.select()} />
       </label>
       <div className="homework-actions">
-        <Button variant="primary" disabledReason={missing} onClick={() => source !== null && void copy()}>
+        <Button variant="primary" disabledReason={missing} onClick={() => void copy()}>
           {t('Copy link')}
         </Button>
         <Button
           disabledReason={missing}
-          onClick={() => source !== null && navigate(assignmentUrlFragment(source))}
+          onClick={() => void getFragment(assignmentUrlFragment).then(navigate)}
         >
           {t('Preview')}
         </Button>
-        <Button
-          disabledReason={missing}
-          onClick={() => source !== null && navigate(gradingUrlFragment(source))}
-        >
+        <Button disabledReason={missing} onClick={() => void getFragment(gradingUrlFragment).then(navigate)}>
           {t('Grade results')}
         </Button>
         <Button variant="quiet" singleClick onClick={onClear}>

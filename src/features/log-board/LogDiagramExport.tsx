@@ -37,8 +37,12 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         {t('Black and white')}
       </label>
       <span className="board-actions">
-        <Button onClick={() => image && saveAsSvg(image)}>{t('Save as SVG')}</Button>
-        <Button onClick={() => void save(saveAsPng)}>{t('Save as PNG')}</Button>
+        <Button disabled={image === null} onClick={() => image && saveAsSvg(image)}>
+          {t('Save as SVG')}
+        </Button>
+        <Button disabled={image === null} onClick={() => void save(saveAsPng)}>
+          {t('Save as PNG')}
+        </Button>
       </span>
     </section>
   )
