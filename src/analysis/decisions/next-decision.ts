@@ -9,6 +9,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
 import type { MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { spendEvents } from '../goals/event-budget.ts'
 import { type Decision, decide } from './decision.ts'
 
 type StepPosition = Pick<TourStep, 'at' | 'skip'>
@@ -45,7 +46,10 @@ export function findNextDecision(
   query: DecisionQuery,
 ): DecisionInRun | null {
   const world = new World(setup)
-  const advance = () => world.events < MAX_EVENTS && world.advance()
+  const advance = () => {
+    spendEvents(1)
+    return world.events < MAX_EVENTS && world.advance()
+  }
   while (!hasRunAllEventsBefore(world, { kind: 'time', ...start }) && advance());
   const position = () => ({ at: world.now, skip: world.eventsNow })
   let earliest: StepPosition = { at: start.at, skip: start.skip }

@@ -9,7 +9,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
-import { spendEvent } from './event-budget.ts'
+import { spendEvents } from './event-budget.ts'
 
 /** The entry of a write that a client was told had succeeded, and the term of the server that said so. */
 interface AcknowledgedWrite {
@@ -55,7 +55,7 @@ export class WatchedRun {
 
   /** Executes the next event. False if there is none. */
   advance(): boolean {
-    spendEvent()
+    spendEvents(1)
     this.latestFacts = []
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)

@@ -22,7 +22,7 @@ export interface LogBoardServer {
 }
 
 /** The command of the entry with this term at this 1-based index into `log`. */
-export interface LogBoardCommand {
+interface LogBoardCommand {
   readonly index: number
   readonly term: number
   readonly command: KeyValueCommand

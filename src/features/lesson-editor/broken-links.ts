@@ -8,7 +8,7 @@ import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
 
 /** The address of a link to a page of Whitewater. The first alternative skips code, which is shown as it is. */
-const PAGE_LINK = /`[^`]*`|\]\((#[^\s)]*)\)/g
+const PAGE_LINK = /`[^`]*`|\]\((#[^\s()]*)\)/g
 
 /** Lists the `#/…` links in a lesson's text that lead to a page or step that not every reader has. */
 export const listBrokenLinks = (text: string): LessonMistake[] =>

@@ -1,4 +1,5 @@
 import { EXPERIMENT_SUMMARIES, isBuiltInExperimentId } from '#content/lectures/experiment-summaries.ts'
+import { withSharedLessonBudget } from '#content/lessons/markdown/lesson-file.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Lecture, LecturePart } from '#core/scenario/lecture.ts'
@@ -77,7 +78,7 @@ export function getLecturePartKey(part: LecturePart): string {
 
 /** Returns the playable parts of a lecture, skipping those that `resolveLecturePart` cannot look up. */
 export const resolveLectureParts = ({ parts }: Lecture): readonly ResolvedLecturePart[] =>
-  parts.map(resolveLecturePart).filter((part) => part !== null)
+  withSharedLessonBudget(() => parts.map(resolveLecturePart)).filter((part) => part !== null)
 
 /** Says how many parts `resolveLectureParts` skips. Returns an empty string if there are none. */
 export function describeMissingLectureParts(lecture: Lecture): string {

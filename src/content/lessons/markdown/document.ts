@@ -1,11 +1,11 @@
 // The structure that lessons, the glossary and the FAQ share: front matter, `scenario` blocks, and sections that have
 // a heading with an ID, fields in a block quote, and text. Text stays Markdown source; nothing is turned into HTML.
 
-import { Marked, type MarkedToken, type Token, type Tokens } from 'marked'
+import type { Tokens } from 'marked'
 import { t } from '#core/i18n/translate.ts'
 import { UNSPACED_CHARACTER } from '../../narration/terms.ts'
+import { type Block, COMMENT, countLines, listBlocks, UNQUOTED_FIELD } from './blocks.ts'
 import { MarkdownError } from './error.ts'
-import { STEP_FIELD_NAMES } from './fields.ts'
 import type { Section, SectionText } from './section.ts'
 import { formatYamlFields, parseYaml, type YamlData, type YamlNode } from './yaml.ts'
 
@@ -15,15 +15,8 @@ export interface MarkdownDocument {
   readonly sections: readonly Section[]
 }
 
-type Block = MarkedToken & { readonly line: number }
-
-const marked = new Marked({ gfm: true })
 const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
-const EXPLICIT_ID = /\s*\{#([^{}]*)\}$/
-const UNSUPPORTED_SCHEME = /^(?!https:)[a-z][\w+.-]*:/i
-/** A field of a step, written as text. */
-const UNQUOTED_FIELD = new RegExp(`^(${STEP_FIELD_NAMES.join('|')}): `, 'm')
-const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
+const EXPLICIT_ID = /\{#([^{}]*)\}$/
 
 /**
  * Parses a Markdown file.
@@ -62,11 +55,14 @@ export function parseMarkdownDocument(source: string): MarkdownDocument {
       unused.line - 1,
       t('This scenario has no steps. Put it before the steps that show it.'),
     )
+  const ids = new Set<string>()
   for (const { heading, group, scenarios, blocks } of groups) {
     const [first] = blocks
+    const title = readHeading(heading, ids)
+    ids.add(title.id)
     const hasFields = first?.type === 'blockquote'
     sections.push({
-      ...readHeading(heading, sections),
+      ...title,
       group,
       scenarios,
       fields: hasFields
@@ -78,60 +74,19 @@ export function parseMarkdownDocument(source: string): MarkdownDocument {
   return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections }
 }
 
-const countLines = (text: string): number => text.split('\n').length - 1
-
-function listBlocks(text: string, firstLine: number): Block[] {
-  let line = firstLine
-  return marked.lexer(text).flatMap((token) => {
-    const block = { ...token, line } as Block
-    line += countLines(token.raw)
-    if (token.type === 'space' || token.type === 'hr') return []
-    if (token.type !== 'html' || !COMMENT.test(token.raw.trim())) rejectUnsupportedContent(block)
-    return [block]
-  })
-}
-
-function rejectUnsupportedContent(block: Block): void {
-  marked.walkTokens([block as Token], (token) => {
-    const mistake = describeUnsupportedToken(token as MarkedToken)
-    if (mistake === null) return
-    const offset = Math.max(0, block.raw.indexOf(token.raw))
-    throw new MarkdownError(block.line + countLines(block.raw.slice(0, offset)), mistake)
-  })
-  const field = block.type === 'paragraph' ? UNQUOTED_FIELD.exec(block.raw) : null
-  if (field !== null)
-    throw new MarkdownError(
-      block.line + countLines(block.raw.slice(0, field.index)),
-      t(/* id: fieldOutsideQuote */ 'Start this line with “> ”, and put it right below the step’s title.'),
-    )
-}
-
-function describeUnsupportedToken(token: MarkedToken): string | null {
-  if (token.type === 'html' || token.type === 'image')
-    return t(
-      /* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.',
-    )
-  if (token.type === 'link' && token.raw.startsWith('[') && UNSUPPORTED_SCHEME.test(token.href))
-    return t(
-      /* id: unsupportedLink */ 'A link must start with “https://”, or with “#/” for a page of Whitewater.',
-    )
-  return null
-}
-
-function readHeading({ text, line }: Block & Tokens.Heading, earlier: readonly Section[]) {
+function readHeading({ text, line }: Block & Tokens.Heading, takenIds: ReadonlySet<string>) {
   const [, explicit] = EXPLICIT_ID.exec(text) ?? []
   const title = readInline(text.replace(EXPLICIT_ID, ''))
-  const isTaken = (id: string) => earlier.some((section) => section.id === id)
   if (explicit === undefined) {
     const slug = createSlug(title)
-    return { line, title, id: slug === '' || isTaken(slug) ? `step-at-line-${line}` : slug }
+    return { line, title, id: slug === '' || takenIds.has(slug) ? `step-at-line-${line}` : slug }
   }
   if (!/^[A-Za-z][\w-]{0,59}$/.test(explicit))
     throw new MarkdownError(
       line,
       t('An ID starts with a letter and has only letters, digits and hyphens, as in “two-leaders”.'),
     )
-  if (isTaken(explicit))
+  if (takenIds.has(explicit))
     throw new MarkdownError(
       line,
       t(/* id: duplicateStepId */ 'The ID “{id}” is used twice.', { id: explicit }),
@@ -156,9 +111,9 @@ function readSectionText(blocks: readonly Block[]): SectionText {
     if (block.type === 'paragraph') target.push(readInline(block.text))
     else if (block.type === 'html') notes.push(COMMENT.exec(block.raw.trim())?.[1]?.trim() ?? '')
     else if (block.type === 'heading' && !isAsked) prompt = readInline(block.text)
-    else if (block.type === 'list' && block.items.every(({ task }) => task))
+    else if (block.type === 'list' && block.items.every(isOption))
       options.push(...block.items.map(readOption))
-    else if (block.type === 'list' && !block.items.some(({ task }) => task)) {
+    else if (block.type === 'list' && !block.items.some(isOption)) {
       const items = block.items.map(({ text }) => readInline(text))
       if (isAsked) hints.push(...items)
       else paragraphs.push(items.map((item, i) => `${block.ordered ? `${i + 1}.` : '-'} ${item}`).join('\n'))
@@ -173,9 +128,13 @@ function readSectionText(blocks: readonly Block[]): SectionText {
   return { paragraphs, prompt, options, hints, reply: replies.join('\n\n'), notes: notes.join('\n\n') }
 }
 
-function readOption({ text, checked }: Tokens.ListItem) {
-  const [first = '', ...rest] = text.replace(/^\[[ xX]\] +/, '').split('\n')
-  return { text: readInline(first), reply: readInline(rest.join('\n')), isChecked: checked === true }
+const CHECKBOX = /^\[[ xX]\] +(?=\S)/
+
+const isOption = ({ text }: Tokens.ListItem): boolean => CHECKBOX.test(text)
+
+function readOption({ text }: Tokens.ListItem) {
+  const [first = '', ...rest] = text.replace(CHECKBOX, '').split('\n')
+  return { text: readInline(first), reply: readInline(rest.join('\n')), isChecked: !text.startsWith('[ ]') }
 }
 
 const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`

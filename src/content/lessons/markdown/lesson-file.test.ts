@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { micros } from '#core/base/ids.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { TourStep } from '#core/scenario/tour-step.ts'
 import { INTERVENTION_SCHEMAS } from '#core/simulation/model/script.ts'
@@ -9,7 +10,12 @@ import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { COURSE_LESSONS } from '../course/course.ts'
 import type { Lesson } from '../lesson.ts'
 import { interventionSyntax } from './interventions.ts'
-import { formatLessonCopy, formatTourAsLesson, parseLessonFile } from './lesson-file.ts'
+import {
+  formatLessonCopy,
+  formatTourAsLesson,
+  parseLessonFile,
+  withSharedLessonBudget,
+} from './lesson-file.ts'
 import { formatYamlLine, parseYaml } from './yaml.ts'
 
 function parse(text: string): Lesson {
@@ -107,7 +113,10 @@ test.for<[from: string, to: string, line: number, id: string]>([
   ['wrapped.', '![](https://example.com/a.png)', 17, 'noHtmlOrImages'],
   ['<!-- A note. -->', '<script>alert(1)</script>', 19, 'noHtmlOrImages'],
   ['<!-- A note. -->', '<!-- --><iframe src="https://example.com"></iframe><!-- -->', 19, 'noHtmlOrImages'],
-  ['<!-- A note. -->', '| a |\n|---|\n| b |', 19, 'unsupportedBlock'],
+  ['<!-- A note. -->', '| a |\n|---|\n| b |', 19, 'noTables'],
+  ['<!-- A note. -->', '```\ncode\n```', 19, 'unsupportedBlock'],
+  ['wrapped.', '[a](javascript:alert(1))', 17, 'unsupportedLink'],
+  ['servers: 3', 'servers: 3\nservers: 4', 7, 'duplicateField'],
   ['<!-- A note. -->', '### Why?', 12, 'questionLacksAnswer'],
   ['## Second', '## Second {#first}', 21, 'duplicateStepId'],
   ['- [ ] No', '- [x] No', 21, 'severalCorrectOptions'],
@@ -144,6 +153,28 @@ test.for([
   ['a prototype key', 'title: A\n__proto__: {x: 1}\n---\n## A'],
   ['a huge file', `title: A\n---\n## A\n${'a\n\n'.repeat(30_000)}`],
 ])('rejects %s', ([, rest]) => expect(parseLessonFile(`---\n${rest}`).ok).toBe(false))
+
+// Unguarded, each of these takes the parsers seconds or minutes, or exhausts memory.
+test.for<[string, string, string]>([
+  ['unmatched emphasis', '*a '.repeat(9000) + 'b* '.repeat(9000), 'stepTextTooLong'],
+  ['unclosed links', '[a](*~~'.repeat(8000), 'stepTextTooLong'],
+  ['nested lists', `${'- '.repeat(25_000)}a`, 'stepTextTooLong'],
+  ['a wide table', `${'|a'.repeat(7000)}\n${'|-'.repeat(7000)}\n${'a\n'.repeat(15_000)}`, 'noTables'],
+  ['nested fields', `> ${'- '.repeat(25_000)}a`, 'yamlTooDeep'],
+])('names the mistake in a step with %s', ([, text, id]) =>
+  expect(parseLessonFile(`---\ntitle: A\n---\n## A\n${text}`)).toMatchObject({
+    sentence: expect.stringMatching(sourcePattern(id)),
+  }),
+)
+
+test('code and escapes may contain what looks like HTML', () =>
+  expect(parseLessonFile(EXAMPLE.replace('wrapped.', '`<b>`, \\<b> and 1 < 2 > 0.')).ok).toBe(true))
+
+test('the lessons of a lecture or an assignment share one budget', () => {
+  const padded = EXAMPLE.padEnd(MAX_LESSON_FILE_LENGTH, '\n')
+  const results = withSharedLessonBudget(() => Array.from({ length: 40 }, () => parseLessonFile(padded).ok))
+  expect([results[0], results.at(-1), parseLessonFile(padded).ok]).toEqual([true, false, true])
+})
 
 test('a damaged lesson is read or rejected with one of its lines, and never throws', { tags: 'slow' }, () => {
   const files = COURSE_LESSONS.slice(1, 8).map(formatLessonCopy)

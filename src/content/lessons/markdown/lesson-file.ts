@@ -1,4 +1,4 @@
-import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
+import { EventBudgetError, spendEvents, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -9,10 +9,22 @@ import { formatLesson } from './format-lesson.ts'
 import { readLesson } from './parse-lesson.ts'
 import type { Section } from './section.ts'
 
-/** How many events reading a user's lesson may simulate, and checking it may simulate again. */
+/** How many events checking a user's lesson in the editor may simulate. */
 export const MAX_LESSON_EVENTS = 300_000
 
-/** Says that a lesson exceeds `MAX_LESSON_EVENTS`. */
+/** How many events reading a lesson may simulate, which any link can make the page do. The whole course needs 6,000. */
+const MAX_READING_EVENTS = 100_000
+/** How many characters can be parsed in about the time of one event. */
+const CHARACTERS_PER_EVENT = 2
+
+/**
+ * Calls a function that parses all the lessons of a lecture or an assignment. Once they have together cost as much as
+ * three of the longest, the rest are rejected at once.
+ */
+export const withSharedLessonBudget = <T>(parseAll: () => T): T =>
+  withEventBudget(3 * MAX_READING_EVENTS, parseAll)
+
+/** Says that a lesson exceeds its budget of events. */
 export const describeLongLesson = (): string =>
   t(
     /* id: lessonSimulatesTooMuch */ 'This lesson takes too long to simulate, so it was not checked. Use earlier times, shorter waits or fewer commands.',
@@ -36,14 +48,16 @@ export function parseLessonFile(text: string): LessonFileResult {
     return { ok: false, line: text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n').length, sentence }
   }
   try {
+    // This counts only within `withSharedLessonBudget`.
+    spendEvents(text.length / CHARACTERS_PER_EVENT)
     const document = parseMarkdownDocument(text)
     const sections = new Map(document.sections.map((section) => [section.id, section]))
-    const lesson = withEventBudget(MAX_LESSON_EVENTS, () => readLesson(document))
+    const lesson = withEventBudget(MAX_READING_EVENTS, () => readLesson(document))
     return { ok: true, lesson: { ...lesson, chapter: null }, sections }
   } catch (error) {
     if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }
     if (error instanceof EventBudgetError) return { ok: false, line: 1, sentence: describeLongLesson() }
-    // Thousands of nested quotes or brackets overflow the parsers' stack.
+    // A long enough text can exhaust the stack of a regular expression.
     if (error instanceof RangeError)
       return { ok: false, line: 1, sentence: t('This file could not be read.') }
     throw error

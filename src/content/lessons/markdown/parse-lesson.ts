@@ -16,6 +16,7 @@ import type { Section } from './section.ts'
 import { timeSyntax } from './values.ts'
 
 const MINUTES_PER_STEP = 0.6
+const MAX_SCENARIO_BLOCKS = 2 * MAX_TOUR_STEPS
 
 /**
  * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the lesson's claims. The format
@@ -37,6 +38,13 @@ export function readLesson({ frontMatter, sections }: MarkdownDocument): Lesson 
     throw new MarkdownError(
       excess.line,
       t('A lesson can have at most {limit} steps.', { limit: MAX_TOUR_STEPS }),
+    )
+  // Each one is validated, with all that it inherits.
+  const excessScenario = steps.flatMap(({ scenarios }) => scenarios)[MAX_SCENARIO_BLOCKS]
+  if (excessScenario !== undefined)
+    throw new MarkdownError(
+      excessScenario.line - 1,
+      t('A lesson can have at most {limit} scenarios.', { limit: MAX_SCENARIO_BLOCKS }),
     )
   return {
     id: createSlug(fields.title) || 'lesson',

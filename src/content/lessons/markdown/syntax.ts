@@ -18,13 +18,19 @@ export type FieldSyntaxes<Fields> = {
   readonly [Key in keyof Fields]-?: Syntax<Exclude<Fields[Key], undefined>>
 }
 
+const MAX_QUOTED_LENGTH = 100
+
+/** Cuts a text that an error quotes. */
+const shorten = (text: string): string =>
+  text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text
+
 /** Throws the error for a value that does not look like `example`. */
 export function expected(node: YamlNode, example: string): never {
   throw new MarkdownError(
     node.line,
     typeof node.value === 'string' && node.value !== ''
       ? t(/* id: unexpectedValue */ '“{text}” does not fit here. Write something like “{example}”.', {
-          text: node.value,
+          text: shorten(node.value),
           example,
         })
       : t('This value does not fit here. Write something like “{example}”.', { example }),
@@ -70,7 +76,7 @@ export function unknownName(line: number, name: string, choices: readonly string
   throw new MarkdownError(
     line,
     t(/* id: unknownName */ '“{name}” is not known here. The choices are: {choices}', {
-      name,
+      name: shorten(name),
       choices: listed.join(', '),
     }),
   )

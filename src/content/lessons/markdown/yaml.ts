@@ -1,7 +1,7 @@
 // The YAML in a lesson is read as text, lists and maps that know their line. Each field then interprets its own
 // text, so `no` or `1.10` never turns into something that its author did not mean.
 
-import { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, stringify } from 'yaml'
+import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument, stringify } from 'yaml'
 import { t } from '#core/i18n/translate.ts'
 import { MarkdownError } from './error.ts'
 
@@ -16,11 +16,18 @@ export type YamlData = string | readonly YamlData[] | { readonly [key: string]: 
 
 /**
  * Parses YAML that starts at `firstLine` of a file. An empty text is an empty map.
- * @throws MarkdownError If the text is malformed or uses an alias.
+ * @throws MarkdownError If the text is malformed, is nested too deeply or uses an alias.
  */
 export function parseYaml(text: string, firstLine: number): YamlNode {
+  rejectDeepNesting(text, firstLine)
   const lineCounter = new LineCounter()
-  const { contents, errors } = parseDocument(text, { schema: 'failsafe', lineCounter, prettyErrors: false })
+  const { contents, errors } = parseDocument(text, {
+    schema: 'failsafe',
+    lineCounter,
+    prettyErrors: false,
+    // The library's check takes quadratic time.
+    uniqueKeys: false,
+  })
   const lineAt = (offset: number) => firstLine + lineCounter.linePos(offset).line - 1
   const [error] = errors
   if (error !== undefined) {
@@ -35,12 +42,35 @@ export function parseYaml(text: string, firstLine: number): YamlNode {
     if (isSeq(node)) return { line, value: node.items.map((item) => convert(item, lineOf(item, line))) }
     if (!isMap(node))
       throw new MarkdownError(line, t('Lessons cannot use YAML aliases. Write the value out.'))
-    const entries = node.items.map(
-      ({ key, value }) => [String(key), convert(value, lineOf(key, line))] as const,
-    )
-    return { line, value: new Map(entries) }
+    const fields = new Map<string, YamlNode>()
+    for (const { key, value } of node.items) {
+      const [name, keyLine] = [String(key), lineOf(key, line)]
+      if (fields.has(name))
+        throw new MarkdownError(
+          keyLine,
+          t(/* id: duplicateField */ 'The field “{name}” is given twice.', { name }),
+        )
+      fields.set(name, convert(value, keyLine))
+    }
+    return { line, value: fields }
   }
   return contents === null ? { line: firstLine, value: new Map() } : convert(contents, firstLine)
+}
+
+/** Several times what the deepest field of a lesson needs. */
+const MAX_DEPTH = 32
+
+/** Building a document is recursive, and a stack overflow can crash the tab. Parsing the syntax alone is not. */
+function rejectDeepNesting(text: string, line: number): void {
+  const parser = new Parser()
+  for (const lexeme of new Lexer().lex(text)) {
+    Array.from(parser.next(lexeme))
+    if (parser.stack.length > MAX_DEPTH)
+      throw new MarkdownError(
+        line,
+        t(/* id: yamlTooDeep */ 'These fields are nested too deeply. Check their brackets and indentation.'),
+      )
+  }
 }
 
 /** Formats a value as one line of YAML. */

@@ -2,7 +2,7 @@ import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { parseLessonFile, withSharedLessonBudget } from '#content/lessons/markdown/lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
@@ -117,10 +117,9 @@ export const resolveAssignment = (definition: AssignmentDefinition): Assignment 
   title: sanitizeDisplayName(definition.title),
   lessons: [
     ...COURSE_LESSONS.filter((lesson) => definition.lessons.some((id) => findLesson(id) === lesson)),
-    ...(definition.ownLessons ?? []).flatMap((text, i) => {
-      const parsed = parseLessonFile(text)
-      return parsed.ok ? [{ ...parsed.lesson, id: `${OWN_LESSON_PREFIX}${i + 1}` }] : []
-    }),
+    ...withSharedLessonBudget(() => (definition.ownLessons ?? []).map(parseLessonFile)).flatMap(
+      (parsed, i) => (parsed.ok ? [{ ...parsed.lesson, id: `${OWN_LESSON_PREFIX}${i + 1}` }] : []),
+    ),
   ],
   practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
   challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),

@@ -35,6 +35,10 @@ import { rejectStrayLines } from './stray-lines.ts'
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 /** Keeps the patterns that split a line fast. A log of 30 entries with commands needs about 900 characters. */
 const MAX_LINE_LENGTH = 1000
+/** The patterns are slowest on one long word, which no log has. */
+const OVERLONG_WORD = /[\p{L}\d]{100}/u
+/** Lines are compared with one another. A table of nine logs with borders has about 25. */
+const MAX_LINES = 100
 
 /** Tells the user which labels `isValidServerLabel` accepts. */
 export const SERVER_LABEL_RULE = t(
@@ -95,15 +99,15 @@ const DECORATION =
   /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*\|(?::?-+:?\|)+\s*$|^\s*(?:(?:possible\s+)?followers|logs):?\s*$|^\s*```\w*\s*$/i
 
 function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
-  if (text.length > MAX_BOARD_TEXT_LENGTH)
+  const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
+  if (text.length > MAX_BOARD_TEXT_LENGTH || texts.length > MAX_LINES)
     fail(
       t('This text is too long. The board holds at most {servers} logs of {entries} entries each.', {
         servers: MAX_SERVERS,
         entries: MAX_LOG_BOARD_ENTRIES,
       }),
     )
-  const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
-  if (texts.some((line) => line.length > MAX_LINE_LENGTH))
+  if (texts.some((line) => line.length > MAX_LINE_LENGTH || OVERLONG_WORD.test(line)))
     fail(
       t('One of the lines is too long. A log can have at most {limit} entries.', {
         limit: MAX_LOG_BOARD_ENTRIES,

@@ -183,3 +183,6 @@ test.for([
   const choice = reject(text).choices?.find(({ label }) => label === 'Term, then command')
   expect(read(choice?.text ?? '').logs).toBe(logs)
 })
+
+test('thousands of lines are rejected before they are compared', () =>
+  expect(reject('a;'.repeat(4900)).sentence).toContain('too long'))

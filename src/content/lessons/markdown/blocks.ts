@@ -1,0 +1,94 @@
+// Splits untrusted Markdown into blocks, on the page's thread. Marked's inline lexer can take minutes for a crafted
+// paragraph, so it is never run. Inline markup is left to `parseTourMarkup`, which sees only short texts.
+
+import { Lexer, type MarkedToken, type Token, type TokensList } from 'marked'
+import { t } from '#core/i18n/translate.ts'
+import { MarkdownError } from './error.ts'
+import { STEP_FIELD_NAMES } from './fields.ts'
+
+/** A top-level block with its 1-based line in the file. It has no inline tokens. */
+export type Block = MarkedToken & { readonly line: number }
+
+/** Matches a field of a step that is written as text. */
+export const UNQUOTED_FIELD = new RegExp(`^(${STEP_FIELD_NAMES.join('|')}): `, 'm')
+/** Matches a text that is one HTML comment, and captures its content. */
+export const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
+
+/** Counts the line breaks in a text. */
+export const countLines = (text: string): number => text.split('\n').length - 1
+
+/**
+ * Lists the blocks of a text that starts at `firstLine` of a file, without blank lines and rules.
+ * @throws MarkdownError If it has HTML, an image, a table or an unsafe link.
+ */
+export function listBlocks(text: string, firstLine: number): Block[] {
+  let line = firstLine
+  // GitHub's extensions are off, because a table of 60 kB can have a hundred million cells.
+  return new TopLevelLexer({ gfm: false }).blockTokens(text).flatMap((token) => {
+    const block = { ...token, line } as Block
+    line += countLines(token.raw)
+    if (token.type === 'space' || token.type === 'hr') return []
+    rejectUnsupportedContent(block)
+    return [block]
+  })
+}
+
+/** Leaves the contents of quotes and list items as text, so that nesting them costs nothing. */
+class TopLevelLexer extends Lexer {
+  private hasStarted = false
+
+  override blockTokens(text: string, tokens: Token[] = []): TokensList {
+    if (this.hasStarted) return tokens as TokensList
+    this.hasStarted = true
+    return super.blockTokens(text, tokens) as TokensList
+  }
+}
+
+const TABLE_DELIMITER_ROW = /(?<=\n)(?=.*\|)(?=.*-)[ |:-]+$/m
+
+const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:"[^"<]*"|'[^'<]*'|[^\s"'=<>]+))?`
+
+/** No alternative reads past the start of another of its kind, so the search takes linear time. */
+const INLINE_MARKUP = new RegExp(
+  [
+    // Escapes and code hide what is in them.
+    '\\\\.',
+    '(?<!`)`+[^`]+`+',
+    String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->|!\[[^[\]]*\]\()`,
+    String.raw`(?<link>\[[^[\]]*\]\((?!https:)[a-z][\w+.-]*:)`,
+  ].join('|'),
+  'gi',
+)
+
+function rejectUnsupportedContent({ type, raw, line }: Block): void {
+  if (type === 'code' || (type === 'html' && COMMENT.test(raw.trim()))) return
+  const errorAt = (offset: number, sentence: string) =>
+    new MarkdownError(line + countLines(raw.slice(0, offset)), sentence)
+  const noHtml = t(
+    /* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.',
+  )
+  if (type === 'html') throw errorAt(0, noHtml)
+  for (const { groups, index } of raw.matchAll(INLINE_MARKUP)) {
+    if (groups?.['html']) throw errorAt(index, noHtml)
+    if (groups?.['link'])
+      throw errorAt(
+        index,
+        t(
+          /* id: unsupportedLink */ 'A link must start with “https://”, or with “#/” for a page of Whitewater.',
+        ),
+      )
+  }
+  if (type !== 'paragraph') return
+  const table = TABLE_DELIMITER_ROW.exec(raw)
+  if (table !== null)
+    throw errorAt(
+      table.index - 1,
+      t(/* id: noTables */ 'A lesson cannot contain a table. Use a list instead.'),
+    )
+  const field = UNQUOTED_FIELD.exec(raw)
+  if (field !== null)
+    throw errorAt(
+      field.index,
+      t(/* id: fieldOutsideQuote */ 'Start this line with “> ”, and put it right below the step’s title.'),
+    )
+}
