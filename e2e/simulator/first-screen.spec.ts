@@ -105,6 +105,7 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
     ['Restart S3', 'Crash the leader'],
     ['Split the network', 'Heal the network'],
   ] as const) {
+    await page.getByRole('button', { name: 'Play', exact: true }).press('Enter')
     await quickActions(page).getByRole('button', { name: action }).press('Enter')
     await runClockUntilVisible(page, button(result))
     await expect(quickActions(page).locator(':focus')).toHaveCount(1)
@@ -112,7 +113,6 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
     await settled(page)
     const [controls, marks] = [await listControls(page), await episodeMarks(page).count()]
     expect(controls.length - marks + 1, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
-    await page.getByRole('button', { name: 'Play', exact: true }).press('Enter')
   }
 })
 

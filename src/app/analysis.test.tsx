@@ -24,6 +24,7 @@ describe('a comparison', () => {
   test('announces a split without marking each link, and Escape returns to its start', async () => {
     const run = await renderScenario(libraryScenario('first-election'), 500)
     await runCommand('What if')
+    await runCommand('Play or pause')
     await clickButton('Split the network')
     await expectText(
       () => document.querySelector('.what-if p[aria-live]'),
