@@ -1,3 +1,4 @@
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { setToast } from '#services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
@@ -240,7 +241,7 @@ test('scenarios in the retired localStorage format are kept, and listed for down
 
 describe('work from an older engine', () => {
   const warning = () => run.state.getState().replayMismatchWarning
-  const notice = describeOlderEngine({ engine: 3 })
+  const notice = describeOlderEngine({ ...FRESH_SCENARIO, engine: 3 })
 
   async function editOlderScenario(): Promise<void> {
     void openScenario(run, { ...named('Old'), engine: 3 })

@@ -2,6 +2,7 @@ import { logIndex, type Micros, micros, millis, type ServerId, term } from '#cor
 import type { Message } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
+import { buildInitialCommand } from '#core/simulation/model/script-builders.ts'
 import { ScriptedCluster } from '../logs/scripted-cluster.ts'
 import { listServerIds, withServer } from './clusters.ts'
 import {
@@ -30,7 +31,7 @@ const toInitialState = (cluster: PracticeCluster): InitialServerState[] =>
   cluster.map(({ log, currentTerm, votedFor, isLeader, commitIndex }) => ({
     currentTerm,
     votedFor: votedFor === 'nobody' ? null : votedFor,
-    log: log.map((entry, i) => ({ term: entry, command: { kind: 'Put', key: 'x', value: `${i + 1}` } })),
+    log: log.map((entry, i) => ({ term: entry, command: buildInitialCommand(i + 1, entry) })),
     ...(commitIndex !== undefined && { commitIndex: logIndex(commitIndex) }),
     ...(isLeader && { isLeader }),
   }))

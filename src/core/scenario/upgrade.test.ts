@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { scenarioFromJson } from './file.ts'
 import { decodeScenarioLink } from './link.ts'
-import { FRESH_SCENARIO } from './scenario.ts'
+import { describeOlderEngine, FRESH_SCENARIO } from './scenario.ts'
 import { SETTING_DEFINITIONS } from './settings/all-definitions.ts'
 import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 import { validateScenario } from './validate.ts'
@@ -45,4 +45,18 @@ test('a link that turns on a removed bug says so', async () => {
 test('no setting has the number of a removed bug', () => {
   const removed = Object.values(REMOVED_BUG_NUMBERS)
   expect(SETTING_DEFINITIONS.filter(({ number }) => removed.includes(number))).toEqual([])
+})
+
+test('a scenario from engine 5 gets a notice only for a bug that has changed since', () => {
+  const hasNotice = (bug: string) =>
+    describeOlderEngine({
+      ...FRESH_SCENARIO,
+      engine: 5,
+      settings: { ...FRESH_SCENARIO.settings, [bug]: true },
+    }) !== ''
+  expect(['voteTwice', 'ignoreTermsInReplies', 'ignoreSnapshotBoundary'].map(hasNotice)).toEqual([
+    false,
+    true,
+    true,
+  ])
 })
