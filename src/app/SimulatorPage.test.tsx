@@ -125,6 +125,16 @@ describe('settings', () => {
     expect(brokenRulesChip()).toBeNull()
   })
 
+  test('a mistake that is not listed leads to the working solution in Build Raft', async () => {
+    await renderScenario(FRESH_SCENARIO, 300)
+    await chooseFromMenu('Cluster options', /^Break a rule/)
+    const link = () => within(dialog('Break a rule')).getByRole('link', { name: /Build Raft/ })
+    expect(link().getAttribute('href')).toBe('#/build/solution')
+    await fill(screen.getByRole('searchbox'), 'xyzzy')
+    expect(screen.queryAllByRole('radio', { name: 'Broken' })).toEqual([])
+    expect(link().getAttribute('href')).toBe('#/build/solution')
+  })
+
   test('two data centers are edited, shared, and kept by a smaller cluster', async () => {
     const site = (name: string) => button(new RegExp(`^Site ${name}`), region('Cluster')).ariaLabel
     await renderScenario(FRESH_SCENARIO, 300)

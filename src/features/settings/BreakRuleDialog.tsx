@@ -2,9 +2,11 @@ import { RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { listActiveUnsafeVariants } from '#core/scenario/settings/unsafe-variants.ts'
-import { useUiState } from '#services/ui-state/ui-store.ts'
+import { BUILD_SOLUTION_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { closeDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { MistakeField } from './MistakeField.tsx'
 import { listMistakeSections } from './mistake-sections.ts'
@@ -76,6 +78,18 @@ export function BreakRuleDialog() {
           </details>
         )
       })}
+      <p className="mistake-other">
+        {tRich(
+          'To try any other mistake, change a line of <link>the working solution in Build Raft</link>.',
+          {
+            link: (text) => (
+              <a href={BUILD_SOLUTION_URL_FRAGMENT} onClick={closeDialog}>
+                {text}
+              </a>
+            ),
+          },
+        )}
+      </p>
     </DialogFrame>
   )
 }

@@ -166,6 +166,8 @@ export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
 export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
 /** The URL fragment of Build Raft, with the user's own program. */
 export const BUILD_URL_FRAGMENT = '#/build'
+/** The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's program. */
+export const BUILD_SOLUTION_URL_FRAGMENT = '#/build/solution'
 /** The URL fragment of the list of lectures. */
 export const LECTURES_URL_FRAGMENT = '#/lectures'
 /** The URL fragment of the assignment editor. */
