@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { describeProgramFault } from '#features/build/model/stages/faults.ts'
+import { describePassedRuns } from '#features/build/model/stages/passed-runs.ts'
 import { OWN_TERM_CHECK, writeProgramUpTo } from '#features/build/model/stages/testing/staged-program.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, openApp, playheadSlider, press, reloadApp, serverButton } from '../support/app.ts'
@@ -34,6 +35,7 @@ test('a learner passes a stage, plants the Figure 8 bug, finds its line and fixe
   await page.getByRole('link', { name: 'Build Raft' }).click()
   await run(page, writeProgramUpTo(1))
   await expect(check(page)).toContainText(sourceText('labPassed', { stage: 1 }), CHECK)
+  await expect(check(page)).toContainText(describePassedRuns({ scripted: 1, random: 0 }))
   await button(page, 'Next stage').click()
   await expect(page.getByRole('button', { name: /^Stage 2/ })).toHaveAttribute('aria-current', 'step')
   await page.getByRole('button', { name: /^Stage 8/ }).click()
@@ -137,6 +139,19 @@ test('links, files, resets and other tabs lose no code', async ({ page, context 
   await other.goto('/#/build')
   await choose(other, 'Code options', 'Restore')
   await expect(editor(page)).toHaveText(program('mine'))
+})
+
+test('Break a rule opens the working solution, and the learner’s own program stays', async ({ page }) => {
+  const mine = 'class Raft extends Server {} // mine'
+  await openApp(page, '#/build')
+  await write(page, mine)
+  await page.goto('/#/')
+  await choose(page, 'Cluster options', 'Break a rule…')
+  await page.getByRole('link', { name: 'the working solution' }).click()
+  await expect(editor(page)).toContainText('adoptTerm')
+  await write(page, 'changed')
+  await page.goto('/#/build')
+  await expect(editor(page)).toHaveText(mine)
 })
 
 test('a file that is dropped on the editor is never mixed into the code', async ({ page }) => {

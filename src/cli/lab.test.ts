@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { SOLUTION_PROGRAM } from '#features/build/model/stages/programs.ts'
 import { runCli } from './testing/run-cli.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
@@ -26,6 +27,15 @@ test('--json prints a verdict for each file, even a missing one', () => {
     { passed: false, finding: { rule: 'unreadable' } },
     { passed: false, stage: 1, finding: { sentence: expect.any(String), section: '§5.2', line: 2 } },
   ])
+})
+
+test('a pass says what was run', () => {
+  const file = join(folder, 'solution.js')
+  writeFileSync(file, SOLUTION_PROGRAM)
+  expect(lab(file)).toEqual({
+    status: 0,
+    lines: [expect.stringMatching(/stages passed\. \d+ scripted runs and 120 runs with random faults/)],
+  })
 })
 
 test('an exception cannot forge another line', () => {

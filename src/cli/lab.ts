@@ -9,6 +9,7 @@ import {
   type LabVerdict,
   type Watchdog,
 } from '#features/build/model/stages/check-program.ts'
+import { describePassedRuns } from '#features/build/model/stages/passed-runs.ts'
 import { LAB_STAGES } from '#features/build/model/stages/stages.ts'
 import { messageOf, printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -70,7 +71,8 @@ const createWatchdog =
   }
 
 function formatVerdict(file: string, verdict: LabVerdict): string {
-  if (verdict.passed) return `${file}: All ${verdict.stage} stages passed.`
+  if (verdict.passed)
+    return `${file}: All ${verdict.stage} stages passed. ${describePassedRuns(verdict.runs)}`
   const { stage, test, finding } = verdict
   const where = `Stage ${stage} (${LAB_STAGES[stage - 1]?.title}) failed${test === null ? '' : ` in “${test}”`}.`
   return `${file}:${finding.line}: ${where} ${finding.sentence} ${finding.section ?? ''}`.trimEnd()

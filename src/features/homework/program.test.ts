@@ -105,7 +105,7 @@ test('the best version keeps its points unless it fails a check itself', () => {
   expect(saved()).toEqual({ source: 'edit', passedStage: 0 })
   saveCheckedProgram(id, 'best', failsAt(4))
   saveCheckedProgram(id, 'edit', failsAt(1))
-  saveCheckedProgram(id, 'best', { passed: true, stage: 1, finding: null })
+  saveCheckedProgram(id, 'best', { passed: true, stage: 1, finding: null, runs: { scripted: 1, random: 0 } })
   saveCheckedProgram(id, 'best', failsAt(1, 'tooSlow'))
   expect(saved()).toEqual({ source: 'best', passedStage: 3, draft: 'edit' })
   saveCheckedProgram(id, 'best', failsAt(3))

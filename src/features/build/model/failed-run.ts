@@ -12,6 +12,8 @@ import type { ProgramSandbox } from './sandbox/sandbox.ts'
 /** One run that a learner's program has to get through. */
 export interface LabTest {
   readonly name: string
+  /** Whether its faults are drawn at random instead of scripted. */
+  readonly isRandom?: boolean
   /** Starts a run, drives it, and returns it. */
   readonly play: (start: StartRun<LabRun>) => LabRun
   /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */

@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
 import { isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
+import { describePassedRuns } from '../model/stages/passed-runs.ts'
 import { LAB_STAGES } from '../model/stages/stages.ts'
 import type { LabState } from '../state/lab-session.ts'
 import { useLab, useLabState } from './lab-context.ts'
@@ -63,6 +64,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
         </Button>
         <p role="status" aria-busy={check.kind === 'running'} data-passed={verdict?.passed}>
           {isEdited ? t('Run to try your changes.') : describeCheck(check)}
+          {verdict?.passed && <small>{describePassedRuns(verdict.runs)}</small>}
         </p>
         {nextStage !== null && (
           <Button variant="primary" onClick={() => session.openStage(nextStage)}>
@@ -97,7 +99,7 @@ function describeCheck(check: LabState['check']): string {
           ? t(/* id: labError */ 'The code has an error.')
           : t(/* id: labFailed */ 'Stage {stage} failed.', { stage })
       return stage === LAB_STAGES.length
-        ? t(/* id: labAllPassed */ 'All stages passed. No run showed a bug.')
+        ? t(/* id: labAllPassed */ 'All stages passed.')
         : t(/* id: labPassed */ 'Stage {stage} passed.', { stage })
     }
   }

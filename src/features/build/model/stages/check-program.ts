@@ -3,11 +3,12 @@ import type { LabFailure } from '../lab-run.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 import { ProgramSandbox } from '../sandbox/sandbox.ts'
 import { describeLabFailure, type LabFinding } from './findings.ts'
+import type { PassedRuns } from './passed-runs.ts'
 import { LAB_STAGE_TESTS } from './stage-tests.ts'
 
 /** The result of checking a program. `whitewater lab --json` prints it, so the field names must not change. */
 export type LabVerdict =
-  | { readonly passed: true; readonly stage: number; readonly finding: null }
+  | { readonly passed: true; readonly stage: number; readonly finding: null; readonly runs: PassedRuns }
   /** `stage` is the first that fails, and `test` names the run. It is `null` if the program does not compile. */
   | {
       readonly passed: false
@@ -57,10 +58,12 @@ function runStages(
   watchdog: Watchdog,
   { lastStage = LAB_STAGE_TESTS.length, onFailedRun }: CheckOptions,
 ): LabVerdict {
+  const runs = { scripted: 0, random: 0 }
   for (const [i, tests] of LAB_STAGE_TESTS.slice(0, lastStage).entries()) {
     const stage = i + 1
     for (const [index, test] of tests.entries()) {
       const result = watchdog(() => playLabTest(sandbox, stage, test), { stage, index })
+      runs[test.isRandom ? 'random' : 'scripted']++
       if (result === null) continue
       if (result !== 'timedOut') onFailedRun?.(result, sandbox)
       const failure: LabFailure =
@@ -70,5 +73,5 @@ function runStages(
       return { passed: false, stage, finding: describeLabFailure(failure), test: test.name }
     }
   }
-  return { passed: true, stage: lastStage, finding: null }
+  return { passed: true, stage: lastStage, finding: null, runs }
 }

@@ -67,6 +67,7 @@ const SEARCH_TARGETS = (['votes', 'commitment', 'replication'] as const).map((fo
 /** Returns run `number` of the counterexample search, followed by a recovery from its faults. */
 export const randomTest = (number: number): LabTest => ({
   name: t('Random faults, run {number}', { number }),
+  isRandom: true,
   play(start) {
     const random = new CounterexampleSearchRng(SEARCH_SEED, number)
     const plan = planCounterexampleSearchRun(random, BASIC_CLUSTER_SETTINGS, SEARCH_TARGETS)
