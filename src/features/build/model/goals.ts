@@ -62,13 +62,16 @@ export function sendCommand(run: LabRun, id: number): KeyValueCommand {
   return command
 }
 
-/** Sends a command, which the running servers, or those in `ids`, have to apply. Each new leader gets a new one. */
-export function expectAgreement(run: LabRun, ids?: readonly number[]): void {
+/**
+ * Sends a command, which the running servers, or those in `ids`, have to apply. Each new leader gets a new one.
+ * @param sent A command that the current leader has already received, to wait for instead.
+ */
+export function expectAgreement(run: LabRun, ids?: readonly number[], sent?: KeyValueCommand): void {
   const servers = listRunning(run).filter(({ id }) => ids?.includes(id) ?? true)
   for (let i = 0; i < MAX_LEADER_CHANGES; i++) {
     const leader = expectLeader(run)
     if (leader === undefined) return
-    const command = sendCommand(run, leader.id)
+    const command = (i === 0 && sent) || sendCommand(run, leader.id)
     const isApplied = () => servers.every(({ store }) => store.has(command.key))
     let stall = locateStall(command, leader, servers)
     run.wait(TIME_LIMIT_MS, () => {

@@ -27,8 +27,8 @@ interface HandlerRule {
 
 /** On election timeout: increment currentTerm. */
 function timeoutRaisesTerm({ handler, state, before, lines }: HandlerStep) {
-  if (handler !== 'onElectionTimeout' || state.currentTerm > before.currentTerm) return null
-  return { line: lines.first }
+  if (handler !== 'onElectionTimeout' || state.currentTerm === before.currentTerm + 1) return null
+  return { line: lines.currentTerm ?? lines.first }
 }
 
 /** On election timeout: send RequestVote, with the new term, to all other servers. */
@@ -44,13 +44,22 @@ function timeoutAsksForVotes({ handler, peers, sends, state, lines }: HandlerSte
 /** On election timeout: convert to candidate, and vote for self. */
 function timeoutMakesCandidate({ handler, server, state, lines }: HandlerStep) {
   if (handler !== 'onElectionTimeout') return null
-  if (state.role === 'follower') return { line: lines.first, name: 'role' }
+  if (state.role !== 'candidate') return { line: lines.role ?? lines.first, name: 'role' }
   return state.votedFor === server ? null : { line: lines.votedFor ?? lines.first, name: 'votedFor' }
 }
 
 /** On election timeout: reset the election timer. */
 function timeoutResetsTimer({ handler, lines }: HandlerStep) {
   return handler === 'onElectionTimeout' && lines.timer === undefined ? { line: lines.first } : null
+}
+
+/** If a request or a reply has a higher term, adopt it. A reply that the server no longer waits for may be dropped. */
+function adoptsHigherTerm({ message, state, before, lines }: HandlerStep) {
+  if (message === null || !('term' in message) || message.term <= state.currentTerm) return null
+  const waitingRole = message.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
+  const isOutdatedReply =
+    'requestTerm' in message && (message.requestTerm < before.currentTerm || before.role !== waitingRole)
+  return isOutdatedReply ? null : { line: lines.first, peer: message.from }
 }
 
 /** Respond to RPCs. */
@@ -69,6 +78,24 @@ const sendsFields =
     }
     return null
   }
+
+/** A request has its sender's ID in the argument that Figure 2 lists for it. */
+const namesSender =
+  (kind: SentRequest['kind'], name: 'candidateId' | 'leaderId') =>
+  ({ sends, server }: HandlerStep) => {
+    const sent = sends.find((each) => each.kind === kind && each.request[name] !== server)
+    return sent === undefined ? null : { line: sent.line, name }
+  }
+
+const becomesLeader = ({ state, before }: HandlerStep) => state.role === 'leader' && before.role !== 'leader'
+
+/** Upon election: send AppendEntries to each server. */
+function winnerSendsHeartbeats(step: HandlerStep) {
+  const { peers, sends, lines } = step
+  if (!becomesLeader(step)) return null
+  const peer = peers.find((id) => !sends.some((sent) => sent.kind === 'AppendEntries' && sent.peer === id))
+  return peer === undefined ? null : { line: lines.role ?? lines.first, peer }
+}
 
 /** Only a leader sends AppendEntries. */
 function onlyLeaderSends({ sends, state, before }: HandlerStep) {
@@ -101,9 +128,9 @@ function leaderResetsTimer(step: HandlerStep) {
 }
 
 /** No other request resets the timer. Many implementations do reset it in a new term, which is tolerated. */
-function refusalKeepsTimer(step: HandlerStep) {
-  const { message, reply, state, before, lines } = step
-  if (message === null || reply === null || lines.timer === undefined) return null
+const keepsTimerIn = (name: HandlerStep['handler']) => (step: HandlerStep) => {
+  const { handler, message, reply, state, before, lines } = step
+  if (handler !== name || message === null || reply === null || lines.timer === undefined) return null
   const hasReason = findReasonToWait(step) !== null || state.currentTerm > before.currentTerm
   return hasReason ? null : { line: lines.timer, peer: message.from }
 }
@@ -131,17 +158,15 @@ function appliesLoggedCommand({ applies }: HandlerStep) {
 }
 
 /**
- * matchIndex is the highest entry known to be replicated on a server. Only a claim about the leader's own term can
- * commit anything, so a lower one is tolerated.
+ * matchIndex is the highest entry known to be replicated on a server, and starts at 0. Only a claim about the leader's
+ * own term can commit anything, so a lower one is tolerated later on.
  */
-function matchIndexIsAcknowledged(
-  { matchIndexes, peers, state, lines }: HandlerStep,
-  acknowledgedBy: AcknowledgedIndex,
-) {
-  const lastOldIndex = state.log.findLastIndex(({ term }) => term < state.currentTerm)
+function matchIndexIsAcknowledged(step: HandlerStep, acknowledgedBy: AcknowledgedIndex) {
+  const { matchIndexes, peers, state, lines } = step
+  const tolerated = becomesLeader(step) ? 0 : state.log.findLastIndex(({ term }) => term < state.currentTerm)
   for (const [i, peer] of peers.entries()) {
     const index = matchIndexes[i] ?? 0
-    if (index > Math.max(lastOldIndex, acknowledgedBy(peer)))
+    if (index > Math.max(tolerated, acknowledgedBy(peer)))
       return { line: lines.matchIndex ?? lines.role ?? lines.first, peer, index }
   }
   return null
@@ -169,18 +194,21 @@ function savesCountedEntries(step: HandlerStep, acknowledgedBy: AcknowledgedInde
   return needsOwnCopy ? checkSaved(state.commitIndex, lines.commitIndex ?? lines.last) : null
 }
 
-const { askForVotes, vote, heartbeats, replicate, repair, keepCommitted, crash } = LAB_STAGE
+const { askForVotes, vote, heartbeats, replicate, keepCommitted, crash } = LAB_STAGE
 
 /** The rules for single calls of a handler. When a call breaks several, the first is reported. */
 export const HANDLER_RULES = {
   TimeoutRaisesTerm: { stage: askForVotes, section: '§5.2', check: timeoutRaisesTerm },
   TimeoutAsksForVotes: { stage: askForVotes, section: '§5.2', check: timeoutAsksForVotes },
-  TimeoutMakesCandidate: { stage: vote, section: '§5.2', check: timeoutMakesCandidate },
-  TimeoutResetsTimer: { stage: vote, section: '§5.2', check: timeoutResetsTimer },
+  TimeoutMakesCandidate: { stage: askForVotes, section: '§5.2', check: timeoutMakesCandidate },
+  TimeoutResetsTimer: { stage: askForVotes, section: '§5.2', check: timeoutResetsTimer },
+  NamesCandidate: { stage: askForVotes, section: 'Fig. 2', check: namesSender('RequestVote', 'candidateId') },
   RepliesToCandidate: { stage: vote, section: 'Fig. 2', check: repliesIn('onRequestVote') },
   RepliesToLeader: { stage: heartbeats, section: 'Fig. 2', check: repliesIn('onAppendEntries') },
+  AdoptsHigherTerm: { stage: vote, section: '§5.1', check: adoptsHigherTerm },
+  NamesLeader: { stage: heartbeats, section: 'Fig. 2', check: namesSender('AppendEntries', 'leaderId') },
   AppendEntriesIsComplete: {
-    stage: repair,
+    stage: replicate,
     section: 'Fig. 2',
     check: sendsFields('AppendEntries', ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']),
   },
@@ -190,9 +218,11 @@ export const HANDLER_RULES = {
     check: sendsFields('RequestVote', ['lastLogIndex', 'lastLogTerm']),
   },
   OnlyLeaderSends: { stage: vote, section: '§5.2', check: onlyLeaderSends },
-  VoteResetsTimer: { stage: heartbeats, section: '§5.2', check: voteResetsTimer },
+  WinnerSendsHeartbeats: { stage: heartbeats, section: '§5.2', check: winnerSendsHeartbeats },
+  VoteResetsTimer: { stage: vote, section: '§5.2', check: voteResetsTimer },
   LeaderResetsTimer: { stage: heartbeats, section: '§5.2', check: leaderResetsTimer },
-  RefusalKeepsTimer: { stage: heartbeats, section: '§5.2', check: refusalKeepsTimer },
+  RefusalKeepsTimer: { stage: vote, section: '§5.2', check: keepsTimerIn('onRequestVote') },
+  RejectionKeepsTimer: { stage: heartbeats, section: '§5.2', check: keepsTimerIn('onAppendEntries') },
   AnswersCommand: { stage: replicate, section: '§5.3', check: answersCommand },
   AppliesNextEntry: { stage: replicate, section: '§5.3', check: appliesNextEntry },
   AppliesCommittedEntry: { stage: replicate, section: '§5.3', check: appliesCommittedEntry },

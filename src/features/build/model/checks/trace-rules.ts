@@ -18,13 +18,12 @@ const { vote, heartbeats, replicate, repair, keepCommitted, crash } = LAB_STAGE
 
 /**
  * The stage from which each rule counts, and the effect whose line is at fault. The rules that are left out guess at
- * timers, disks or progress, which the handler rules and the goals test exactly.
+ * timers, disks, ignored messages or progress, which the handler rules and the goals test exactly.
  */
 const LAB_TRACE_RULES: {
   readonly [Rule in TraceRuleId]?: readonly [stage: number, blames: LineEffect | 'send' | 'first' | 'last']
 } = {
   TermIncreases: [vote, 'currentTerm'],
-  AdoptsHigherTerm: [vote, 'first'],
   VoteIsKept: [vote, 'votedFor'],
   NewTermClearsVote: [vote, 'currentTerm'],
   RejectsStaleTerm: [vote, 'first'],
@@ -41,23 +40,20 @@ const LAB_TRACE_RULES: {
   CommitIndexIncreases: [replicate, 'commitIndex'],
   LeaderAppendOnly: [replicate, 'truncate'],
   StateMachineSafety: [replicate, 'commitIndex'],
-  RequestMatchesLeader: [repair, 'send'],
+  RequestMatchesLeader: [replicate, 'send'],
+  StoresEntries: [replicate, 'log'],
+  AppendsOnlyLeaderEntries: [replicate, 'log'],
+  FollowerCommitIndex: [replicate, 'commitIndex'],
+  LogMatching: [replicate, 'log'],
   ConsistencyCheck: [repair, 'last'],
   AcceptsMatchingEntries: [repair, 'last'],
   DeletesOnlyConflicts: [repair, 'truncate'],
-  StoresEntries: [repair, 'log'],
-  AppendsOnlyLeaderEntries: [repair, 'log'],
-  FollowerCommitIndex: [repair, 'commitIndex'],
-  LogMatching: [repair, 'log'],
   RequestVoteMatchesLog: [keepCommitted, 'send'],
   VotesForUpToDateLog: [keepCommitted, 'votedFor'],
   CommitsOwnTerm: [keepCommitted, 'commitIndex'],
   LeaderCompleteness: [keepCommitted, 'role'],
   StartsAsFollower: [crash, 'role'],
 }
-
-/** Departures from these rules can be safe, but they can keep a cluster from electing a leader. */
-const NO_SAFE_VARIANTS: readonly TraceRuleId[] = ['AdoptsHigherTerm', 'RequestVoteMatchesLog']
 
 /** A line of a run's trace, and the latest call of a handler on its server. */
 export interface TracedCall {
@@ -105,8 +101,15 @@ function isReliedOn({ message: request }: HandlerStep, calls: readonly TracedCal
 }
 
 /** Whether a working program can depart from Figure 2 in this way. If it does harm, another rule or a goal shows that. */
-function isTolerated({ rule, severity, details }: TraceFinding, { state, message }: HandlerStep): boolean {
-  const isSafeVariant = severity !== TRACE_RULES[rule].severity && !NO_SAFE_VARIANTS.includes(rule)
+function isTolerated(
+  { rule, severity, node, details }: TraceFinding,
+  { state, message }: HandlerStep,
+): boolean {
+  // The trace checker excuses these two. But an understated log can prevent an election, and the leader for which
+  // a server might refuse a second vote is forgotten in a restart.
+  if (rule === 'RequestVoteMatchesLog') return false
+  if (rule === 'VoteIsKept' && 'candidate' in details && details.candidate !== node) return false
+  const isSafeVariant = severity !== TRACE_RULES[rule].severity
   const refusesRepeatedRequest = rule === 'GrantsVote' && state.votedFor === message?.from
   const hidesNoNewTerm = 'isSenderBehind' in details && !details.isSenderBehind
   return isSafeVariant || refusesRepeatedRequest || hidesNoNewTerm

@@ -47,8 +47,13 @@ const REQUEST_INTEGERS = [
   'leaderCommit',
 ] as const
 
-/** A request of either kind. In the early stages, a program may leave out all but the term. */
-type ProgramRequest = { readonly term: number; readonly entries?: readonly ProgramEntry[] } & {
+/** A request of either kind. Only the term is required here, because the stages ask for the other fields one by one. */
+type ProgramRequest = {
+  readonly term: number
+  readonly candidateId?: unknown
+  readonly leaderId?: unknown
+  readonly entries?: readonly ProgramEntry[]
+} & {
   readonly [Name in (typeof REQUEST_INTEGERS)[number]]?: number
 }
 
@@ -105,8 +110,9 @@ export interface HandlerResult {
   }
 }
 
-const MAX_SENDS_PER_CALL = 200
 const MAX_LOG_LENGTH = 500
+/** A leader may send each entry that a follower lacks in a request of its own. */
+const MAX_SENDS_PER_CALL = MAX_LOG_LENGTH
 const MAX_INTEGER = 1e9
 const MAX_VALUE_LENGTH = 60
 const MAX_TEXT_LENGTH = 200

@@ -1,22 +1,20 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { PROBE } from '../sandbox/instrument.ts'
 import { checkLabProgram } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
+import { LAB_STAGE_TESTS } from './stage-tests.ts'
+import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
+import { PLANTED_BUGS } from './testing/planted-bugs.ts'
 import { writeProgramUpTo } from './testing/staged-program.ts'
 
 const check = (source: string) => checkLabProgram(source, (runTest) => runTest())
 
-/** Replaces a passage that occurs exactly once in the solution. */
-function edit(from: string, to: string, source = SOLUTION): string {
-  expect(source.split(from), from).toHaveLength(2)
-  return source.replace(from, to)
-}
-
 const lineOf = (source: string, text: string) =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1
 
-const LEGAL_CHOICES = [
+const CORRECT_PROGRAMS = [
   ['the solution', () => SOLUTION],
   [
     'no-ops, one entry at a time, no repeated votes, and a leader that saves only before it commits',
@@ -44,17 +42,50 @@ const LEGAL_CHOICES = [
   ],
 ] as const
 
-test.for(LEGAL_CHOICES)('%s passes every stage', { tags: 'slow' }, async ([, write]) => {
-  expect(await check(write())).toEqual({ passed: true, stage: 8, finding: null })
+test.for(CORRECT_PROGRAMS)('%s passes every stage', { tags: 'slow' }, async ([, write]) => {
+  expect(await check(write())).toMatchObject({ passed: true, stage: 8, runs: { random: 120 } })
 })
 
-test('five lines pass the first stage', async () => {
-  const source = `class Raft extends Server {
-    onElectionTimeout() {
-      this.currentTerm++
-      for (const peer of this.peers) this.sendRequestVote(peer, { term: this.currentTerm })
-    } }`
-  expect(await check(source)).toMatchObject({ stage: 2, finding: { rule: 'TimeoutMakesCandidate', line: 2 } })
+test('a pass counts the runs up to its stage', async () => {
+  expect(await checkLabProgram(SOLUTION, (runTest) => runTest(), { lastStage: 2 })).toEqual({
+    passed: true,
+    stage: 2,
+    finding: null,
+    runs: { scripted: LAB_STAGE_TESTS.slice(0, 2).flat().length, random: 0 },
+  })
+})
+
+const readCase = (name: string) => readFileSync(new URL(`testing/cases/${name}.txt`, import.meta.url), 'utf8')
+
+test('stage 1 finds a misspelled candidateId', async () => {
+  const source = readCase('stage1-typo')
+  const finding = { rule: 'NamesCandidate', line: lineOf(source, 'candidateID') }
+  expect(await check(source)).toMatchObject({ stage: 1, finding })
+})
+
+test('§5.4.2: a no-op and batches of five do not hide the bug of Figure 8', { tags: 'slow' }, async () => {
+  const source = readCase('figure8-batch5')
+  const finding = { rule: 'CommitsOwnTerm', line: lineOf(source, 'this.commitIndex = n') }
+  expect(await check(source)).toMatchObject({ stage: 6, finding })
+})
+
+test('stage 4 needs every field of AppendEntries', async () => {
+  const source = edit('prevLogTerm: this.log', 'prevTerm: this.log', writeProgramUpTo(4))
+  expect(await check(source)).toMatchObject({ stage: 4, finding: { rule: 'AppendEntriesIsComplete' } })
+})
+
+test('stage 4 needs a deposed leader to ignore acknowledgments', { tags: 'slow' }, async () => {
+  const source = edit("if (this.role !== 'leader') return", '', writeProgramUpTo(4))
+  expect(await check(source)).toMatchObject({ stage: 4, finding: { rule: 'FollowerCommitIndex' } })
+})
+
+test('a flood is blamed on the line that sends most', { tags: 'slow' }, async () => {
+  const flood = 'for (let i = 0; i < 150; i++) this.sendRequestVote(peer, request)'
+  const source = edit("if (this.role !== 'candidate'", `${flood}\nif (this.role !== 'candidate'`)
+  expect(await check(source)).toMatchObject({
+    stage: 2,
+    finding: { rule: 'flood', line: lineOf(source, flood) },
+  })
 })
 
 test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 7))(
@@ -65,122 +96,12 @@ test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 7))(
   },
 )
 
-/** The stage, the rule, the edit that plants the bug, and a part of the line at fault. */
-const BUGS = [
-  [1, 'TimeoutRaisesTerm', 'this.currentTerm++', '', 'onElectionTimeout'],
-  [1, 'TimeoutAsksForVotes', 'this.currentTerm,\n        candidateId', '0, candidateId', 'sendRequestVote'],
-  [2, 'TimeoutResetsTimer', 'this.resetElectionTimer() // for the next election', '', 'onElectionTimeout'],
-  [
-    2,
-    'RepliesToCandidate',
-    'return { term: this.currentTerm, voteGranted }',
-    'return // nothing',
-    '// nothing',
-  ],
-  [2, 'VotesOncePerTerm', '&& isFree', '', 'this.votedFor = candidateId'],
-  [2, 'ElectedByMajority', '2 * count >', '2 * count >=', "this.role = 'leader'"],
-  [2, 'noLeader', 'new Set([this.id])', 'new Set()', 'onRequestVoteReply'],
-  [3, 'VoteResetsTimer', 'this.resetElectionTimer() // for the candidate', '', 'this.votedFor = candidateId'],
-  [3, 'LeaderResetsTimer', 'this.resetElectionTimer() // for the leader', '', 'success: true'],
-  [3, 'RefusalKeepsTimer', 'const ownTerm', 'this.resetElectionTimer(); const ownTerm', 'const ownTerm'],
-  [3, 'CandidateStepsDown', "this.role = 'follower' // of", '//', 'onAppendEntries('],
-  [
-    3,
-    'leaderDeposed',
-    'of this.peers) this.replicate',
-    'of this.peers.slice(1)) this.replicate',
-    '  onHeartbeatTimeout',
-  ],
-  [4, 'AnswersCommand', "'leader') return false", "'leader') return true", 'return true'],
-  [4, 'AppliesNextEntry', 'this.apply(this.lastApplied,', 'this.apply(this.lastApplied - 1,', 'this.apply'],
-  [
-    4,
-    'AppliesCommittedEntry',
-    'lastApplied < this.commitIndex',
-    'lastApplied < this.lastIndex',
-    'this.apply',
-  ],
-  [4, 'AppliesLoggedCommand', '].command)', '])', 'this.apply'],
-  [
-    4,
-    'MatchIndexIsAcknowledged',
-    'request.prevLogIndex + request.entries.length',
-    'this.lastIndex',
-    '[peer] = index',
-  ],
-  [
-    4,
-    'CommitsOnMajority',
-    'this.commit(index)',
-    'this.commit([this.lastIndex, ...Object.values(this.matchIndex)].sort()[this.peers.length >> 1])',
-    'this.commitIndex =',
-  ],
-  [4, 'notCommitted', 'copies = 1 +', 'copies =', 'onAppendEntriesReply'],
-  [4, 'commitNotLearned', 'leaderCommit: this.commitIndex', 'leaderCommit: 0', 'onAppendEntries('],
-  [
-    5,
-    'ConsistencyCheck',
-    'this.log[prevLogIndex]?.term !== prevLogTerm',
-    '!this.log[prevLogIndex]',
-    'success: true',
-  ],
-  [
-    5,
-    'ConsistencyCheck',
-    'if (this.log[prevLogIndex]?.',
-    'if (entries.length && this.log[prevLogIndex]?.',
-    'success: true',
-  ],
-  [1, 'TimeoutRaisesTerm', 'onElectionTimeout', 'onElectionTimeOut', 'onElectionTimeOut'],
-  [
-    2,
-    'flood',
-    "if (this.role !== 'candidate' ||",
-    "for (let i = 0; i < 150; i++) this.sendRequestVote(peer, request)\nif (this.role !== 'candidate' ||",
-    'i < 150',
-  ],
-  [5, 'notReplicated', 'this.nextIndex[peer]--', 'return', 'onAppendEntriesReply'],
-  [5, 'notReplicated', 'slice(prevLogIndex + 1)', 'slice(prevLogIndex + 1, 100)', 'onAppendEntriesReply'],
-  [6, 'VotesForUpToDateLog', '&& isUpToDate', '', 'this.votedFor = candidateId'],
-  ...[
-    '100 * lastLogTerm + lastLogIndex >= 100 * ownTerm + this.lastIndex',
-    '(isUpToDate || [lastLogTerm, lastLogIndex] > [ownTerm, this.lastIndex])',
-  ].map(
-    (isUpToDate) =>
-      [6, 'VotesForUpToDateLog', '&& isUpToDate', `&& ${isUpToDate}`, 'this.votedFor = candidateId'] as const,
-  ),
-  [6, 'CommitsOwnTerm', 'if (this.log[index].term !== this.currentTerm) return', '', 'this.commitIndex ='],
-  [7, 'SavesBeforeSending', 'this.persist() // the vote', '', 'this.votedFor = candidateId'],
-  [7, 'SavesCountedEntries', 'this.persist() // the entries', '', 'this.log.push(entry)'],
-  [8, 'ElectedByMajority', 'this.votes.add(peer)', 'this.votes.add({})', "this.role = 'leader'"],
-  [
-    8,
-    'ElectedByMajority',
-    "'candidate' || request.term !== this.currentTerm",
-    "'candidate'",
-    "this.role = 'leader'",
-  ],
-  [
-    7,
-    'VotesOncePerTerm',
-    "// of this term's leader",
-    '; this.votedFor = null',
-    'this.votedFor = candidateId',
-  ],
-  [
-    8,
-    'MatchIndexIsAcknowledged',
-    "'leader' || request.term !== this.currentTerm",
-    "'leader'",
-    '[peer] = index',
-  ],
-] as const
-
-test.for(splitByTestSize(BUGS, 12))(
+test.for(splitByTestSize(PLANTED_BUGS, 16))(
   'stage %i finds %s when “%s” becomes “%s”',
   { tags: 'sized' },
-  async ([stage, rule, from, to, culprit]) => {
-    const source = edit(from, to)
+  async ([stage, rule, from, to, culprit, hasNoEffect]) => {
+    const choices = hasNoEffect && LEGAL_CHOICES.find((each) => !hasNoEffect(each))
+    const source = edit(from, to, choices && writeProgramWith(choices))
     expect(await check(source)).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
   },
 )

@@ -58,12 +58,12 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
   }
   switch (rule) {
     case 'TimeoutRaisesTerm':
-      return t('{server} timed out, but its currentTerm did not rise.', values)
+      return t('{server} timed out, but its currentTerm did not rise by one.', values)
     case 'TimeoutAsksForVotes':
       return t('{server} timed out, but sent {peer} no RequestVote with its new term.', values)
     case 'TimeoutMakesCandidate':
       return name === 'role'
-        ? t('{server} started an election, but its role is still follower.', values)
+        ? t('{server} started an election, but its role is not candidate.', values)
         : t('{server} started an election, but its votedFor is not its own ID.', values)
     case 'TimeoutResetsTimer':
       return t(
@@ -76,6 +76,13 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
     case 'AppendEntriesIsComplete':
     case 'RequestVoteIsComplete':
       return t('{server} sent a request whose {name} is missing or undefined.', values)
+    case 'AdoptsHigherTerm':
+      return t('{server} saw a higher term in a message from {peer}, but did not adopt it.', values)
+    case 'NamesCandidate':
+    case 'NamesLeader':
+      return t('{server} sent a request whose {name} is missing or is not its own ID.', values)
+    case 'WinnerSendsHeartbeats':
+      return t('{server} won an election, but did not send {peer} AppendEntries right away.', values)
     case 'OnlyLeaderSends':
       return t('{server} sent {peer} AppendEntries for a term that it was not leading.', values)
     case 'VoteResetsTimer':
@@ -83,6 +90,7 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
     case 'LeaderResetsTimer':
       return t('{server} heard from its leader, {peer}, but let its election timer run on.', values)
     case 'RefusalKeepsTimer':
+    case 'RejectionKeepsTimer':
       return t(
         '{server} reset its election timer for {peer}, which is not its leader and did not get its vote.',
         values,

@@ -21,14 +21,23 @@ const HINTS: readonly (readonly [readonly LabFailureName[], string])[] = [
     t('Compare each field of the request with the sender’s log. What will the receiver conclude?'),
   ],
   [
+    ['NamesCandidate', 'NamesLeader'],
+    t(
+      'Compare the names of the request’s fields with those that its receiver reads. Who does it say it is from?',
+    ),
+  ],
+  [
     ['OnlyLeaderSends', 'ElectedAsCandidate'],
     t('What can have happened to this server since it last checked its role?'),
   ],
   [
-    ['VoteResetsTimer', 'LeaderResetsTimer', 'leaderDeposed'],
+    ['VoteResetsTimer', 'LeaderResetsTimer', 'WinnerSendsHeartbeats', 'leaderDeposed'],
     t('Watch the rings around the followers. What should keep each of them from running out?'),
   ],
-  [['RefusalKeepsTimer'], t('Could a server that can never win keep the others from starting an election?')],
+  [
+    ['RefusalKeepsTimer', 'RejectionKeepsTimer'],
+    t('Could a server that can never win keep the others from starting an election?'),
+  ],
   [
     ['TermIncreases', 'RejectsStaleTerm', 'AdoptsHigherTerm', 'RepliesWithCurrentTerm'],
     t('Compare the message’s term with the server’s. Who is out of date, and how would they find out?'),

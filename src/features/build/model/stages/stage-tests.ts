@@ -1,10 +1,11 @@
 // The tests of the stages of Build Raft. A test only sets up a situation and asks for progress: the rules decide what is wrong, so
-// that every legal way of handling the situation passes. No test needs what a later stage teaches.
+// that every legal way of handling the situation passes. No test needs what a later stage teaches, and each stage's
+// tests reach all that its task asks for, whatever the program chooses where Raft leaves a choice.
 
 import { range } from 'd3'
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { MessageKind } from '#core/raft/model/messages.ts'
+import type { Message, MessageKind } from '#core/raft/model/messages.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LabTest } from '../failed-run.ts'
 import {
@@ -24,6 +25,18 @@ const HOLD_MS = 100_000
 const HEAL: Intervention = { kind: 'Heal' }
 const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
 
+/**
+ * How many entries a follower lacks. Some mistakes show only in a request that ends before the leader's log does, so
+ * the longest backlog exceeds a batch of 256. The shorter ones give a shorter failing run for smaller batches.
+ */
+const BACKLOGS = [12, 70, 260]
+
+const repeat = (count: number, term: number): number[] => Array(count).fill(term)
+const logLength = (run: LabRun, id: number): number => run.world.hostOf(serverId(id))?.server.log.length ?? 0
+const setLatency = (ms: number): Intervention => ({
+  kind: 'Change',
+  settings: { latencyMin: millis(ms), latencyMax: millis(ms) },
+})
 const timeOut = (id: number): Intervention => ({ kind: 'TimeOut', server: serverId(id) })
 const separate = (...ids: readonly number[]): Intervention => ({
   kind: 'Partition',
@@ -50,12 +63,14 @@ function write(run: LabRun, id: number, count: number): void {
   run.wait(3 * ROUND_MS)
 }
 
-/** Holds back the next messages of a kind from a server. Returns the interventions that deliver them. */
-function hold(run: LabRun, kind: MessageKind, from: number): Intervention[] {
+const ofKind = (kind: MessageKind) => (message: Message) => message.kind === kind
+
+/** Holds back a server's next messages that match. Returns the interventions that deliver them. */
+function hold(run: LabRun, from: number, matches: (message: Message) => boolean): Intervention[] {
   const list = () =>
     run.world.network.inFlight
       .all()
-      .filter(({ message, lost }) => message.kind === kind && message.from === from && lost === null)
+      .filter(({ message, lost }) => matches(message) && message.from === from && lost === null)
   run.wait(2 * ROUND_MS, () => list().length > 0)
   const messages = list().map(({ name }) => name)
   for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_MS) })
@@ -87,6 +102,12 @@ const VOTE = [
     act(run, separate(3, 4), timeOut(4))
     act(run, separate(1, 4), timeOut(1))
   }),
+  directedTest(t('A vote arrives after the candidate has stepped down'), 3, (run) => {
+    run.intervene(separate(1, 2), timeOut(1))
+    const lateVote = hold(run, 2, ofKind('RequestVoteReply'))
+    act(run, separate(1, 3), link('Cut', 1, 3), timeOut(3), timeOut(3))
+    act(run, HEAL, ...lateVote)
+  }),
   libraryTest('split-vote', expectLeader),
 ]
 
@@ -98,6 +119,12 @@ const HEARTBEATS = [
     act(run, separate(1))
     elect(run, 2)
     act(run, link('Mend', 1, 3), link('Mend', 3, 1))
+  }),
+  directedTest(t('A server misses an election'), 3, (run) => {
+    run.intervene(separate(1, 2))
+    elect(run, 1)
+    act(run)
+    act(run, HEAL)
   }),
   libraryTest('first-election', (run) => {
     const leader = expectStableLeader(run)
@@ -127,13 +154,67 @@ const REPLICATE = [
   directedTest(t('Many commands arrive while a follower is cut off'), 3, (run) => {
     run.intervene(separate(1, 2))
     elect(run, 1)
-    write(run, 1, 14)
+    write(run, 1, 3)
+    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
+    run.intervene(link('Cut', 1, 2))
+    write(run, 1, 11)
+    act(run, ...lateReplies, link('Mend', 1, 2))
     expectAgreement(run, [1, 2])
   }),
+  directedTest(t('A command goes to a candidate'), 3, (run) => {
+    act(run, separate(1), timeOut(1))
+    write(run, 1, 1)
+  }),
+  directedTest(t('Requests to one follower are lost, and so are the replies of the other'), 3, (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+    run.intervene(link('Cut', 1, 2), link('Cut', 3, 1))
+    const command = sendCommand(run, 1)
+    act(run)
+    run.intervene(HEAL)
+    expectAgreement(run, [1, 2, 3], command)
+  }),
+  directedTest(t('Replies take longer than a heartbeat interval'), 3, (run) => {
+    elect(run, 1)
+    run.intervene(setLatency(60))
+    write(run, 1, 4)
+    expectAgreement(run)
+  }),
+  directedTest(t('An acknowledgment arrives after the leader has stepped down'), 3, (run) => {
+    elect(run, 1)
+    run.intervene(link('Cut', 2, 1), link('Cut', 3, 1))
+    write(run, 1, 1)
+    run.intervene(link('Mend', 2, 1))
+    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
+    act(run, link('Cut', 2, 3), link('Cut', 1, 2), timeOut(2))
+    act(run, ...lateReplies)
+  }),
+  directedTest(t('A new leader has not heard of the last commit'), 3, (run) => {
+    elect(run, 1)
+    expectAgreement(run)
+    const length = logLength(run, 1)
+    sendCommand(run, 1)
+    run.intervene(link('Cut', 3, 1))
+    run.wait(2 * ROUND_MS, () => logLength(run, 2) > length)
+    act(run, link('Cut', 1, 2))
+    elect(run, 2)
+    expectRecovery(run)
+    elect(run, 1)
+    expectAgreement(run)
+  }),
+  ...BACKLOGS.map((count) =>
+    directedTest(t('A follower returns after missing {count} commands', { count }), 3, (run) => {
+      elect(run, 1)
+      act(run)
+      run.intervene(separate(1))
+      for (let i = 0; i < count; i++) sendCommand(run, 1)
+      run.wait(ROUND_MS)
+      act(run, separate(1, 2))
+      act(run, HEAL)
+    }),
+  ),
 ]
 
-const repeat = (count: number, term: number): number[] => Array(count).fill(term)
-/** The part that all logs share is longer than a usual batch, so that a request can end within it. */
 const LONG_LOG = [...repeat(34, 1), ...repeat(3, 3)]
 
 const REPAIR = [
@@ -149,6 +230,34 @@ const REPAIR = [
       expectAgreement(run)
     },
   ),
+  // A leader that backs up by a whole term resends what the logs share, so a request can end before the wrong entries.
+  ...BACKLOGS.map((count) => {
+    const log = [...repeat(count, 1), 2, 2]
+    return directedTest(
+      t('A follower has wrong entries after {count} correct ones', { count }),
+      [log, log, repeat(count + 4, 1)],
+      (run) => {
+        run.intervene(separate(1, 2))
+        elect(run, 1)
+        write(run, 1, 1)
+        act(run, HEAL)
+        act(run)
+      },
+    )
+  }),
+  directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
+    elect(run, 1)
+    act(run)
+    sendCommand(run, 1)
+    const lateRequests = hold(
+      run,
+      1,
+      (message) => message.kind === 'AppendEntries' && message.entries.length > 0,
+    )
+    write(run, 1, 2)
+    act(run, ...lateRequests)
+    expectAgreement(run)
+  }),
   // A batch size that is mistaken for an index does no harm until the log is longer than that.
   directedTest(t('The logs have more than a hundred entries'), Array(3).fill(repeat(105, 1)), (run) => {
     elect(run, 1)
@@ -167,13 +276,14 @@ const REPAIR = [
   }),
 ]
 
-/** S5 needs two elections, because the first is in S1's term, in which the others have voted. */
-const FIGURE_8_D = [
-  [2, { kind: 'Crash', server: serverId(1) }],
-  [15, HEAL],
-  [20, timeOut(5)],
-  [55, timeOut(5)],
-] as const
+/** Figure 8 (d). The rival needs two elections, because the first is in S1's term, in which the others have voted. */
+const overwriteBy = (rival: number) =>
+  [
+    [2, { kind: 'Crash', server: serverId(1) }],
+    [15, HEAL],
+    [20, timeOut(rival)],
+    [55, timeOut(rival)],
+  ] as const
 
 const KEEP_COMMITTED = [
   // These come first, because here a premature commit can be lost.
@@ -189,7 +299,7 @@ const KEEP_COMMITTED = [
           expectRecovery(run)
         },
       ),
-      sequels: { CommitsOwnTerm: FIGURE_8_D },
+      sequels: { CommitsOwnTerm: overwriteBy(5) },
     }),
   ),
   ...[1, 2, 3, 4].map((id) =>
@@ -208,6 +318,26 @@ const KEEP_COMMITTED = [
     directedTest(t('Servers with different logs vote'), [behind, ahead, ahead], (run) =>
       act(run, timeOut(1)),
     ),
+  ),
+  // Once a leader has an entry of its own, such as a no-op, only a request that ends before that entry leads to Figure 8.
+  ...BACKLOGS.map(
+    (count): LabTest => ({
+      ...directedTest(
+        t('The first of {count} old entries reach a majority', { count }),
+        [[1, ...repeat(count, 2)], [1], [1, 3]],
+        (run) => {
+          // Each request can start a series of retries. The fast network and the lost requests keep those few.
+          run.intervene(setLatency(0.1), separate(1, 2))
+          elect(run, 1)
+          run.intervene(link('Cut', 1, 2))
+          write(run, 1, 1)
+          run.intervene(link('Mend', 1, 2))
+          run.wait((count + 2) * ROUND_MS, () => logLength(run, 2) > 1)
+          act(run, link('Cut', 1, 2))
+        },
+      ),
+      sequels: { CommitsOwnTerm: overwriteBy(3) },
+    }),
   ),
 ]
 
@@ -235,33 +365,24 @@ const BAD_NETWORK = [
   ...[1, 3].map((nextCandidate) =>
     directedTest(t('A vote arrives after its election'), 3, (run) => {
       run.intervene(link('Cut', 1, 3), timeOut(1))
-      const lateVote = hold(run, 'RequestVoteReply', 2)
+      const lateVote = hold(run, 2, ofKind('RequestVoteReply'))
       act(run, link('Cut', 1, 2), timeOut(nextCandidate), timeOut(nextCandidate))
       act(run, ...lateVote)
     }),
   ),
   directedTest(t('A rival’s request arrives after the first heartbeat'), [[1], [1], [1]], (run) => {
     run.intervene(link('Cut', 1, 3), timeOut(3))
-    const lateRequests = hold(run, 'RequestVote', 3)
+    const lateRequests = hold(run, 3, ofKind('RequestVote'))
     elect(run, 1)
     act(run)
     act(run, ...lateRequests)
-  }),
-  directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
-    elect(run, 1)
-    sendCommand(run, 1)
-    run.wait(ROUND_MS / 4)
-    const lateRequests = hold(run, 'AppendEntries', 1)
-    write(run, 1, 2)
-    act(run, ...lateRequests)
-    expectAgreement(run)
   }),
   directedTest(t('An acknowledgment arrives after a reelection'), 5, (run) => {
     elect(run, 1)
     act(run)
     act(run, separate(1, 2))
     write(run, 1, 4)
-    const lateReplies = hold(run, 'AppendEntriesReply', 2)
+    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
     elect(run, 3)
     run.intervene(link('Cut', 1, 2), ...[3, 4].flatMap((id) => [link('Mend', 1, id), link('Mend', id, 1)]))
     expectAgreement(run, [1, 3, 4, 5])

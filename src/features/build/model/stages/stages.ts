@@ -36,7 +36,7 @@ export const LAB_STAGES: readonly LabStage[] = [
       [
         'onElectionTimeout',
         t(
-          'Raise `currentTerm` by one, change `role` to candidate, and set `votedFor` to your own `id`. Call `resetElectionTimer`, and `sendRequestVote` for each of your `peers`.',
+          'Raise `currentTerm` by one, change `role` to candidate, and set `votedFor` to your own `id`. Call `resetElectionTimer`. Call `sendRequestVote` for each of your `peers`, with your `term` and `candidateId`.',
         ),
       ],
     ],
