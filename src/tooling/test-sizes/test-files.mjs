@@ -19,6 +19,7 @@ export const LONG_TEST_PARTS = {
   traces: 'src/features/trace/model/correct-runs.',
   mutants: 'src/features/trace/model/mutants.',
   snippets: 'src/features/trace/model/snippets.',
+  build: 'src/features/build/',
   content: 'src/content/',
   logs: 'src/ui/cluster/logs/',
   variables: 'src/ui/cluster/variables/',

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { BUGGY_PROGRAMS } from './programs.ts'
+import { failsStage } from './testing/fails-stage.ts'
+import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
+import { PLANTED_BUGS } from './testing/planted-bugs.ts'
+
+const CASES = PLANTED_BUGS.flatMap(([stage, , from, to, , hasNoEffect]) =>
+  LEGAL_CHOICES.filter((choices) => !hasNoEffect?.(choices)).map(
+    (choices) => [stage, from, to, choices] as const,
+  ),
+)
+const sample = (stride: number) => CASES.filter((_, i) => i % stride === 0)
+
+test.for(byTestSize({ quick: sample(997), full: sample(199), long: CASES }))(
+  'stage %i fails when “%s” becomes “%s” in a program with %j',
+  { tags: 'sized' },
+  async ([stage, from, to, choices]) => {
+    expect(await failsStage(edit(from, to, writeProgramWith(choices)), stage)).toBe(true)
+  },
+)
+
+test('the planted bugs include those that the page offers', () => {
+  expect(PLANTED_BUGS.map(([, , from, to]) => edit(from, to))).toEqual(
+    expect.arrayContaining([...BUGGY_PROGRAMS]),
+  )
+})
