@@ -6,6 +6,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM } from '../model/stages/programs.ts'
 import { LAB_STAGES, type LabStage } from '../model/stages/stages.ts'
+import { writeProgramWith } from '../model/stages/testing/legal-choices.ts'
 import { OWN_TERM_CHECK, writeProgramUpTo } from '../model/stages/testing/staged-program.ts'
 import { runLabJob } from './jobs.ts'
 import type { LabCounterexample } from './protocol.ts'
@@ -230,3 +231,14 @@ test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
     expect(fixed.at(400).committed).toBe(0)
   },
 )
+
+test('§5.4.2: playing on also overwrites the batch that a leader with a no-op has committed', {
+  tags: 'slow',
+}, async () => {
+  const choices = { noOp: true, batch: 5, backUp: 'byOne', sends: 'withHeartbeat' } as const
+  const source = writeProgramWith(choices).replace(OWN_TERM_CHECK, '')
+  const [, { setup, events }] = await findCounterexamples(source)
+  const run = await open(source, { ...FRESH_SCENARIO, ...setup })
+  expect(run.after(events).servers[0]).toMatchObject({ role: 'leader', commitIndex: 6 })
+  expect(run.after(events + 60).servers[1]?.tail.slice(0, 2)).toEqual([1, 3])
+})
