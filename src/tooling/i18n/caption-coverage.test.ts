@@ -1,15 +1,11 @@
 import { expect, test } from 'vitest'
 import { SAMPLE_CLAIMS } from '#content/narration/facts/testing/claim-samples.ts'
-import { BUGS } from '#core/bugs/bugs.ts'
 import { extractAllMessages } from './extract.ts'
 
 // The samples are what `sentences.txt` pins and what `caption-properties.test.ts` must reach.
 test('every caption sentence in the source has a sample (if not, add one to a *-fact-samples.ts)', () => {
   const sentences = extractAllMessages().filter(({ callee }) => callee === 'claim' || callee === 'remark')
-  expect(
-    new Set([
-      ...sentences.map(({ message }) => message),
-      ...Object.values(BUGS).map(({ caption }) => caption),
-    ]),
-  ).toEqual(new Set(SAMPLE_CLAIMS.map(({ message }) => message)))
+  expect(new Set(sentences.map(({ message }) => message))).toEqual(
+    new Set(SAMPLE_CLAIMS.map(({ message }) => message)),
+  )
 })
