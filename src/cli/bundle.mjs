@@ -20,7 +20,8 @@ export async function bundle(root, name, suffix = '') {
     input,
     platform: 'node',
     checks: { bundlerTimings: false },
-    external: (id) => !/^[./#]/.test(id) && !/^[A-Za-z]:\\/.test(id), // builtins and packages
+    // Builtins, packages, and the catalogs, which only a page loads.
+    external: (id) => (!/^[./#]/.test(id) && !/^[A-Za-z]:\\/.test(id)) || id.endsWith('.po'),
     plugins: [
       ...(isCompiledContent ? [] : [compiledContentPlugin(root)]),
       {
