@@ -22,9 +22,17 @@ export interface ContextWithBugs extends RaftContext {
  * `stepServer`.
  */
 export function stepServerWithBugs(server: Server, input: ServerInput, context: ContextWithBugs): void {
-  const { steps, patches } = patchesFor(context.settings)
-  if (patches.length === 0) return stepServer(server, input, context)
+  const algorithm = algorithmFor(context.settings)
+  if (algorithm.patches.length === 0) stepServer(server, input, context)
+  else stepPatchedServer(server, input, algorithm, context)
+}
 
+function stepPatchedServer(
+  server: Server,
+  input: ServerInput,
+  { steps, patches }: Algorithm,
+  context: ContextWithBugs,
+): void {
   const transition = new Transition(server, patches, context)
   const patched: PatchedContext = {
     now: context.now,
@@ -44,16 +52,29 @@ export function stepServerWithBugs(server: Server, input: ServerInput, context: 
 }
 
 /** Returns the steps that servers with these settings take. */
-export const stepsFor = (settings: ContextWithBugs['settings']): RaftSteps => patchesFor(settings).steps
+export const stepsFor = (settings: ContextWithBugs['settings']): RaftSteps => algorithmFor(settings).steps
 
 /** A patch, with the key of the setting that turns it on. */
 type NamedPatch = readonly [key: string, patch: Patch]
 
-const cache = new WeakMap<object, { readonly steps: RaftSteps; readonly patches: readonly NamedPatch[] }>()
+/** The patches that some settings turn on, and the steps that result. */
+interface Algorithm {
+  readonly patches: readonly NamedPatch[]
+  readonly steps: RaftSteps
+}
 
-function patchesFor(settings: ContextWithBugs['settings']) {
-  const cached = cache.get(settings)
-  if (cached !== undefined) return cached
+const algorithms = new WeakMap<object, Algorithm>()
+
+function algorithmFor(settings: ContextWithBugs['settings']): Algorithm {
+  let algorithm = algorithms.get(settings)
+  if (algorithm === undefined) {
+    algorithm = composeAlgorithm(settings)
+    algorithms.set(settings, algorithm)
+  }
+  return algorithm
+}
+
+function composeAlgorithm(settings: ContextWithBugs['settings']): Algorithm {
   const patches = [
     ...UNSAFE_SETTING_PATCHES.filter(({ isOn }) => isOn(settings)).map(
       (patch): NamedPatch => [patch.key, patch],
@@ -63,7 +84,6 @@ function patchesFor(settings: ContextWithBugs['settings']) {
   let steps: RaftSteps = CORRECT_STEPS
   for (const [key, { override }] of patches.toReversed())
     steps = { ...steps, ...override(steps, createReporter(key)) }
-  cache.set(settings, { steps, patches })
   return { steps, patches }
 }
 

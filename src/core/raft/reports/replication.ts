@@ -145,10 +145,19 @@ export function acknowledged(
   { out, rules }: RaftContext,
 ): void {
   const nextIndex = logIndex(Math.max(was, index + 1))
-  const common = { server: id, rule: '§5.3', follower } as const
-  if (index > matchIndex) out.fact({ kind: 'MatchAdvanced', ...common, from: matchIndex, to: index })
-  else if (nextIndex > was) out.fact({ kind: 'NextCorrected', ...common, from: was, to: nextIndex })
-  else out.fact({ kind: 'AppendReplyIgnored', ...common, success: true, why: 'NothingNew' })
+  if (index > matchIndex)
+    out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from: matchIndex, to: index })
+  else if (nextIndex > was)
+    out.fact({ kind: 'NextCorrected', server: id, rule: '§5.3', follower, from: was, to: nextIndex })
+  else
+    out.fact({
+      kind: 'AppendReplyIgnored',
+      server: id,
+      rule: '§5.3',
+      follower,
+      success: true,
+      why: 'NothingNew',
+    })
   rules?.report('leader.success', index > matchIndex, {
     peer: follower,
     matchIndex,
