@@ -20,6 +20,20 @@ test.for(byTestSize({ quick: sample(997), full: sample(199), long: CASES }))(
   },
 )
 
+test.for(byTestSize({ quick: [5], full: [5, 64, 256] }))(
+  'a leader that backs up on every rejection does not hide a follower that commits too far, with batches of %i',
+  { tags: 'sized' },
+  async (batch) => {
+    const correct = edit(
+      'if (request.prevLogIndex !== this.nextIndex[peer] - 1) return',
+      'if (this.nextIndex[peer] === 1) return',
+      writeProgramWith({ noOp: true, batch, backUp: 'byOne', sends: 'atOnce' }),
+    )
+    const buggy = edit('leaderCommit, prevLogIndex + entries.length', 'leaderCommit, this.lastIndex', correct)
+    expect([await failsStage(correct, 5), await failsStage(buggy, 5)]).toEqual([false, true])
+  },
+)
+
 test('the planted bugs include those that the page offers', () => {
   expect(PLANTED_BUGS.map(([, , from, to]) => edit(from, to))).toEqual(
     expect.arrayContaining([...BUGGY_PROGRAMS]),

@@ -245,6 +245,24 @@ const REPAIR = [
       },
     )
   }),
+  // So does a leader that backs up by one for every rejection, if many arrive at once.
+  ...BACKLOGS.map((count) => {
+    const log = [...repeat(count, 1), 2, 2]
+    return directedTest(
+      t('A follower rejects {count} requests at once', { count }),
+      [log, log, repeat(count + 4, 1)],
+      (run) => {
+        run.intervene(setLatency(10), separate(1, 2))
+        elect(run, 1)
+        write(run, 1, 1)
+        run.intervene(HEAL, ...Array<Intervention>(count).fill({ kind: 'Heartbeat', server: serverId(1) }))
+        // The requests have arrived. The retries are lost, so that each rejection does not start a series of its own.
+        run.wait(15)
+        act(run, link('Cut', 1, 3))
+        act(run, HEAL)
+      },
+    )
+  }),
   directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
     elect(run, 1)
     act(run)
