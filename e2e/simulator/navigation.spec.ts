@@ -71,7 +71,9 @@ test('a lesson’s moment opens in the simulator, whose caption follows a visit 
   await causes.nth(1).click()
   await expect(now).toContainText(sourceText('commandIsCommitted', { command: 'x←5' }))
   await causes.nth(2).click()
-  await expect(now).toContainText(sourceText('entryNeedsMajority', { server: 'S1' }))
+  await expect(now).toContainText(
+    sourceText('appendedEntries', { server: 'S2', entries: 'entry 1', leader: 'S1' }),
+  )
 })
 
 test.describe('the command palette', () => {
