@@ -1,17 +1,23 @@
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { explainHowEntryCanCommit, explainWhetherEntryCanBeLost } from '#content/narration/futures/answers.ts'
+import {
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
+  explainWhetherEntryCanBeLost,
+} from '#content/narration/futures/answers.ts'
 import { logIndex, type Micros, millis, serverId, term } from '#core/base/ids.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
   crashServer,
+  expireElectionTimer,
   scriptItemAtMs as line,
 } from '#core/simulation/model/script-builders.ts'
+import { ELECT_S1, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { World } from '#core/simulation/world.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { TWO_COMMANDS_IN_ONE_ENTRY } from '../causes/testing/cases.ts'
+import { COMMIT_BEFORE_LONGER_LOG_WINS, TWO_COMMANDS_IN_ONE_ENTRY } from '../causes/testing/cases.ts'
 import { getEntryCommitOutcome } from '../queries/world.ts'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from './ask.ts'
 import { type ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
@@ -225,3 +231,16 @@ test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-serve
     }
   },
 )
+
+describe('with a bug', () => {
+  test('a committed entry can be lost to a candidate that wins by the length of its log', () => {
+    const { outcome, lossExample } = analyzeEntryLoss(forkAt(COMMIT_BEFORE_LONGER_LOG_WINS, 81), entry(2, 8))
+    expect([outcome, lossExample?.leader]).toEqual(['committed', 1])
+  })
+
+  test('a future with two leaders in one term is not called a stall', () => {
+    const setup = shortRun({ settings: { leadInHigherTerm: true } }, ELECT_S1, [100, expireElectionTimer(2)])
+    const text = explainWhetherClusterCanProgress(analyzeClusterProgress(forkAt(setup, 105)))
+    expect(Object.values(text)).toContain(sourceText('haltedInFuture'))
+  })
+})

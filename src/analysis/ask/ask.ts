@@ -176,6 +176,8 @@ export interface ClusterProgressAnalysis {
   readonly kind: 'progress'
   /** True if it is proven that no new command can be committed without an intervention. */
   readonly isRuledOut: boolean
+  /** Whether the future with no intervention ends because a server reaches a state that correct Raft rules out. */
+  readonly haltsUnaided: boolean
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
   /**
@@ -202,11 +204,15 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   )
   let unused = 1
   while (values.has(`${unused}`)) unused++
-  const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future) =>
-    tryToCommitCommand(future, `${unused}`),
-  )
+  let haltsUnaided = false
+  const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future, steps) => {
+    const commits = tryToCommitCommand(future, `${unused}`)
+    if (steps.length === 0) haltsUnaided = !commits && future.world.halted?.fact.kind === 'Impossible'
+    return commits
+  })
   return {
     kind: 'progress',
+    haltsUnaided,
     isRuledOut: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
     obstacles: findCommitObstacles(cluster),
     leader: currentLeader(cluster.servers)?.id ?? null,

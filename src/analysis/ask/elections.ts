@@ -31,6 +31,8 @@ export interface ElectionForecast extends ElectionTrial {
   /** Its one-way links, if it has any and cannot exchange messages with a quorum. */
   readonly oneWayLinks: OneWayLinks | null
   readonly lacksCommitted: boolean
+  /** Set if a bug keeps candidates from voting for themselves. */
+  readonly skipsOwnVote?: true
   /**
    * True if it is proven that this server cannot win the next election. Losing the simulated election does
    * not prove that.
@@ -83,6 +85,7 @@ export function forecastElections(setup: SimulationConfig, from: WorldState): re
       reachesQuorum: canServerReachQuorum(cluster, server),
       oneWayLinks: findOneWayLinks(cluster, server),
       lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
+      ...(from.settings.skipOwnVote && { skipsOwnVote: true }),
       isRuledOut: isCandidateUnableToWin(cluster, server),
     }
   })

@@ -5,6 +5,7 @@ import type { Host } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
+import { canVoteForOutdatedLog } from '../queries/cluster.ts'
 import {
   type CommandConflict,
   findLeaderHost,
@@ -175,9 +176,9 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
 function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)
-  const possibleVoters = hosts.filter(
-    (host) => host === candidate || (host !== leader && !isLogBehind(candidate.server.log, host.server.log)),
-  )
+  const mayVote = ({ server }: Host) =>
+    canVoteForOutdatedLog(future.world.settings) || !isLogBehind(candidate.server.log, server.log)
+  const possibleVoters = hosts.filter((host) => host === candidate || (host !== leader && mayVote(host)))
   const isUp = ({ up, paused }: Host) => up && !paused
   const group = possibleVoters.filter((host) => host === candidate || isUp(host))
   const isEnough = () =>

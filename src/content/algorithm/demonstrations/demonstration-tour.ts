@@ -54,7 +54,7 @@ function describeOutcome(outcome: DemonstrationOutcome): [claim: string, compari
     case 'stall':
       return [
         describeStall(outcome.missing, outcome.fromMs, to),
-        t('With the rule enforced, that does happen in the same time.'),
+        t('With the rule enforced, the cluster makes progress in that time.'),
       ]
     case 'disruption':
       return [

@@ -115,6 +115,7 @@ test('counts the running and required servers when there is no majority', () => 
   const progress: ClusterProgressAnalysis = {
     kind: 'progress',
     isRuledOut: true,
+    haltsUnaided: false,
     obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
     leader: null,
     recoveryPlan: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, timeToCommit: after },
@@ -143,6 +144,7 @@ test('names the server that the client cannot reach, which may not be the leader
   const progress = {
     kind: 'progress',
     isRuledOut: false,
+    haltsUnaided: false,
     obstacles: [],
     leader: null,
     recoveryPlan,

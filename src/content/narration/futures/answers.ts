@@ -266,6 +266,7 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
 /** Returns the text that answers "Can the cluster still make progress?" */
 export function explainWhetherClusterCanProgress({
   isRuledOut,
+  haltsUnaided,
   obstacles,
   leader,
   recoveryPlan,
@@ -302,7 +303,11 @@ export function explainWhetherClusterCanProgress({
   return isRuledOut
     ? explained(t(/* id: cannotProgress */ 'Not now.'), [...causes, ...remedies], '§5.2')
     : explained(
-        t(/* id: stalledInFuture */ 'In a simulated future with no intervention, the cluster stalled.'),
+        haltsUnaided
+          ? t(
+              /* id: haltedInFuture */ 'In a simulated future with no intervention, the cluster reached a state that correct Raft rules out.',
+            )
+          : t(/* id: stalledInFuture */ 'In a simulated future with no intervention, the cluster stalled.'),
         [...causes, ...remedies],
         null,
       )

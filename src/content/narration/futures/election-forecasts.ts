@@ -61,7 +61,9 @@ function describeResult(candidacy: ElectionForecast): string {
     refused('HearsLeader') ??
     refused('AlreadyVoted') ??
     refused('StaleTerm') ??
-    t(/* id: losesTooSlow */ 'loses: too few votes arrive in time')
+    (candidacy.skipsOwnVote
+      ? t(/* id: losesWithoutOwnVote */ 'loses: it does not vote for itself, and gets too few other votes')
+      : t(/* id: losesTooSlow */ 'loses: too few votes arrive in time'))
   )
 }
 

@@ -102,6 +102,7 @@ export const VERDICT_SCENARIOS: Readonly<Record<string, { setup: SimulationConfi
     [112, crash(1)],
     at(125),
   ),
+  'candidates do not vote for themselves': state({ settings: { skipOwnVote: true } }, [1, crash(3)]),
   'slow links': state({}, [1, slowLink(1, 2, 900), slowLink(1, 3, 900)]),
   'the others have voted': state(
     { settings: { preVote: true, ignoreTermsInReplies: true } },
