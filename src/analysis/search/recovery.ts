@@ -3,8 +3,9 @@
 
 import { type LogIndex, type Micros, micros, type ServerId, type Term } from '#core/base/ids.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
-import { lastIndex, termAt } from '#core/raft/model/log.ts'
+import { lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
+import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
@@ -176,11 +177,10 @@ function findMembershipUpkeep(
   const missing = hosts.find(({ id, up }) => !up && isNeededBy(leader, id) && !leftDown.includes(id))
   if (missing !== undefined) return { kind: 'Restart', server: missing.id }
   const removed = findRemovedHost(hosts, leader)
-  const { commitIndex, configurations, log, currentTerm } = leader
+  const { commitIndex, configurations } = leader
   const isSettled =
     commitIndex === committed &&
-    commitIndex <= lastIndex(log) &&
-    termAt(log, commitIndex) === currentTerm &&
+    hasCommittedInCurrentTerm(leader) &&
     configurations.every(({ index }) => index <= commitIndex)
   return removed !== undefined && isSettled ? { kind: 'Crash', server: removed.id } : null
 }

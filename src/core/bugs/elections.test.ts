@@ -9,9 +9,7 @@ import { findSettingsWarnings } from '../scenario/settings/warnings.ts'
 import type { Intervention } from '../simulation/model/script.ts'
 import { crashServer, expireElectionTimer, isolateServer } from '../simulation/model/script-builders.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/model/settings.ts'
-import { ELECT_S1, shortRun } from '../simulation/testing/short-scripts.ts'
-
-const restoreLink = (from: number, to: number) => ({ kind: 'Mend', from, to }) as Intervention
+import { ELECT_S1, mend, shortRun } from '../simulation/testing/short-scripts.ts'
 
 /** S2 replaces S1, which can then reach S3. S3's reply to its next heartbeat arrives at 241 ms, with term 2. */
 const deposeS1 = (settings: Partial<Settings>, ms: number) =>
@@ -21,7 +19,7 @@ const deposeS1 = (settings: Partial<Settings>, ms: number) =>
       ELECT_S1,
       [100, isolateServer(1)],
       [110, expireElectionTimer(2)],
-      [200, restoreLink(1, 3), restoreLink(3, 1)],
+      [200, mend(1, 3), mend(3, 1)],
     ),
     ms,
   )

@@ -2,7 +2,7 @@
 
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
-import { entryAt, type LogEntry, termAt } from '../model/log.ts'
+import { entryAt, findTermAt, type LogEntry, termAt } from '../model/log.ts'
 import { highestOnMajority, matchIndexOf } from '../model/majority.ts'
 import type { Server } from '../model/server.ts'
 import { type ApplyEntryResult, applyEntry } from '../model/state-machine.ts'
@@ -85,4 +85,4 @@ function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryRes
  * Thesis §6.4).
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
-  termAt(log, commitIndex) === currentTerm
+  (commitIndex === log.base ? log.baseTerm : findTermAt(log, commitIndex)) === currentTerm

@@ -20,6 +20,7 @@ import {
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { planRewrittenCommands } from '#core/check/testing/rewritten-commands.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
+import { cut, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { ClaimChecker } from './testing/claim-checker.ts'
 import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'
@@ -104,6 +105,18 @@ test.each([
 ])('every sentence is true in the random run with seed %i, in which %s', (seed) => {
   const checker = new ClaimChecker()
   checkRandomRun(checker, seed)
+  expect([...checker.failures.values()]).toEqual([])
+})
+
+test('a leader whose snapshot has passed its commitIndex can be shown', () => {
+  const setup = shortRun({ settings: { applyUncommitted: true, snapshotAt: 1 } }, ELECT_S1, [
+    40,
+    cut(1, 2),
+    cut(1, 3),
+    put(),
+  ])
+  const checker = new ClaimChecker()
+  checker.checkRun('snapshot past commitIndex', setup, { events: 30 })
   expect([...checker.failures.values()]).toEqual([])
 })
 
