@@ -123,6 +123,8 @@ export class FuzzRun {
 
   /** Appends an intervention to the script at the current position and executes it. Unless the run may break, it skips an edit that Raft does not tolerate. */
   intervene(intervention: Intervention): void {
+    // A change at time 0 is an initial condition, which a world that has already started cannot take.
+    if (intervention.kind === 'Change' && this.world.now === 0) return
     if (this.world.halted !== null) return
     const item = { at: this.world.now, skip: this.world.eventsNow, act: intervention }
     if (!this.mayBreak && isEditKind(intervention.kind) && !this.isTolerated(item)) return
