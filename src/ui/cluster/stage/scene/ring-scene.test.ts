@@ -1,5 +1,6 @@
 // Checks what the ring claims against a second simulation of the same run. The oracle reads only the servers'
 // state and the messages, never the facts that the scene is built from.
+
 import { expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -10,6 +11,7 @@ import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { ELECTION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { isEditKind } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import {
@@ -93,6 +95,9 @@ class RingOracle {
     const host = next && isServer(next.message.to) ? world.hostOf(next.message.to) : undefined
     const wasHandled = hasLanded && scriptDone === world.scriptDone && host?.up && !host.paused
     const receiver = host && before[host.id - 1]
+    // An edit can lower a term, so that a server stands in it again.
+    for (const [i, { id, server }] of world.hosts.entries())
+      if (server.currentTerm > (before[i]?.currentTerm ?? 0)) this.votes.delete(`${id} ${server.currentTerm}`)
     if (wasHandled && receiver) this.checkArrival(next.message, receiver, scene)
     for (const [i, { server, up }] of world.hosts.entries()) this.checkServer(server, up, before[i], scene)
     this.checkMessages(scene, labelsOf)
@@ -201,7 +206,14 @@ class RingOracle {
         expect(terms).toEqual(message.entries.slice(0, message.entries.length - more).map(({ term }) => term))
         this.seen.add('entries')
       }
-      if ((message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply') && !message.voteGranted)
+      // A reply that an edit has turned into a refusal has no reason.
+      const hasReason =
+        read(labels[0]) !== 'refused' || !this.world.setup.script.some(({ act }) => isEditKind(act.kind))
+      if (
+        (message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply') &&
+        !message.voteGranted &&
+        hasReason
+      )
         expect(this.reasons.get(`${message.from} ${message.to} ${message.requestTerm}`)).toContain(
           read(labels[0]),
         )
