@@ -23,6 +23,7 @@ import {
   findLeaderHost,
   findServersStoringEntry,
   getEntryCommitOutcome,
+  isCommittedCommandUnknown,
   type LogEntryRef,
   listCommandConflicts,
   logHasEntry,
@@ -97,6 +98,8 @@ export interface EntryCommitAnalysis {
   readonly rulesIntact: boolean
   /** Whether a broken rule lets a leader count the replicas of an entry from an earlier term (§5.4.2). */
   readonly commitsOldTerms: boolean
+  /** Set if `committed` is known only for the entry's index and term. */
+  readonly mayBeOtherCommand?: boolean
   readonly conflicts: readonly CommandConflict[]
   /** The running servers whose commitIndex has reached the entry's index. */
   readonly knownBy: readonly ServerId[]
@@ -137,6 +140,7 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
     outcome,
     rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts }),
     commitsOldTerms: state.settings.commitOldTerms,
+    mayBeOtherCommand: isCommittedCommandUnknown(hosts, entry),
     conflicts: listCommandConflicts(hosts, entry),
     knownBy: getCommitStateAtIndex(cluster, entry.index).knownBy,
     stored: countVotersTowardQuorum(clusterConfiguration(cluster.servers), state.settings, (id) =>

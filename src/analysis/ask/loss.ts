@@ -11,6 +11,7 @@ import {
   findLeaderHost,
   findServersStoringEntry,
   getEntryCommitOutcome,
+  isCommittedCommandUnknown,
   isLogBehind,
   type LogEntryRef,
   listCommandConflicts,
@@ -32,6 +33,8 @@ export interface EntryLossAnalysis {
   readonly rulesIntact: boolean
   /** The servers that have the entry on disk. */
   readonly holders: readonly ServerId[]
+  /** Set if `committed` is known only for the entry's index and term. */
+  readonly mayBeOtherCommand?: boolean
   readonly conflicts: readonly CommandConflict[]
   readonly servers: number
   /** Whether a server has compacted the entry's index. Unless `rulesIntact`, it may have had another entry there. */
@@ -71,6 +74,7 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
     outcome,
     rulesIntact,
     holders,
+    mayBeOtherCommand: isCommittedCommandUnknown(hosts, entry),
     conflicts: listCommandConflicts(hosts, entry),
     servers: hosts.length,
     isCompacted: hosts.some(({ server }) => server.log.base >= entry.index),

@@ -115,6 +115,16 @@ export function getEntryCommitOutcome(
   return isCommitted ? 'committed' : 'replaced'
 }
 
+/**
+ * Whether the outcome `committed` may be about another command: a fault may have given a term two leaders, and no log
+ * still shows which command was committed at the entry's index.
+ */
+export const isCommittedCommandUnknown = (hosts: readonly Host[], { index }: LogEntryRef): boolean =>
+  hosts.some((host) => host.wasConfigurationForced || host.diskFailureCount + host.unsafeEditCount > 0) &&
+  !hosts.some(
+    ({ server: { log, commitIndex } }) => log.base < index && index <= Math.min(commitIndex, log.length),
+  )
+
 /** Whether a log lacks the last committed entry. Such a server cannot be elected while the rules hold (§5.4.1). */
 export function lacksCommittedEntry({ committed, committedTerms }: WorldState, log: Log): boolean {
   const last = committedTerms.at(-1)

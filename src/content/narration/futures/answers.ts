@@ -63,7 +63,7 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
     )
   if (lossExample !== null) {
     const reason = explainLoss(lossExample, loss.conflicts)
-    return outcome === 'committed'
+    return outcome === 'committed' && !loss.mayBeOtherCommand
       ? explained(
           t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
           [t(/* id: ruleWasBroken */ 'A Raft rule or assumption was broken in this run.'), reason],
@@ -151,6 +151,16 @@ export const explainHowEntryCanCommit = (commit: EntryCommitAnalysis): ClusterQu
 
 function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, recoveryPlan } = commit
+  if (outcome === 'committed' && commit.mayBeOtherCommand)
+    return explained(
+      t(/* id: indexAndTermCommitted */ 'An entry with this index and term has been committed.'),
+      [
+        t(
+          /* id: commandNotChecked */ 'After the faults in this run, it may have had another command. That was not checked.',
+        ),
+      ],
+      null,
+    )
   if (outcome === 'committed')
     return knownBy.length > 0
       ? explained(t(/* id: knownCommitted */ 'Nothing: it is committed.'), [], null)

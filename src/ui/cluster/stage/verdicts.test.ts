@@ -105,6 +105,16 @@ test('a learner whose promotion is in flight is not ruled out as a winner (seed 
   expect(checker.failures).toEqual([])
 })
 
+test.for([36, 924, 1020, 1116, 1176, 1500, 1584, 1848])(
+  'two commands can share an index and a term (seed %i)',
+  { tags: 'slow' },
+  (seed) => {
+    const checker = new VerdictChecker()
+    checkRun(seed, checker)
+    expect(checker.failures).toEqual([])
+  },
+)
+
 class VerdictChecker {
   readonly failures: string[] = []
   readonly reached = new Set<string>()

@@ -115,8 +115,8 @@ export const configurationsIn = (entries: readonly LogEntry[]) =>
 export const isMajority = (sets: VoterSets, agrees: (id: ServerId) => boolean) =>
   sets.every((set) => set.filter(agrees).length > set.length / 2)
 export const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - base)
-export const has = (log: Log, { index, term }: LogEntry) =>
-  entriesOf(log).some((other) => other.index === index && other.term === term)
+export const has = (log: Log, entry: LogEntry) =>
+  entriesOf(log).some((other) => other.index === entry.index && isSame(other, entry))
 export const isRunningLeader = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
 export const isLearnerInOwnLog = ({ id, server }: Host) =>
   server.configurations.at(-1)?.configuration.learners?.includes(id) === true

@@ -109,6 +109,8 @@ const isCommittedInExample = ({ future, entry }: EntryContext) => future().isCom
 export const ENTRY_ORACLES: VerdictOracles<EntryContext> = {
   knownCommitted: (context) => context.run.isCommitted(context.entry) && isCommitKnown(context),
   unknownCommitted: (context) => context.run.isCommitted(context.entry) && !isCommitKnown(context),
+  indexAndTermCommitted: ({ run, entry }) =>
+    run.commits.get(entry.index)?.some(({ term }) => term === entry.term) === true,
   neverCommitted: ({ run, entry }) => !attack(run).isCommitted(entry),
   replaced: isReplaced,
   replacedWithBrokenRule: isReplaced,
@@ -166,6 +168,7 @@ export const IDS_WITHOUT_ORACLE: readonly string[] = [
     'noRecoveryFound',
     'stalledInFuture',
     'haltedInFuture',
+    'commandNotChecked',
     'nobodyWon',
   ],
   ...['noneWon', 'leadsUnconfirmed', 'futuresSimulated', 'clientWasMoved'],

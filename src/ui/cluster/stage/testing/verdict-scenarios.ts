@@ -103,6 +103,12 @@ export const VERDICT_SCENARIOS: Readonly<Record<string, { setup: SimulationConfi
     at(125),
   ),
   'candidates do not vote for themselves': state({ settings: { skipOwnVote: true } }, [1, crash(3)]),
+  'no log shows which command was committed': state(
+    {},
+    ELECT_S1,
+    [30, put()],
+    [70, crash(1), { kind: 'RestartWithout', server: 3, loses: 'vote' }],
+  ),
   'slow links': state({}, [1, slowLink(1, 2, 900), slowLink(1, 3, 900)]),
   'the others have voted': state(
     { settings: { preVote: true, ignoreTermsInReplies: true } },
