@@ -197,10 +197,10 @@ test('the Share dialog provides working embed code and a preview', async ({ page
   await openPaused(page)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Embed in slides or a web page').click()
-  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   const code = await dialogByTitle(page, 'Share').getByLabel('Code').inputValue()
   await visitHost(code)
-  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 })
 
 test("an embed shows its link's note, and plays the lead-in up to the shared moment", async ({ page }) => {
