@@ -7,7 +7,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getTourStore } from '#services/tour/tour.ts'
-import { pointedServerStore } from '../cluster/caption/highlights.ts'
+import { pointedServerStore } from '../cluster/scene/use-subject.ts'
 import { RunContext } from '../hooks/run-context.ts'
 import { TourStepContent } from './TourStepContent.tsx'
 

@@ -10,8 +10,8 @@ import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useShowsDecisionBoard, useTour } from '../../hooks/use-tour.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
-import { useHighlightTargets } from '../caption/highlights.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
+import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
 import { useLogInteractions } from './cell-navigation.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
 import type { LogColumns } from './scene/columns.ts'
@@ -69,7 +69,8 @@ function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
     minFontSize,
     comparison,
     selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
-    highlights: useHighlightTargets(),
+    subject: useSubject(),
+    isAtRest: useIsAtRest(),
     hasOpenQuestion: useTour(hasUnrevealedAnswer),
     omitted: useTour(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,

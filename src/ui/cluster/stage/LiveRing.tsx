@@ -1,6 +1,5 @@
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
@@ -16,9 +15,10 @@ import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
-import { useHighlightTargets } from '../caption/highlights.ts'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
+import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
+import { useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
@@ -49,14 +49,14 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const moment = usePlaybackMoment()
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
-  const targets = useHighlightTargets()
+  const ownSubject = useSubject()
   // Side-by-side stages have no caption, so nothing is highlighted.
-  const highlights = sideBySide === null ? targets : NO_TARGETS
-  const interaction = useRingInteraction(highlights, isLesson, !isLesson && sideBySide?.isEditable !== false)
+  const subject = sideBySide === null ? ownSubject : NO_SUBJECT
+  const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
   const question = useTour(({ entries, index }) => entries[index]?.step.question)
   const ownServer = question?.kind === 'decide' ? question.server : null
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
-  const highlighted = highlights.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
+  const highlighted = subject.messages
   const focus = [...selected, ...highlighted]
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   const scene =
@@ -74,17 +74,9 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const { layout } = scene
   const underlay = (
     <>
-      {highlights.map(
-        (target) =>
-          target.kind === 'link' && (
-            <LinkHighlight
-              key={`${target.from}-${target.to}`}
-              layout={layout}
-              link={[target.from, target.to]}
-              kind="tour"
-            />
-          ),
-      )}
+      {subject.links.map(({ from, to }) => (
+        <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="tour" />
+      ))}
       {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
       {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
     </>
@@ -99,14 +91,9 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   )
 }
 
-const NO_TARGETS: readonly HighlightTarget[] = []
 const NO_SERVERS: readonly number[] = []
 
-function useRingInteraction(
-  highlights: readonly HighlightTarget[],
-  isLesson: boolean,
-  canPickSites: boolean,
-): RingInteraction {
+function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: boolean): RingInteraction {
   const run = useRun()
   const { count, selection, selectedSite, groups } = useRunState(
     useShallow((state) => ({
@@ -118,9 +105,7 @@ function useRingInteraction(
   )
   const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
   return useMemo(() => {
-    const highlighted = highlights.flatMap<number>((target) =>
-      target.kind === 'server' ? target.server : [],
-    )
+    const highlighted: readonly number[] = subject.servers
     const others = highlighted.length === 0 ? 'plain' : 'dimmed'
     return {
       emphasis: Array.from({ length: count }, (_, i) => ({
@@ -136,7 +121,7 @@ function useRingInteraction(
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyStageToolToSite(run, site) : undefined,
     }
-  }, [run, highlights, isLesson, canPickSites, count, selection, selectedSite, groups, chosen])
+  }, [run, subject, isLesson, canPickSites, count, selection, selectedSite, groups, chosen])
 }
 
 /** Whether clicking a server answers a quiz question. */

@@ -4,6 +4,7 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { NO_SUBJECT } from '../../scene/subject.ts'
 import { isLeaderAppend } from './backlogs.ts'
 import { ERASED_LIFETIME_MS } from './erasures.ts'
 import type { LogsSceneOptions } from './options.ts'
@@ -126,12 +127,12 @@ const keepRoom = (timing: SceneTiming, record: FactRecord) =>
 
 /** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
 function chooseOffset({ repairs, options }: Inputs, head: number, visible: number): number {
-  const { scrollOffset = null, highlights = [] } = options
+  const { scrollOffset = null, subject = NO_SUBJECT } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const context = visible >= 8 ? 3 : 2
   let offset = head
   for (const { focus, index } of repairs) offset -= focus * (head - clamp(index - context, 0, head))
-  const indexes = highlights.flatMap((target) => (target.kind === 'entry' ? [target.index] : []))
+  const indexes = subject.entries.map(({ index }) => index)
   const isShown = indexes.length === 0 || indexes.some((index) => index > offset && index <= offset + visible)
   return isShown ? offset : Math.min(...indexes) - context
 }

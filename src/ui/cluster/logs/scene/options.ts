@@ -1,6 +1,6 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { Subject } from '../../scene/subject.ts'
 
 /** Everything that the picture of the logs depends on, apart from the playback moment. */
 export interface LogsSceneOptions {
@@ -11,8 +11,10 @@ export interface LogsSceneOptions {
   readonly minFontSize?: number | undefined
   /** The server that the user selected. Its repair is followed in preference to any other. If it leads, its indexes are marked. */
   readonly selected?: number | null
-  /** The entries to outline. The logs scroll to them if necessary. */
-  readonly highlights?: readonly HighlightTarget[]
+  /** What the picture is about. Its entries are outlined, and the logs scroll to them if necessary. */
+  readonly subject?: Subject
+  /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
+  readonly isAtRest?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
   readonly hasIndexMarkers?: boolean
   /** False for a recorded trace, which does not show the state machines. */

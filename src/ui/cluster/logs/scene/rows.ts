@@ -4,6 +4,7 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, PeerViewModel, ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Box } from '../../scene/geometry.ts'
+import { NO_SUBJECT } from '../../scene/subject.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../selectors/storage.ts'
 import { logIndexesInViolation, serversInViolation } from '../../selectors/violations.ts'
@@ -207,14 +208,12 @@ function findOutline(
     logIndexesInViolation(violation).some(covers)
   )
     return 'violation'
-  const { comparison, highlights = [] } = options
+  const { comparison, subject = NO_SUBJECT } = options
   if (comparison !== undefined)
     return comparison.differences.some(({ server, index }) => server === id && covers(index))
       ? 'different'
       : null
-  const isHighlighted = highlights.some(
-    (target) => target.kind === 'entry' && (target.server ?? id) === id && covers(target.index),
-  )
+  const isHighlighted = subject.entries.some(({ server, index }) => (server ?? id) === id && covers(index))
   return isHighlighted ? 'highlighted' : null
 }
 

@@ -1,0 +1,48 @@
+import { useMemo } from 'react'
+import { useStore } from 'zustand'
+import { createStore } from 'zustand/vanilla'
+import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
+import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { highlightServers } from '#core/scenario/tour-step.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
+import { findCaptionFact } from '../caption/caption-subject.ts'
+import { useDecidingRule } from '../selectors/deciding-rule.ts'
+import { getStepSubject, NO_SUBJECT, type Subject, toSubject } from './subject.ts'
+
+/** Holds the server whose name the user is pointing at in a step's text. It replaces any other subject. */
+export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
+
+/**
+ * Returns what the picture of the current run is about: the subject of the current tour step, or else the event at
+ * which playback is paused, with the entries that its deciding rule compares.
+ */
+export function useSubject(): Subject {
+  const run = useRun()
+  const step = useTour(({ index, entries, attempt }) =>
+    attempt !== null && attempt.phase !== 'ready' ? null : entries[index]?.step,
+  )
+  const isAtStep = useIsAtTourStep()
+  const record = useRunState(({ frame, playing }) => {
+    if (playing || frame === null || isAtStep) return null
+    const found = findCaptionFact(run.records, frame.events)
+    return found?.event === frame.events - 1 ? found : null
+  })
+  const deciding = useDecidingRule()
+  const { server } = useStore(pointedServerStore)
+  return useMemo(() => {
+    if (server !== null) return toSubject(highlightServers(server))
+    if (isAtStep) return step ? getStepSubject(step) : NO_SUBJECT
+    return toSubject([
+      ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
+      ...(deciding === null ? [] : listRuleEntries(deciding)),
+    ])
+  }, [server, isAtStep, step, record, deciding])
+}
+
+/** Whether playback has come to rest at a tour step, or in an attempt at its goal. */
+export function useIsAtRest(): boolean {
+  const isPaused = useRunState(({ playing }) => !playing)
+  return useIsAtTourStep() && isPaused
+}
