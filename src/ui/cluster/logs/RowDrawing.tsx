@@ -1,11 +1,12 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { formatServerName, termColor } from '../../components/format.ts'
+import { formatServerName } from '../../components/format.ts'
 import { EntryGlyph } from '../scene/EntryGlyph.tsx'
-import { type Box, CROWN_SVG_PATH, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
 import { logCellElementId } from './cell-position.ts'
 import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
+import { NameGlyph } from './NameGlyph.tsx'
 import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
 import { formatEntryLabel } from './scene/shapes.ts'
@@ -75,8 +76,6 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
   const hasTag =
     tag !== null && height >= size + minFontSize && estimateLabelWidth(tag, minFontSize) <= 1.15 * width
   const name = truncateLabel(formatServerName(server.id), size, nameWidth)
-  const middle = hasTag ? (height - minFontSize) / 2 : height / 2
-  const crownScale = size / 22
   // Where there is no room for the word, a server without a vote is in parentheses, as in a configuration entry.
   const isBracketed = !hasTag && tag !== null && server.state === 'up' && !isLeader
   return (
@@ -89,24 +88,18 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
         aria-pressed={row.isSelected}
         data-server={server.id}
         transform={translateTo(nameBox)}
-        style={isLeader ? { color: termColor(server.currentTerm) } : undefined}
       >
         <title>{label}</title>
         <rect x={-4} y={-1} width={width + 4} height={height + 2} rx={6} />
-        <text y={middle + 0.36 * size} fontSize={size}>
-          {isBracketed ? `(${name})` : name}
-        </text>
-        {isLeader && (
-          <path
-            d={CROWN_SVG_PATH}
-            transform={`translate(${nameWidth + 0.3 * size} ${middle - 8.5 * crownScale}) scale(${crownScale})`}
-          />
-        )}
-        {hasTag && (
-          <text className="logs-tag" y={middle + 0.5 * size + 0.85 * minFontSize} fontSize={minFontSize}>
-            {tag}
-          </text>
-        )}
+        <NameGlyph
+          name={isBracketed ? `(${name})` : name}
+          leaderTerm={isLeader ? server.currentTerm : null}
+          notes={hasTag ? [tag] : []}
+          width={nameWidth}
+          height={height}
+          fontSize={size}
+          noteFontSize={minFontSize}
+        />
       </g>
     </g>
   )
@@ -186,7 +179,8 @@ function SnapshotDrawing(props: CellProps<SnapshotCell>) {
   )
 }
 
-function Outline({ box, outline, isActive }: { box: Box; outline: CellOutline; isActive: boolean }) {
+/** Draws the frame around a cell whose top left corner is at the origin. The class of the cell colors it. */
+export function Outline({ box, outline, isActive }: { box: Box; outline: CellOutline; isActive: boolean }) {
   if (outline === null && !isActive) return null
   const rx = Math.min(7, 0.2 * box.height) + 2
   return <rect className="logs-outline" x={-2} y={-2} width={box.width + 4} height={box.height + 4} rx={rx} />

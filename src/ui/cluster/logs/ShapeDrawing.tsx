@@ -124,6 +124,8 @@ interface SnapshotGlyphProps extends Pick<SnapshotViewModel, 'store'> {
   readonly width: number
   readonly height: number
   readonly minFontSize: number
+  /** How much of the width, from the left, its words may take. The default is all of it. */
+  readonly faceWidth?: number
   /** False leaves the place of the state empty. */
   readonly hasState?: boolean
   /** From 0 to 1. */
@@ -132,8 +134,8 @@ interface SnapshotGlyphProps extends Pick<SnapshotViewModel, 'store'> {
 
 /** Draws a snapshot as one solid block that holds a state, with its top left corner at the origin. */
 export function SnapshotGlyph(props: SnapshotGlyphProps) {
-  const { term, width, height, minFontSize, hasState = true, highlight = 0 } = props
-  const { title, state } = layOutSnapshotFace(props, props, minFontSize)
+  const { term, width, height, minFontSize, faceWidth = width, hasState = true, highlight = 0 } = props
+  const { title, state } = layOutSnapshotFace(props, { width: faceWidth, height }, minFontSize)
   const shapes: Shape[] = title === null ? [] : [title]
   if (state !== null && hasState)
     shapes.push(

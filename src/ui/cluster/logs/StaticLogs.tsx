@@ -1,0 +1,193 @@
+import { type ComponentProps, useRef } from 'react'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { useElementSize } from '../../hooks/browser.ts'
+import { EntryGlyph, type EntryLook } from '../scene/EntryGlyph.tsx'
+import { estimateLabelWidth } from '../scene/geometry.ts'
+import { NameGlyph } from './NameGlyph.tsx'
+import { Outline } from './RowDrawing.tsx'
+import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
+import {
+  buildStaticLogsScene,
+  type StaticEntry,
+  type StaticLog,
+  type StaticLogsOptions,
+  type StaticLogsScene,
+  type StaticRow,
+} from './static-scene.ts'
+import './logs-drawing.css'
+import './static-logs.css'
+
+/** The props of a transparent button that covers an entry or a name. */
+export type LogButtonProps = ComponentProps<'button'>
+
+interface Props extends Omit<StaticLogsOptions, 'width'> {
+  readonly logs: readonly StaticLog[]
+  /** The accessible name. The default is "Logs". */
+  readonly label?: string
+  /** Makes an entry a button, unless it returns `null`. `row` is the position in `logs`. */
+  readonly getEntryButton?: (entry: StaticEntry, row: number) => LogButtonProps | null
+  /** Makes a name a button, unless it returns `null`. */
+  readonly getNameButton?: (row: number) => LogButtonProps | null
+}
+
+/**
+ * Draws logs that belong to no run with the simulator's glyphs, as large as the container's width allows. Long logs
+ * scroll underneath the names. An invisible table on top of the drawing serves screen readers and holds the buttons.
+ */
+export function StaticLogs({ logs, label = t('Logs'), getEntryButton, getNameButton, ...options }: Props) {
+  const container = useRef<HTMLDivElement>(null)
+  const { width } = useElementSize(container, {})
+  const scene = buildStaticLogsScene(logs, { ...options, width: width || UNMEASURED_WIDTH_PX })
+  const isScrolling = width > 0 && scene.width > width
+  const first = scene.indexes[0]?.index ?? 1
+  return (
+    <div
+      className="static-logs"
+      ref={container}
+      style={{ scrollPaddingLeft: scene.left }}
+      tabIndex={isScrolling && getEntryButton === undefined ? 0 : undefined}
+    >
+      <StaticLogsDrawing scene={scene} />
+      {isScrolling && (
+        <svg
+          className="logs-drawing static-logs-names"
+          width={scene.left - 4}
+          height={scene.height}
+          aria-hidden="true"
+        >
+          <Names scene={scene} />
+        </svg>
+      )}
+      <table aria-label={label} style={{ width: scene.width }}>
+        <thead className="visually-hidden">
+          <tr>
+            <th scope="col">{t('index')}</th>
+            {scene.indexes.map(({ index }) => (
+              <th scope="col" key={index}>
+                {index}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {scene.rows.map(({ log, nameBox, cells }, row) => (
+            <tr key={row} style={{ top: nameBox.y }}>
+              <th scope="row" style={{ width: nameBox.x + nameBox.width, height: nameBox.height }}>
+                <CellContent name={describeName(log)} button={getNameButton?.(row)} />
+              </th>
+              {cells.map(({ entry, box: { x, y, ...size } }) => (
+                <td
+                  key={entry.index}
+                  aria-colindex={entry.index - first + 2}
+                  style={{ left: x, top: y - nameBox.y, ...size }}
+                >
+                  <CellContent name={describeEntry(entry)} button={getEntryButton?.(entry, row)} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+/** Applies where there is no layout to measure, as in a part of the page that only print shows. */
+const UNMEASURED_WIDTH_PX = 640
+
+const CellContent = ({ name, button }: { name: string; button: LogButtonProps | null | undefined }) =>
+  button ? (
+    <button type="button" aria-label={name} {...button} />
+  ) : (
+    <span className="visually-hidden">{name}</span>
+  )
+
+const describeName = ({ name, leaderTerm, notes = [] }: StaticLog): string =>
+  joinPhrases(name, leaderTerm !== undefined && t('leader'), ...notes)
+
+const LOOK_NAMES: Partial<Record<EntryLook, string>> = {
+  committed: t('committed'),
+  erased: t('erased'),
+  probe: 'prevLogTerm',
+}
+
+function describeEntry({
+  index,
+  term,
+  look = 'stored',
+  label = '',
+  isSnapshot = false,
+}: StaticEntry): string {
+  return joinPhrases(
+    isSnapshot && t('snapshot'),
+    term === 0 ? t('index {index}', { index }) : t('index {index}, term {term}', { index, term }),
+    label !== '' && label,
+    LOOK_NAMES[look] ?? false,
+  )
+}
+
+/** Draws a scene as a plain SVG, which `serializeSvgElement` can export. Screen readers skip it. */
+export function StaticLogsDrawing({ scene }: { readonly scene: StaticLogsScene }) {
+  const { width, height, minFontSize, indexes, rows } = scene
+  return (
+    <svg
+      className="logs-drawing"
+      width={width}
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      aria-hidden="true"
+    >
+      <ShapeList shapes={indexes.map(({ label }) => label)} minFontSize={minFontSize} />
+      <Names scene={scene} />
+      {rows.map(({ cells }, row) =>
+        cells.map((cell) => <Cell key={`${row} ${cell.entry.index}`} {...cell} scene={scene} />),
+      )}
+    </svg>
+  )
+}
+
+function Names({ scene: { rows, nameFontSize, noteFontSize } }: { readonly scene: StaticLogsScene }) {
+  return rows.map(({ log, name, nameBox }, row) => (
+    <g key={row} className={log.isDown ? 'logs-row down' : 'logs-row'} transform={translateTo(nameBox)}>
+      <g className={log.isInViolation ? 'logs-name violation' : 'logs-name'}>
+        <NameGlyph
+          name={name}
+          leaderTerm={log.leaderTerm ?? null}
+          notes={log.notes ?? []}
+          width={estimateLabelWidth(name, nameFontSize)}
+          height={nameBox.height}
+          fontSize={nameFontSize}
+          noteFontSize={noteFontSize}
+        />
+      </g>
+    </g>
+  ))
+}
+
+function Cell({ entry, box, scene }: StaticRow['cells'][number] & { readonly scene: StaticLogsScene }) {
+  const { index, term, isSnapshot = false, label = '', outline = null } = entry
+  const { look = isSnapshot ? 'committed' : 'stored' } = entry
+  const size = { width: box.width, height: box.height, minFontSize: scene.minFontSize }
+  const before = box.x - scene.left
+  return (
+    <g className={`logs-cell ${outline ?? ''}`} transform={translateTo(box)}>
+      {isSnapshot && (
+        <g transform={`translate(${-before} 0)`} opacity={look === 'erased' ? ERASED_OPACITY : undefined}>
+          <SnapshotGlyph
+            {...size}
+            lastIncludedIndex={index}
+            term={term}
+            store={[]}
+            width={before + box.width}
+            faceWidth={before}
+          />
+        </g>
+      )}
+      <EntryGlyph look={look} term={term} label={label} {...size} />
+      <Outline box={box} outline={outline} isActive={false} />
+    </g>
+  )
+}
+
+const ERASED_OPACITY = 0.35

@@ -1,0 +1,181 @@
+// Lays out logs that are given as plain data and belong to no run. All sizes are in CSS pixels.
+
+import type { EntryLook } from '../scene/EntryGlyph.tsx'
+import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { CROWN_WIDTH_EM, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
+import type { CellOutline } from './scene/rows.ts'
+import { clamp, type TextShape, textShape } from './scene/shapes.ts'
+
+/** An entry of a log, or a place for one. */
+export interface StaticEntry {
+  /** The number at the head of its column. */
+  readonly index: number
+  /** 0 if it is unknown, which is drawn as a gray question mark. */
+  readonly term: number
+  /** The default is `stored`. An empty place is `expected`. */
+  readonly look?: EntryLook
+  /** The command, such as `x←3`. */
+  readonly label?: string | undefined
+  readonly outline?: CellOutline
+  /** Whether it is the last entry that a snapshot replaces. The snapshot then fills the row up to here. */
+  readonly isSnapshot?: boolean
+}
+
+/** One row: a server's log, or the entries of a message. */
+export interface StaticLog {
+  readonly name: string
+  /** In the order of their indexes. There may be gaps. */
+  readonly entries: readonly StaticEntry[]
+  /** If the server leads, its term, or 0 if that is unknown. */
+  readonly leaderTerm?: number | undefined
+  /** Grays the name. Say so in a note as well. */
+  readonly isDown?: boolean
+  readonly isInViolation?: boolean
+  /** Short lines below the name, such as `term 3`. */
+  readonly notes?: readonly string[]
+}
+
+/** Returns the entries with the given terms. They start after `offset`, and are solid up to `commitIndex`. */
+export const entriesOfTerms = (
+  terms: readonly number[],
+  { offset = 0, commitIndex = 0 } = {},
+): StaticEntry[] =>
+  terms.map((term, i) => {
+    const index = offset + i + 1
+    return { index, term, look: index <= commitIndex ? 'committed' : 'stored' }
+  })
+
+/** The room for the logs. */
+export interface StaticLogsOptions {
+  /** The scene is wider than this only if its entries would otherwise be too small to read or touch. */
+  readonly width: number
+  /** The rows shrink to fit this height, as far as they stay readable. */
+  readonly maxHeight?: number | undefined
+  /** The default is 12. */
+  readonly minFontSize?: number | undefined
+  /** Sizes the cells as if there were at least this many columns, so that they stay put while a log is edited. */
+  readonly minColumns?: number | undefined
+}
+
+/** Where a log and its entries are. */
+export interface StaticRow {
+  readonly log: StaticLog
+  /** Its name, shortened to fit. */
+  readonly name: string
+  readonly nameBox: Box
+  readonly cells: readonly { readonly entry: StaticEntry; readonly box: Box }[]
+}
+
+/** The picture of some logs, which is as large as its content. */
+export interface StaticLogsScene {
+  readonly width: number
+  readonly height: number
+  readonly minFontSize: number
+  readonly nameFontSize: number
+  readonly noteFontSize: number
+  /** The left edge of the first column. */
+  readonly left: number
+  readonly indexes: readonly { readonly index: number; readonly label: TextShape }[]
+  readonly rows: readonly StaticRow[]
+}
+
+/** Leaves room for outlines and focus rings. */
+const MARGIN_PX = 6
+/** A cell is at least as large as WCAG 2.2 asks of a pointer's target, with some to spare. */
+const MIN_CELL_PX = 30
+/** The width that the font size is proportional to, in ems. */
+const WIDTH_EM = 38
+const MAX_FONT_SIZE_PX = 20
+const NAME_EM = { fontSize: 1.15, maxWidth: 7, gap: 0.8 } as const
+const HEADER_HEIGHT_EM = 1.6
+/** The largest cells, with and without commands. */
+const MAX_CELL_EM = { labeledWidth: 5.2, width: 3.4, height: 3.2 } as const
+const CELL_GAP_EM = 0.4
+const ROW_GAP_EM = 0.6
+/** The columns that a snapshot takes, if its index allows. */
+const SNAPSHOT_COLUMNS = 3
+
+/** Lays out a row per log and a column per index, as in Figure 7 of the Raft paper. It is a pure function. */
+export function buildStaticLogsScene(
+  logs: readonly StaticLog[],
+  options: StaticLogsOptions,
+): StaticLogsScene {
+  const { width, maxHeight = Infinity, minFontSize = 12, minColumns = 1 } = options
+  const fontSize = clamp(width / WIDTH_EM, minFontSize + 2, MAX_FONT_SIZE_PX)
+  const nameFontSize = NAME_EM.fontSize * fontSize
+  const noteFontSize = Math.max(minFontSize, 0.75 * fontSize)
+  const names = logs.map(({ name }) => truncateLabel(name, nameFontSize, NAME_EM.maxWidth * nameFontSize))
+  const nameWidth = Math.max(
+    0,
+    ...logs.flatMap(({ leaderTerm, notes = [] }, i) => [
+      (estimateLabelWidth(names[i] ?? '', 1) + (leaderTerm === undefined ? 0 : CROWN_WIDTH_EM)) *
+        nameFontSize,
+      ...notes.map((note) => estimateLabelWidth(note, noteFontSize)),
+    ]),
+  )
+  const left = MARGIN_PX + nameWidth + NAME_EM.gap * fontSize
+
+  const entries = logs.flatMap((log) => log.entries)
+  const indexes = listIndexes(entries)
+  const hasLabels = entries.some(({ label = '' }) => label !== '')
+  const gap = CELL_GAP_EM * fontSize
+  const texts = [`${indexes.at(-1) ?? ''}`, ...entries.flatMap(({ term, label = '' }) => [`${term}?`, label])]
+  const minWidth = Math.max(MIN_CELL_PX, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
+  const pitch = choosePitch(width - left - MARGIN_PX + gap, Math.max(minColumns, indexes.length), {
+    min: minWidth + gap,
+    max: (hasLabels ? MAX_CELL_EM.labeledWidth : MAX_CELL_EM.width) * fontSize + gap,
+  })
+  const cellWidth = pitch - gap
+  const columnX = (index: number) => left + (index - (indexes[0] ?? 1)) * pitch
+
+  const top = indexes.length === 0 ? MARGIN_PX : HEADER_HEIGHT_EM * fontSize
+  const rowGap = ROW_GAP_EM * fontSize
+  // A command is written below its term.
+  const minHeight = Math.max(MIN_CELL_PX, hasLabels ? 2 * minFontSize + 11 : 1.5 * minFontSize)
+  const fittingHeight = (maxHeight - top - MARGIN_PX + rowGap) / logs.length - rowGap
+  const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_EM.height * fontSize)
+  let y = top
+  const rows = logs.map((log, i): StaticRow => {
+    const textHeight = nameFontSize + (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize
+    const height = Math.max(cellHeight, textHeight)
+    const nameBox = { x: MARGIN_PX, y, width: nameWidth, height }
+    const band = { y: y + (height - cellHeight) / 2, width: cellWidth, height: cellHeight }
+    y += height + rowGap
+    const cells = log.entries.map((entry) => ({ entry, box: { x: columnX(entry.index), ...band } }))
+    return { log, name: names[i] ?? '', nameBox, cells }
+  })
+
+  return {
+    width: Math.floor(left + indexes.length * pitch - gap + MARGIN_PX),
+    height: Math.ceil(y - rowGap + MARGIN_PX),
+    minFontSize,
+    nameFontSize,
+    noteFontSize,
+    left,
+    indexes: indexes.map((index) => {
+      const anchor = { x: columnX(index) + cellWidth / 2, y: 0.45 * top, align: 'center' } as const
+      const size = clamp(cellWidth / estimateLabelWidth(`${indexes.at(-1)}`, 1), minFontSize, noteFontSize)
+      return { index, label: textShape(`${index}`, anchor, { fontSize: size, style: 'note' }) }
+    }),
+    rows,
+  }
+}
+
+/** Lists the indexes from the first to the last that any log has. */
+function listIndexes(entries: readonly StaticEntry[]): number[] {
+  if (entries.length === 0) return []
+  const first = Math.min(
+    ...entries.map(({ index, isSnapshot }) =>
+      isSnapshot ? Math.max(1, index - SNAPSHOT_COLUMNS + 1) : index,
+    ),
+  )
+  const last = Math.max(...entries.map(({ index }) => index))
+  return Array.from({ length: last - first + 1 }, (_, i) => first + i)
+}
+
+/** Returns the distance between columns. If they do not all fit, the edge cuts one in half to show that there are more. */
+function choosePitch(room: number, columns: number, { min, max }: { min: number; max: number }): number {
+  if (room / columns >= min) return clamp(room / columns, min, max)
+  const whole = Math.floor(room / min - 0.5)
+  return whole < 1 ? min : room / (whole + 0.5)
+}
