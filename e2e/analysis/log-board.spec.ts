@@ -65,7 +65,7 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
     await press(page, '2')
     await expect(answers(page)).toContainText(UNREACHABLE)
     await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
-    await expect(page.locator('[data-invalid]')).toHaveCount(2)
+    await expect(page.locator('.logs-cell.violation')).toHaveCount(2)
     await expectNoAxeViolations(page, 'unreachable logs')
     await page.getByRole('button', { name: 'Undo' }).click()
     await expect(answers(page)).toContainText(REACHABLE)
@@ -170,7 +170,9 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   await openBoard(page, '/1122.1222.11.1.1')
   await page.getByRole('button', { name: 'Export image' }).click()
   await page.getByLabel('Include answers').check()
-  await expect(page.getByAltText('Preview of the exported image')).toBeVisible()
+  await expect(page.getByRole('img', { name: 'Preview of the exported image' })).toContainText(
+    sourceText('logsUnreachable'),
+  )
   const save = async (kind: string) => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
@@ -181,17 +183,17 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   const svg = await save('SVG')
   const otherPage = await newIsolatedPage()
   await otherPage.goto(`data:image/svg+xml;base64,${svg.toString('base64')}`)
-  await expect(otherPage.getByText(sourceText('logsUnreachable'))).toBeVisible()
-  const seen = await otherPage.evaluate(async () => {
-    await document.fonts.ready
-    const width = Number(document.documentElement.getAttribute('width'))
-    const ends = [...document.querySelectorAll('text')].map((text) => text.getBBox().x + text.getBBox().width)
+  const seen = await otherPage.evaluate(() => {
+    const right = Number(document.documentElement.getAttribute('width'))
+    const outlines = [...document.querySelectorAll('path')]
     return {
-      fonts: [...document.fonts].map(({ status }) => status),
-      cutOff: ends.filter((end) => end > width),
+      outlines: outlines.length,
+      cutOff: outlines.filter((path) => path.getBoundingClientRect().right > right).length,
     }
   })
-  expect(seen).toEqual({ fonts: ['loaded'], cutOff: [] })
+  // Text is drawn as outlines, which need no font: 12 terms, 5 names, 4 indexes and the verdict.
+  expect(seen.outlines).toBeGreaterThan(21)
+  expect(seen.cutOff).toBe(0)
   const png = await save('PNG')
   await otherPage.goto(`data:image/png;base64,${png.toString('base64')}`)
   expect(await otherPage.evaluate(() => document.querySelector('img')?.naturalWidth)).toBeGreaterThan(1000)

@@ -1,11 +1,17 @@
-import { Crown } from 'lucide-react'
-import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
-import type { LogBoardCell, LogBoardServer, LogBoardState } from '#analysis/logs/board.ts'
-import { getLogBoardNumbering, getServerLabel } from '#analysis/logs/board.ts'
-import { type ServerId, serverId } from '#core/base/ids.ts'
+import { useEffect, useRef } from 'react'
+import {
+  getLogBoardNumbering,
+  getServerLabel,
+  type LogBoardCell,
+  type LogBoardState,
+} from '#analysis/logs/board.ts'
+import { serverId } from '#core/base/ids.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { termColor } from '#ui/components/format.ts'
-import { countTextColumns } from '#ui/components/text-width.ts'
+import { type LogButtonProps, StaticLogs } from '#ui/cluster/logs/StaticLogs.tsx'
+import type { StaticEntry, StaticLog } from '#ui/cluster/logs/static-scene.ts'
+import { findCommitStatus, isSameCell, listBoardLogs } from './board-logs.ts'
+import { CommitSwatch, SWATCH_PX } from './CommitSwatch.tsx'
 import {
   applyLogGridKeyPress,
   defaultNewEntryTerm,
@@ -13,86 +19,48 @@ import {
   withLogBoardServerUp,
 } from './edits.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
-import type { CommitStatus } from './model/analyze.ts'
-import { COMMIT_STATUS_LABELS } from './model/text/answers.ts'
+import { COMMIT_STATUS_LABELS, COMMIT_STATUSES } from './model/text/answers.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
   readonly board: LogBoardState
   readonly analysis: AnalyzedLogs | null
   readonly selected: LogBoardCell | null
-  readonly onSelect: (cell: LogBoardCell) => void
-  readonly onChange: LogBoardChangeHandler
+  /** Without it, the logs are only a picture. */
+  readonly onSelect?: ((cell: LogBoardCell) => void) | undefined
+  /** Without it, entries can be selected but not edited. */
+  readonly onChange?: LogBoardChangeHandler
 }
 
-/** An editable table with a row per server and a cell per log entry, plus a button to append an entry. */
-export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
-  const grid = useRef<HTMLTableElement>(null)
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const columns = Math.max(0, ...board.map(({ log }) => log.length - hidden)) + 1
-  const impossible = analysis?.board === board && analysis.result.kind === 'impossible'
+/** With the rim of its button, a cell is a touch target of 44 pixels. Present mode zooms the text to 20 pixels. */
+const SIZES = { minCellSize: 38, minFontSize: 14 } as const
+
+/** The board's logs and their legend. Each entry is a button, and so are each name and the place after each log. */
+export function EditableLogGrid(props: Props) {
+  const { board, analysis, selected, onChange } = props
+  const grid = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    // If the focus is in the grid, it follows the selection.
-    if (selected === null || !document.activeElement?.matches('[data-server][data-index]')) return
-    grid.current
-      ?.querySelector<HTMLElement>(`[data-server="${selected.server}"][data-index="${selected.index}"]`)
-      ?.focus()
+    // If the focus is on an entry, it follows the selection.
+    if (selected === null || !grid.current?.querySelector('td :focus')) return
+    grid.current.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus()
   }, [selected])
-  const onKeyDown = (event: KeyboardEvent) => {
-    const cell = cellAt(event.target)
-    if (cell === null || event.altKey || event.ctrlKey || event.metaKey) return
-    const next = applyLogGridKeyPress(event.key, board, cell)
-    if (next === null) return
-    event.preventDefault()
-    if (next.board === board) onSelect(next.cell)
-    else onChange(next.board, next.cell)
-  }
-  // The crown is about as wide as two letters.
-  const nameLength = Math.max(
-    ...board.map(({ label = 'S1', isLeader }) => countTextColumns(label) + (isLeader ? 2 : 0)),
-  )
+  const logs = listBoardLogs(board, analysis, selected)
+  const hasStatuses = analysis !== null && analysis.result.kind !== 'impossible'
   return (
-    <div
-      className="board-scroll"
-      style={
-        {
-          '--columns': Math.max(columns, 5),
-          '--name-length': nameLength,
-          '--index-length': `${firstIndex + columns}`.length,
-        } as CSSProperties
-      }
-    >
-      <table className="board-grid" aria-label={t('Logs')} ref={grid}>
-        <thead>
-          <tr>
-            <th scope="col" className="board-name">
-              <span className="visually-hidden">{t('Server')}</span>
-            </th>
-            <th scope="col">
-              <span className="visually-hidden">{t('Up or down')}</span>
-            </th>
-            {Array.from({ length: columns }, (_, i) => (
-              <th scope="col" key={i}>
-                {firstIndex + i}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {board.map((serverState, s) => (
-            <Row
-              key={s}
-              {...{ board, analysis, selected, onSelect, onChange, onKeyDown }}
-              server={serverId(s + 1)}
-              state={serverState}
-            />
-          ))}
-        </tbody>
-      </table>
-      <p className="board-legend" data-off={impossible || undefined}>
-        {Object.entries(COMMIT_STATUS_LABELS).map(([status, name]) => (
+    <div className="board-log-grid" ref={grid}>
+      <StaticLogs
+        {...SIZES}
+        logs={onChange === undefined ? logs : logs.map((log, row) => withControls(log, row, props))}
+        getEntryButton={(entry, row) => getEntryButton(entry, row, props)}
+        getNameButton={(row) => getNameButton(row, props)}
+      />
+      <p className="board-legend" data-off={!hasStatuses || undefined}>
+        {COMMIT_STATUSES.map((status) => (
           <span key={status}>
-            <i data-commit-status={status} /> {name}
+            <svg className="logs-drawing" width={SWATCH_PX} height={SWATCH_PX} aria-hidden="true">
+              <CommitSwatch status={status} />
+            </svg>
+            {COMMIT_STATUS_LABELS[status]}
           </span>
         ))}
       </p>
@@ -100,115 +68,73 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
   )
 }
 
-interface RowProps extends Props {
-  readonly server: ServerId
-  readonly state: LogBoardServer
-  readonly onKeyDown: (event: KeyboardEvent) => void
+/** Adds the word that switches a server off, and the place that appends an entry. */
+function withControls(log: StaticLog, row: number, { board, selected }: Props): StaticLog {
+  const { firstIndex, shift } = getLogBoardNumbering(board)
+  const index = firstIndex + log.entries.length
+  const isSelected = isSameCell({ server: serverId(row + 1), index: index - shift }, selected)
+  return {
+    ...log,
+    notes: [log.isDown ? t('down') : t('up')],
+    entries: [
+      ...log.entries,
+      { index, term: 0, look: 'expected', label: '+', outline: isSelected ? 'highlighted' : null },
+    ],
+  }
 }
 
-function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server, state }: RowProps) {
-  const { log, up, isLeader, currentTerm } = state
-  const name = getServerLabel(board, server)
-  const conflicts = conflictingCells(board, analysis)
-  const isConflicting = (index: number) =>
-    conflicts.some((cell) => cell.server === server && cell.index === index)
-  const isSelected = (index: number) => selected?.server === server && selected.index === index
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const tabStop = selected ?? { server: 1, index: hidden + 1 }
-  return (
-    <tr data-down={up ? undefined : ''}>
-      <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
-        {name}
-        {isLeader && (
-          <Crown
-            role="img"
-            aria-label={t('leader of term {term}', { term: currentTerm ?? 0 })}
-            color={termColor(currentTerm ?? 0)}
-          />
-        )}
-      </th>
-      <td>
-        <button
-          type="button"
-          className="board-up"
-          aria-label={up ? t('{server} is up', { server: name }) : t('{server} is down', { server: name })}
-          title={
-            up ? t('Mark {server} as down', { server: name }) : t('Mark {server} as up', { server: name })
-          }
-          onClick={() => onChange(withLogBoardServerUp(board, server, !up))}
-        >
-          {up ? t('up') : t('down')}
-        </button>
-      </td>
-      {[...log.slice(hidden), null].map((term, i) => {
-        const cell = { server, index: hidden + i + 1 }
-        const status = commitStatusOf(analysis, cell, term)
-        return (
-          <td key={i}>
-            <button
-              type="button"
-              className="board-cell"
-              aria-pressed={isSelected(cell.index)}
-              onKeyDown={onKeyDown}
-              data-server={cell.server}
-              data-index={cell.index}
-              data-commit-status={term === null ? 'new' : (status ?? undefined)}
-              data-invalid={isConflicting(cell.index) || undefined}
-              style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
-              tabIndex={tabStop.server === server && tabStop.index === cell.index ? 0 : -1}
-              aria-label={describeCell(name, firstIndex + i, term, status)}
-              onClick={() =>
-                term === null
-                  ? onChange(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
-                  : onSelect(cell)
-              }
-            >
-              {term ?? '+'}
-            </button>
-          </td>
-        )
-      })}
-    </tr>
-  )
+function getNameButton(row: number, { board, onChange }: Props): LogButtonProps | null {
+  const state = board[row]
+  if (onChange === undefined || state === undefined) return null
+  const { up, isLeader, currentTerm } = state
+  const server = getServerLabel(board, row + 1)
+  return {
+    'aria-label': joinPhrases(
+      up ? t('{server} is up', { server }) : t('{server} is down', { server }),
+      isLeader === true && t('leader of term {term}', { term: currentTerm ?? 0 }),
+    ),
+    title: up ? t('Mark {server} as down', { server }) : t('Mark {server} as up', { server }),
+    onClick: () => onChange(withLogBoardServerUp(board, serverId(row + 1), !up)),
+  }
 }
 
-/** Returns a cell's accessible name. `term` is `null` for the cell that appends an entry. */
+function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButtonProps | null {
+  const { board, selected, onSelect, onChange } = props
+  if (onSelect === undefined) return null
+  const { hidden, shift } = getLogBoardNumbering(board)
+  const cell = { server: serverId(row + 1), index: entry.index - shift }
+  const exists = ({ server, index }: LogBoardCell) => board[server - 1]?.log[index - 1] !== undefined
+  const firstRow = board.findIndex(({ log }) => onChange !== undefined || log.length > hidden)
+  const firstCell = { server: serverId(firstRow + 1), index: hidden + 1 }
+  return {
+    'aria-label': describeCell(entry, cell, props),
+    'aria-pressed': isSameCell(cell, selected),
+    tabIndex: isSameCell(cell, selected ?? firstCell) ? 0 : -1,
+    onClick: () =>
+      exists(cell)
+        ? onSelect(cell)
+        : onChange?.(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, cell.server)), cell),
+    onKeyDown: (event) => {
+      if (event.altKey || event.ctrlKey || event.metaKey) return
+      const next = applyLogGridKeyPress(event.key, board, cell, { canAppend: onChange !== undefined })
+      if (next === null) return
+      event.preventDefault()
+      if (next.board === board) onSelect(next.cell)
+      else onChange?.(next.board, next.cell)
+    },
+  }
+}
+
 function describeCell(
-  server: string,
-  index: number,
-  term: number | null,
-  status: CommitStatus | null,
+  { index, term, look }: StaticEntry,
+  cell: LogBoardCell,
+  { board, analysis }: Props,
 ): string {
-  if (term === null) return t('Add an entry to {server}', { server })
+  const server = getServerLabel(board, cell.server)
+  if (look === 'expected') return t('Add an entry to {server}', { server })
+  const status = findCommitStatus(analysis, cell, term)
   const entry = { server, index, term }
   return status === null
     ? t('{server}, entry {index}: term {term}', entry)
     : t('{server}, entry {index}: term {term}, {status}', { ...entry, status: COMMIT_STATUS_LABELS[status] })
-}
-
-function cellAt(target: EventTarget): LogBoardCell | null {
-  if (!(target instanceof HTMLElement)) return null
-  const { server, index } = target.dataset
-  return server === undefined || index === undefined
-    ? null
-    : { server: serverId(Number(server)), index: Number(index) }
-}
-
-/**
- * Returns the cells that show why Raft cannot produce these logs. A cell with index 0 means the server
- * itself.
- */
-function conflictingCells(board: LogBoardState, analysis: AnalyzedLogs | null): readonly LogBoardCell[] {
-  if (analysis?.board !== board || analysis.result.kind !== 'impossible') return []
-  return analysis.result.why.cells
-}
-
-/**
- * Returns an entry's commit status from the last analysis, or `null` if unknown or the entry has since
- * changed.
- */
-function commitStatusOf(analysis: AnalyzedLogs | null, { server, index }: LogBoardCell, term: number | null) {
-  if (analysis === null || analysis.result.kind === 'impossible') return null
-  if (analysis.board[server - 1]?.log[index - 1] !== term) return null
-  return analysis.result.commitStatuses[server - 1]?.[index - 1] ?? null
 }

@@ -3,6 +3,7 @@ import { cleanup, render, screen, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
+import { stubBrowserApis } from '#app/testing/browser-stubs.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
@@ -34,6 +35,7 @@ vi.mock('./worker-client.ts', () => ({
   },
 }))
 
+stubBrowserApis()
 afterEach(cleanup)
 
 function open(logs: string): void {
@@ -72,7 +74,7 @@ test('pasted pairs are asked about, and then shown at their indexes', async () =
   await userEvent.paste('(4,10) (5,11)')
   expect(answers().textContent).toBe(sourceText('boardUnread'))
   await userEvent.click(screen.getByRole('button', { name: 'Term, then index' }))
-  const headers = screen.getAllByRole('columnheader').slice(2)
+  const headers = screen.getAllByRole('columnheader').slice(1)
   expect(headers.map(({ textContent }) => textContent)).toEqual(['10', '11', '12'])
   expect(within(answers()).getByRole('heading', { name: /entry 11 / })).toBeDefined()
   expect(location.hash).toBe('#/board/i10.45')
@@ -104,4 +106,18 @@ test('a puzzle corrects the guess that its logs cannot occur', async () => {
   await userEvent.click(screen.getByText('No, it cannot'))
   await userEvent.click(screen.getByText('Check answers'))
   expect(screen.getByLabelText('Reasons').textContent).toContain(sourceText('puzzleReachable'))
+})
+
+const entry = (server: string, index: number) =>
+  screen.getByRole('button', { name: new RegExp(`^${server}, entry ${index}:`) })
+
+test('a log is typed, and a server switched off, with the keyboard alone', async () => {
+  open('1.1.1')
+  await userEvent.click(entry('S1', 1))
+  await userEvent.keyboard('{ArrowDown}{ArrowRight}22')
+  expect(location.hash).toBe('#/board/1.122.1')
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Add an entry to S2' }))
+  await userEvent.keyboard('{Tab}{Enter}')
+  expect(location.hash).toBe('#/board/1.122.1d')
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'S3 is down' }))
 })

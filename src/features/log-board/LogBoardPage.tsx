@@ -27,6 +27,7 @@ import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { useOpenScenarioWithAutoplay } from '#ui/tour/use-open-in-simulator.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
@@ -35,13 +36,16 @@ import { withLogBoardServerCount } from './edits.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 import { useLogAnalysis, useLogBoardEditor, usePasteLogs } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
-import { LogDiagramExport } from './LogDiagramExport.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
 import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
 import '#ui/components/field.css'
-import '#ui/course/log-grid.css'
 import './log-board.css'
+
+/** It brings the outlines of the fonts with it. */
+const LogDiagramExport = lazyComponent(() =>
+  import('./LogDiagramExport.tsx').then((module) => module.LogDiagramExport),
+)
 
 const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 

@@ -1,33 +1,62 @@
-import { useEffect, useState } from 'react'
+import { useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
-import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { ShapeList } from '#ui/cluster/logs/ShapeDrawing.tsx'
+import { StaticLogsDrawing } from '#ui/cluster/logs/StaticLogs.tsx'
 import { Button } from '#ui/components/Button.tsx'
-import FONT from '#ui/fonts/inter.woff2?url'
-import { rasterizeToPng, svgToDataUrl } from '#ui/images/svg-image.ts'
-import { type LogDiagramSvg, renderLogDiagramSvg } from './board-image.ts'
+import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
+import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
+import { loadExportFonts } from '#ui/images/svg-text.ts'
+import { layOutBoardImage } from './board-image.ts'
+import { CommitSwatch } from './CommitSwatch.tsx'
 import type { AnalyzedLogs } from './worker/protocol.ts'
+import '#ui/images/black-theme.css'
+
+const MARGIN_PX = 16
+/** PNG pixels per SVG unit, high enough for printing. */
+const PNG_SCALE = 2
 
 /** Previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
 export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }) {
-  const [font, setFont] = useState<string | null>(null)
+  const preview = useRef<HTMLDivElement>(null)
   const [colored, setColored] = useState(true)
   const [solved, setSolved] = useState(false)
-  useEffect(() => {
-    loadFontAsBase64().then(setFont, notifyChunkLoadError)
-  }, [])
-  const image =
-    font === null || analysis === null
-      ? null
-      : renderLogDiagramSvg(analysis.board, { colored, solution: solved ? analysis.result : null, font })
+  const image = analysis === null ? null : layOutBoardImage(analysis, solved)
   const save = async (saveAs: typeof saveAsPng) => {
-    if (image === null) return
-    await saveAs(image).catch(() => showToast(t('The PNG could not be created. Try SVG instead.'), 'bad'))
+    await loadExportFonts()
+    const drawing = preview.current?.firstElementChild
+    if (image === null || !drawing) return
+    const file = toSvgImage(
+      [`<g transform="translate(${MARGIN_PX} ${MARGIN_PX})">${serializeSvgElement(drawing)}</g>`],
+      {
+        width: image.width + 2 * MARGIN_PX,
+        height: image.height + 2 * MARGIN_PX,
+        title: t('Logs of {count, plural, one {# server} other {# servers}}', { count: image.rows.length }),
+      },
+    )
+    await saveAs(file)
   }
   return (
     <section className="board-sheet" aria-label={t('Export image')}>
       {image !== null && (
-        <img className="board-image" src={svgToDataUrl(image.svg)} alt={t('Preview of the exported image')} />
+        <div
+          className="board-image"
+          role="img"
+          aria-label={t('Preview of the exported image')}
+          data-theme={colored ? 'light' : 'black'}
+          translate="no"
+          ref={preview}
+        >
+          <StaticLogsDrawing scene={image}>
+            <ShapeList shapes={image.texts} minFontSize={image.minFontSize} />
+            {image.swatches.map(({ status, x, y }) => (
+              <g key={status} transform={`translate(${x} ${y})`}>
+                <CommitSwatch status={status} />
+              </g>
+            ))}
+          </StaticLogsDrawing>
+        </div>
       )}
       <label className="board-choice">
         <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> {t('Include answers')}
@@ -37,7 +66,7 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         {t('Black and white')}
       </label>
       <span className="board-actions">
-        <Button disabled={image === null} onClick={() => image && saveAsSvg(image)}>
+        <Button disabled={image === null} onClick={() => void save(saveAsSvg)}>
           {t('Save as SVG')}
         </Button>
         <Button disabled={image === null} onClick={() => void save(saveAsPng)}>
@@ -48,15 +77,12 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
   )
 }
 
-async function loadFontAsBase64(): Promise<string> {
-  const bytes = new Uint8Array(await (await fetch(FONT)).arrayBuffer())
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
+const saveAsSvg = async ({ svg }: SvgImage): Promise<void> => downloadFile('logs.svg', svg, 'image/svg+xml')
+
+async function saveAsPng(image: SvgImage): Promise<void> {
+  try {
+    downloadFile('logs.png', await rasterizeToPng(image, PNG_SCALE), 'image/png')
+  } catch {
+    showToast(t('The PNG could not be created. Try SVG instead.'), 'bad')
+  }
 }
-
-const saveAsSvg = ({ svg }: LogDiagramSvg): void => downloadFile('logs.svg', svg, 'image/svg+xml')
-
-/** PNG pixels per SVG unit, high enough for printing. */
-const PNG_SCALE = 3
-
-const saveAsPng = async (image: LogDiagramSvg): Promise<void> =>
-  downloadFile('logs.png', await rasterizeToPng(image, PNG_SCALE), 'image/png')

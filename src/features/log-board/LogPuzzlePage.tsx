@@ -12,7 +12,6 @@ import {
   LOG_BOARD_URL_FRAGMENT,
   puzzleUrlFragment,
 } from '#services/routing/routes.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
@@ -76,8 +75,6 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
     if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
   const next = LOG_PUZZLES[number]
-  const rejectEdit = () =>
-    showToast(t('A puzzle’s logs cannot be edited. To change them, open them on the log board.'))
   return (
     <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
       <section className="board-logs" aria-label={t('Logs')}>
@@ -85,8 +82,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           board={board}
           analysis={reasons === null ? null : analysis}
           selected={cell}
-          onSelect={reasons === null ? () => undefined : setActiveCell}
-          onChange={rejectEdit}
+          onSelect={reasons === null ? undefined : setActiveCell}
         />
         <p className="board-hint">
           {joinSentences(

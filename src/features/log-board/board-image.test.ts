@@ -1,41 +1,50 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { LIGHT_THEME_TERM_COLORS, renderLogDiagramSvg } from './board-image.ts'
+import { boxesOverlap } from '#ui/cluster/scene/geometry.ts'
+import { type BoardImage, layOutBoardImage } from './board-image.ts'
 import { analyzeLogBoard } from './model/analyze.ts'
 import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
 
-const font = 'AAAA'
+const FIGURE_8 = '124.12.12.1.13d'
+/** S1 and S2 agree at index 3, but not at index 2. */
+const UNREACHABLE = '113.123.1'
 
-function figure8() {
-  const decoded = decodeClusterLogsFromUrl('124.12.12.1.13d')
+function layOut(logs: string, hasAnswers: boolean): BoardImage {
+  const decoded = decodeClusterLogsFromUrl(logs)
   if (!decoded.ok) throw new Error(decoded.sentence)
-  return { board: decoded.board, solution: analyzeLogBoard(decoded.board) }
+  return layOutBoardImage({ board: decoded.board, result: analyzeLogBoard(decoded.board) }, hasAnswers)
 }
 
-test("the image uses the light theme's term colors", () => {
-  const css = readFileSync('src/app/tokens.css', 'utf8')
-  const light = LIGHT_THEME_TERM_COLORS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
-  expect(LIGHT_THEME_TERM_COLORS).toEqual(light)
+const listEntries = ({ rows }: BoardImage) => rows.flatMap(({ log }) => log.entries)
+
+test('an image shows each name and term', () => {
+  const words = layOut(FIGURE_8, false).rows.flatMap(({ name, log }) => [
+    name,
+    ...(log.notes ?? []),
+    ...log.entries.map(({ term }) => term),
+  ])
+  expect(words.join(' ')).toBe('S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
 })
 
-test('an image without the solution reveals no answers', () => {
-  const { svg } = renderLogDiagramSvg(figure8().board, { colored: true, solution: null, font })
-  expect(
-    svg
-      .match(/<text[^>]*>[^<]*/g)
-      ?.map((text) => text.replace(/.*>/, ''))
-      .join(' '),
-  ).toBe('1 2 3 S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
-  expect(svg).not.toMatch(/fill-opacity="1"|<path/)
+test.for([FIGURE_8, UNREACHABLE])('an image of %s without the answers reveals none', (logs) => {
+  const image = layOut(logs, false)
+  expect(listEntries(image).filter(({ look, outline }) => look !== 'stored' || outline)).toEqual([])
+  expect([...image.texts, ...image.swatches]).toEqual([])
 })
 
-test('a monochrome image with the solution shows who can win', () => {
-  const { board, solution } = figure8()
-  const { svg } = renderLogDiagramSvg(board, { colored: false, solution, font })
-  expect(svg).toContain(
+test('an image with the answers shows who can win, and what may be committed', () => {
+  const image = layOut(FIGURE_8, true)
+  const texts = image.texts.map(({ text }) => text)
+  expect(texts).toContain(
     `${sourceText('boardWins', { server: 'S1' })} ${sourceText('boardVoters', { voters: 'S2, S3 and S4', count: 3 })}`,
   )
-  expect(svg).toContain('not committed')
-  expect(LIGHT_THEME_TERM_COLORS.filter((color) => svg.includes(color))).toEqual([])
+  expect(texts).toContain('not committed')
+  expect(image.rows[0]?.log.entries.map(({ look }) => look)).toEqual(['possible', 'stored', 'stored'])
+})
+
+test.for([FIGURE_8, UNREACHABLE])('nothing in the image of %s is cut off or covered', (logs) => {
+  const { rows, texts, width, height } = layOut(logs, true)
+  const boxes = [...rows.flatMap(({ cells }) => cells), ...texts].map(({ box }) => box)
+  expect(boxes.filter((box) => box.x + box.width > width || box.y + box.height > height)).toEqual([])
+  expect(boxes.filter((a) => boxes.some((b) => a !== b && boxesOverlap(a, b)))).toEqual([])
 })

@@ -129,3 +129,16 @@ test('edits never reach the entries before the first index', () => {
     parseClusterLogs('index 10; 2; -; -'),
   )
 })
+
+test('where nothing can be appended, the arrow keys stay on entries', () => {
+  const board = [[1, 1], [], [1]].map((log) => ({
+    log: log.map(term),
+    currentTerm: null,
+    votedFor: null,
+    up: true,
+  }))
+  const move = (key: string) =>
+    applyLogGridKeyPress(key, board, { server: serverId(1), index: 2 }, { canAppend: false })?.cell
+  expect(move('ArrowRight')).toEqual({ server: 1, index: 2 })
+  expect(move('ArrowDown')).toEqual({ server: 3, index: 1 })
+})

@@ -147,12 +147,13 @@ export function withLogBoardServerCount(board: LogBoardState, servers: number): 
 
 /**
  * Returns the logs and the selection after `key` is pressed on a log grid cell, or `null` if the key is
- * ignored.
+ * ignored. With `canAppend`, the cell after a log's last entry can be selected too.
  */
 export function applyLogGridKeyPress(
   key: string,
   board: LogBoardState,
   cell: LogBoardCell,
+  { canAppend = true } = {},
 ): { board: LogBoardState; cell: LogBoardCell } | null {
   const { server, index } = cell
   const log = board[server - 1]?.log ?? []
@@ -170,7 +171,7 @@ export function applyLogGridKeyPress(
     const isBack = key === 'Backspace' && index > getLogBoardNumbering(board).hidden + 1
     return { board: withoutLogBoardEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
   }
-  const moved = cellAfterKey(key, board, cell)
+  const moved = cellAfterKey(key, board, cell, canAppend)
   return moved === null ? null : { board, cell: moved }
 }
 
@@ -178,15 +179,16 @@ function cellAfterKey(
   key: string,
   board: LogBoardState,
   { server, index }: LogBoardCell,
+  canAppend: boolean,
 ): LogBoardCell | null {
-  // The "append" cell after the last entry is selectable too.
+  const first = getLogBoardNumbering(board).hidden + 1
   const clampedCell = (row: number, column: number): LogBoardCell | null => {
     const log = board[row - 1]?.log
     if (log === undefined) return null
-    return {
-      server: serverId(row),
-      index: Math.max(getLogBoardNumbering(board).hidden + 1, Math.min(column, log.length + 1)),
-    }
+    const last = canAppend ? log.length + 1 : log.length
+    // A row without cells is skipped.
+    if (last < first) return row === server ? null : clampedCell(row + Math.sign(row - server), column)
+    return { server: serverId(row), index: Math.max(first, Math.min(column, last)) }
   }
   switch (key) {
     case 'ArrowLeft':

@@ -1,8 +1,26 @@
+import { escapeXml, formatSvgColorAttributes } from './svg-attributes.ts'
+
 /** A standalone SVG document and its size in pixels. */
 export interface SvgImage {
   readonly svg: string
   readonly width: number
   readonly height: number
+}
+
+/** Wraps SVG markup in a standalone document. `background` is a CSS color. An empty title is left out. */
+export function toSvgImage(
+  parts: readonly string[],
+  options: Omit<SvgImage, 'svg'> & { readonly title: string; readonly background?: string },
+): SvgImage {
+  const { width, height, title, background = '#fff' } = options
+  const svg = [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
+    title === '' ? '' : `<title>${escapeXml(title)}</title>`,
+    `<rect width="${width}" height="${height}"${formatSvgColorAttributes('fill', background)}/>`,
+    ...parts,
+    '</svg>',
+  ].join('\n')
+  return { svg, width, height }
 }
 
 /** Encodes SVG markup as a `data:` URL. The content security policy does not allow `blob:` images. */

@@ -7,8 +7,7 @@ import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/n
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { formatInteger } from '#ui/components/format.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
-import { escapeXml } from '#ui/images/svg-attributes.ts'
-import { rasterizeToPng, type SvgImage } from '#ui/images/svg-image.ts'
+import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
 import { serializeExperiment } from '../model/experiment-file.ts'
 import { PlotDrawing, SeriesSymbol, seriesColor } from '../plot/PlotDrawing.tsx'
@@ -66,14 +65,10 @@ function renderFigure(results: ExperimentResults): SvgImage {
   try {
     flushSync(() => root.render(<Figure results={results} />))
     const height = HEADING_HEIGHT_PX + PLOT_HEIGHT_PX + (results.measurements.length + 2) * ROW_HEIGHT_PX
-    const svg = [
-      `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH_PX}" height="${height}" viewBox="0 0 ${WIDTH_PX} ${height}">`,
-      `<title>${escapeXml(getExperimentTitle(results.definition))}</title>`,
-      `<rect width="${WIDTH_PX}" height="${height}" fill="#fff"/>`,
-      ...[...container.children].map((child) => serializeSvgElement(child)),
-      '</svg>',
-    ].join('\n')
-    return { svg, width: WIDTH_PX, height }
+    return toSvgImage(
+      [...container.children].map((child) => serializeSvgElement(child)),
+      { width: WIDTH_PX, height, title: getExperimentTitle(results.definition) },
+    )
   } finally {
     root.unmount()
     container.remove()

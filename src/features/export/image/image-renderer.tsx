@@ -12,11 +12,10 @@ import { RingDrawing } from '#ui/cluster/stage/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
 import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
-import { escapeXml, formatSvgColorAttributes } from '#ui/images/svg-attributes.ts'
-import { rasterizeToPng, type SvgImage } from '#ui/images/svg-image.ts'
+import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
 import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt } from './timeline-image.ts'
 import '#ui/images/offscreen.css'
-import './image-renderer.css'
+import '#ui/images/black-theme.css'
 
 /** The views that an exported image can include, in layout order. */
 export const EXPORT_IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
@@ -82,24 +81,14 @@ export class ImageRenderer {
     { title = '', view }: { readonly title?: string; readonly view?: TimelineViewport },
   ): SvgImage {
     flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} run={this.run} />))
-    const background = formatSvgColorAttributes(
-      'fill',
-      getComputedStyle(this.container).getPropertyValue('--bg'),
-    )
+    const background = getComputedStyle(this.container).getPropertyValue('--bg')
     const groups = boxes.map((box, i) => {
       const drawing = this.container.children[i]
       const inside =
         drawing === undefined ? this.drawTimeline(box, moment, view) : serializeSvgElement(drawing)
       return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
     })
-    const svg = [
-      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
-      title === '' ? '' : `<title>${escapeXml(title)}</title>`,
-      `<rect width="${width}" height="${height}"${background}/>`,
-      ...groups,
-      '</svg>',
-    ].join('\n')
-    return { svg, width, height }
+    return toSvgImage(groups, { width, height, title, background })
   }
 
   private drawTimeline(

@@ -1,4 +1,4 @@
-import { type ComponentProps, useRef } from 'react'
+import { type ComponentProps, type ReactNode, useRef } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -128,7 +128,7 @@ function describeEntry({
 }
 
 /** Draws a scene as a plain SVG, which `serializeSvgElement` can export. Screen readers skip it. */
-export function StaticLogsDrawing({ scene }: { readonly scene: StaticLogsScene }) {
+export function StaticLogsDrawing({ scene, children }: { scene: StaticLogsScene; children?: ReactNode }) {
   const { width, height, minFontSize, indexes, rows } = scene
   return (
     <svg
@@ -143,6 +143,7 @@ export function StaticLogsDrawing({ scene }: { readonly scene: StaticLogsScene }
       {rows.map(({ cells }, row) =>
         cells.map((cell) => <Cell key={`${row} ${cell.entry.index}`} {...cell} scene={scene} />),
       )}
+      {children}
     </svg>
   )
 }

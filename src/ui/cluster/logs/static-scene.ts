@@ -12,7 +12,7 @@ export interface StaticEntry {
   readonly index: number
   /** 0 if it is unknown, which is drawn as a gray question mark. */
   readonly term: number
-  /** The default is `stored`. An empty place is `expected`. */
+  /** The default is `stored`. An empty place is `expected`, and shows only its label. */
   readonly look?: EntryLook
   /** The command, such as `x←3`. */
   readonly label?: string | undefined
@@ -47,14 +47,16 @@ export const entriesOfTerms = (
 
 /** The room for the logs. */
 export interface StaticLogsOptions {
-  /** The scene is wider than this only if its entries would otherwise be too small to read or touch. */
+  /** The scene is wider than this only if its entries would otherwise be too small to read or touch. It may be `Infinity`. */
   readonly width: number
   /** The rows shrink to fit this height, as far as they stay readable. */
   readonly maxHeight?: number | undefined
   /** The default is 12. */
   readonly minFontSize?: number | undefined
-  /** Sizes the cells as if there were at least this many columns, so that they stay put while a log is edited. */
+  /** Sizes the cells as if there were at least this many columns. */
   readonly minColumns?: number | undefined
+  /** The smallest width and height of a cell. The default is a little more than WCAG 2.2 asks of a target. */
+  readonly minCellSize?: number | undefined
 }
 
 /** Where a log and its entries are. */
@@ -81,15 +83,15 @@ export interface StaticLogsScene {
 
 /** Leaves room for outlines and focus rings. */
 const MARGIN_PX = 6
-/** A cell is at least as large as WCAG 2.2 asks of a pointer's target, with some to spare. */
-const MIN_CELL_PX = 30
 /** The width that the font size is proportional to, in ems. */
 const WIDTH_EM = 38
 const MAX_FONT_SIZE_PX = 20
-const NAME_EM = { fontSize: 1.15, maxWidth: 7, gap: 0.8 } as const
+const NAME_EM = { fontSize: 1.15, minWidth: 2.4, gap: 0.8 } as const
+/** The largest fraction of the width that a name may take. */
+const MAX_NAME_SHARE = 0.3
 const HEADER_HEIGHT_EM = 1.6
-/** The largest cells, with and without commands. */
-const MAX_CELL_EM = { labeledWidth: 5.2, width: 3.4, height: 3.2 } as const
+/** The largest cells, with and without commands. They grow only if the smallest font size demands it. */
+const MAX_CELL_PX = { labeledWidth: 100, width: 62, height: 58 } as const
 const CELL_GAP_EM = 0.4
 const ROW_GAP_EM = 0.6
 /** The columns that a snapshot takes, if its index allows. */
@@ -100,13 +102,13 @@ export function buildStaticLogsScene(
   logs: readonly StaticLog[],
   options: StaticLogsOptions,
 ): StaticLogsScene {
-  const { width, maxHeight = Infinity, minFontSize = 12, minColumns = 1 } = options
+  const { width, maxHeight = Infinity, minFontSize = 12, minColumns = 1, minCellSize = 28 } = options
   const fontSize = clamp(width / WIDTH_EM, minFontSize + 2, MAX_FONT_SIZE_PX)
   const nameFontSize = NAME_EM.fontSize * fontSize
   const noteFontSize = Math.max(minFontSize, 0.75 * fontSize)
-  const names = logs.map(({ name }) => truncateLabel(name, nameFontSize, NAME_EM.maxWidth * nameFontSize))
+  const names = logs.map(({ name }) => truncateLabel(name, nameFontSize, MAX_NAME_SHARE * width))
   const nameWidth = Math.max(
-    0,
+    NAME_EM.minWidth * fontSize,
     ...logs.flatMap(({ leaderTerm, notes = [] }, i) => [
       (estimateLabelWidth(names[i] ?? '', 1) + (leaderTerm === undefined ? 0 : CROWN_WIDTH_EM)) *
         nameFontSize,
@@ -117,13 +119,14 @@ export function buildStaticLogsScene(
 
   const entries = logs.flatMap((log) => log.entries)
   const indexes = listIndexes(entries)
-  const hasLabels = entries.some(({ label = '' }) => label !== '')
+  const hasLabels = entries.some(({ label = '', look }) => label !== '' && look !== 'expected')
+  const scale = Math.max(1, fontSize / MAX_FONT_SIZE_PX)
   const gap = CELL_GAP_EM * fontSize
   const texts = [`${indexes.at(-1) ?? ''}`, ...entries.flatMap(({ term, label = '' }) => [`${term}?`, label])]
-  const minWidth = Math.max(MIN_CELL_PX, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
+  const minWidth = Math.max(minCellSize, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
   const pitch = choosePitch(width - left - MARGIN_PX + gap, Math.max(minColumns, indexes.length), {
     min: minWidth + gap,
-    max: (hasLabels ? MAX_CELL_EM.labeledWidth : MAX_CELL_EM.width) * fontSize + gap,
+    max: (hasLabels ? MAX_CELL_PX.labeledWidth : MAX_CELL_PX.width) * scale + gap,
   })
   const cellWidth = pitch - gap
   const columnX = (index: number) => left + (index - (indexes[0] ?? 1)) * pitch
@@ -131,9 +134,9 @@ export function buildStaticLogsScene(
   const top = indexes.length === 0 ? MARGIN_PX : HEADER_HEIGHT_EM * fontSize
   const rowGap = ROW_GAP_EM * fontSize
   // A command is written below its term.
-  const minHeight = Math.max(MIN_CELL_PX, hasLabels ? 2 * minFontSize + 11 : 1.5 * minFontSize)
+  const minHeight = Math.max(minCellSize, hasLabels ? 2 * minFontSize + 11 : 1.5 * minFontSize)
   const fittingHeight = (maxHeight - top - MARGIN_PX + rowGap) / logs.length - rowGap
-  const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_EM.height * fontSize)
+  const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_PX.height * scale)
   let y = top
   const rows = logs.map((log, i): StaticRow => {
     const textHeight = nameFontSize + (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize

@@ -8,12 +8,14 @@ import './scene.css'
  * - `command`: a client's command, which has no term until a leader appends it
  * - `stored`: in a log or a message, and not known to be committed (tinted)
  * - `committed`: known to be committed (solid)
+ * - `possible`: committed in some of the runs that lead to these logs (tinted, with a solid corner)
  * - `unwritten`: only in memory, waiting for the disk (hollow)
  * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if that fits)
- * - `expected`: the empty place that an entry is heading for (dotted)
+ * - `expected`: the empty place that an entry is heading for (dotted, with no term)
  * - `erased`: removed from a log (struck through)
  */
-export type EntryLook = 'command' | 'stored' | 'committed' | 'unwritten' | 'probe' | 'expected' | 'erased'
+export type EntryLook =
+  'command' | 'stored' | 'committed' | 'possible' | 'unwritten' | 'probe' | 'expected' | 'erased'
 
 interface Props {
   readonly look: EntryLook
@@ -35,11 +37,17 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
     <g className={`scene-entry ${look}`} style={look === 'command' ? undefined : { color: termColor(term) }}>
       {look !== 'committed' && <rect className="entry-base" width={width} height={height} rx={rx} />}
       <rect className="entry-face" width={width} height={height} rx={rx} />
+      {look === 'possible' && (
+        <path className="entry-corner" d={cornerPath(0.45 * Math.min(width, height), rx)} />
+      )}
       {look === 'erased' && <path className="entry-strike" d={`M3 ${height - 3}L${width - 3} 3`} />}
-      {look !== 'expected' && <EntryText {...props} />}
+      <EntryText {...props} />
     </g>
   )
 })
+
+const cornerPath = (size: number, radius: number) =>
+  `M0 ${size}V${radius}A${radius} ${radius} 0 0 1 ${radius} 0H${size}z`
 
 /** A command is not shortened to less than this width, in ems, below or beside the term. */
 const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
@@ -47,8 +55,10 @@ const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 function EntryText(props: Props) {
   const { look, term, label, width, height, minFontSize } = props
   const termText = look === 'probe' && term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)
-  if (look === 'command')
-    return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
+  if (look === 'command' || look === 'expected')
+    return label === '' ? null : (
+      <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
+    )
   if (look === 'probe') {
     const fits = label !== '' && estimateLabelWidth(label, minFontSize) <= width - 8
     return <CenteredText {...props} text={fits ? label : termText} margin={fits ? 4 : 2} />

@@ -31,6 +31,9 @@ export const COMMIT_STATUS_LABELS: Readonly<Record<CommitStatus, string>> = {
   no: t('not committed'),
 }
 
+/** The commit statuses, in the order of a legend. */
+export const COMMIT_STATUSES: readonly CommitStatus[] = ['yes', 'maybe', 'no']
+
 /** Replaces the names `S1`, `S2` and so on in a sentence with the labels that the board gives its servers. */
 export const withServerLabels = (text: string, board: LogBoardState): string =>
   text.replace(/\bS(\d)\b/g, (_, id) => getServerLabel(board, Number(id)))
