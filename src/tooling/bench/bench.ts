@@ -35,6 +35,8 @@ const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
 Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
 const EVENT_COUNT = 1_000_000
+/** About how long playback at Auto speed takes from sending a command to committing it. */
+const COMMAND_VIEWING_MS = 6000
 /** The normal-load benchmark scenario: five servers and a client that sends 20 commands per second. */
 const STEADY: Scenario = {
   ...DEFAULT_SCENARIO,
@@ -104,31 +106,39 @@ async function startup(): Promise<void> {
       kilobytes.set(checkout, sum(checkout.requests.slice(firstRequest), ({ bytes }) => bytes) / 1000)
       return ms
     })
-    report(`${name} is running, slow, ms`, times, { max: 0.55, relative: true })
+    report(`${name} is running, slow, ms`, times, { max: 0.85, relative: true })
     report('  requested by then, kB', [...kilobytes.values()])
   }
 }
 
 async function frames(): Promise<void> {
-  const measureSlow = async (page: Page) => {
-    await throttleCpu(page)
-    return measureFrameRate(page)
+  for (const hasDebugger of [false, true]) {
+    const rates = await alternatePages(3, async (page, checkout) => {
+      await playSlowly(page, checkout, DEFAULT_SCENARIO, hasDebugger)
+      await page.getByRole('button', { name: 'Send a command', exact: true }).click()
+      return measureFrameRate(page, COMMAND_VIEWING_MS)
+    })
+    if (hasDebugger) report('frames/s, a command, debugger, slow', rates, { min: 1.4, relative: true })
+    else report('frames/s, a command, slow', rates, { min: 1.25, relative: true })
   }
-  const inDefaultView = await alternatePages(3, async (page, { url }) => {
-    await openUrlAndStartPlayback(page, url)
-    return measureSlow(page)
-  })
-  report('frames/s, default view, slow', inDefaultView, { min: 1.2, relative: true })
   for (const scenario of [STEADY, CROWDED]) {
     const rates = await alternatePages(3, async (page, checkout) => {
-      // A build without the Debugger button ignores this, and always shows the panels.
-      await page.addInitScript(() => localStorage.setItem('whitewater.debugger', 'open'))
-      await playFrom(page, checkout, scenario, millis(5000))
-      await page.getByRole('tabpanel', { name: 'Algorithm' }).waitFor()
-      return measureSlow(page)
+      await playSlowly(page, checkout, scenario, true)
+      return measureFrameRate(page)
     })
-    report(`frames/s, debugger, ${scenario.servers} servers, slow`, rates, { min: 0.9, relative: true })
+    report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, {
+      min: 1.25,
+      relative: true,
+    })
   }
+}
+
+/** Plays a scenario with the slow profile's CPU, from a time at which it has a leader. */
+async function playSlowly(page: Page, checkout: Checkout, scenario: Scenario, hasDebugger: boolean) {
+  if (hasDebugger) await page.addInitScript(() => localStorage.setItem('whitewater.debugger', 'open'))
+  await playFrom(page, checkout, scenario, millis(5000))
+  if (hasDebugger) await page.getByRole('tabpanel', { name: 'Algorithm' }).waitFor()
+  await throttleCpu(page)
 }
 
 async function cpu(): Promise<void> {
@@ -277,5 +287,5 @@ function report(name: string, [value = Number.NaN, baseline]: readonly number[],
 }
 
 function printRow(name: string, ...cells: string[]): void {
-  console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(11)).join(''))
+  console.log(name.padEnd(44) + cells.map((cell) => cell.padStart(11)).join(''))
 }

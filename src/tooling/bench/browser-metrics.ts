@@ -80,15 +80,15 @@ export async function openUrlAndStartPlayback(page: Page, url: string, atMs = 0)
   await sleep(WARM_UP_MS)
 }
 
-/** Animation frames per second on the main thread. */
-export function measureFrameRate(page: Page): Promise<number> {
+/** Animation frames per second on the main thread, over the next `sampleMs`. */
+export function measureFrameRate(page: Page, sampleMs = SAMPLE_MS): Promise<number> {
   return page.evaluate(async (durationMs) => {
     const start = await new Promise(requestAnimationFrame)
     for (let frames = 1; ; frames++) {
       const elapsed = (await new Promise(requestAnimationFrame)) - start
       if (elapsed >= durationMs) return (1000 * frames) / elapsed
     }
-  }, SAMPLE_MS)
+  }, sampleMs)
 }
 
 /**
