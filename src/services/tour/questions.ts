@@ -104,7 +104,7 @@ async function revealAnswer(run: Run): Promise<void> {
 export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
   if (tour.attempt?.phase === 'showing') {
-    run.player.skipAnimatedSeek()
+    run.player.jumpToDestination()
     getTourStore(run).setState({ attempt: { ...tour.attempt, phase: 'shown' } })
     return true
   }

@@ -28,14 +28,29 @@ interface PlayerHost {
   frameAt(position: Position, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
 }
 
-/** Playback by the schedule toward a fixed position, where it pauses. */
-interface AnimatedSeek {
+/** A `playTo` call that has not resolved yet. */
+interface Destination {
   readonly position: Position
-  readonly playsOn?: boolean
-  /** Where the position lies, and how much faster than Auto to play there. `null` until it has been simulated. */
-  plan: { readonly at: number; readonly events: number; readonly speedup: number } | null
+  /** Whether ordinary playback takes over on arrival, instead of a pause. */
+  readonly playsOn: boolean
   readonly resolve: () => void
 }
+
+/** What moves a player while its run is playing. */
+type PlayerMode =
+  /** Ordinary playback, which stops at breakpoints, at violations and at the end of the run. */
+  | { readonly kind: 'ordinary' }
+  /** Playback waits until a destination has been simulated. */
+  | { readonly kind: 'planning'; readonly destination: Destination }
+  /** Playback heads for a destination that lies at `end`, `speedup` times as fast as usual. */
+  | {
+      readonly kind: 'approaching'
+      readonly destination: Destination
+      readonly end: Pick<Frame, 'at' | 'events'>
+      readonly speedup: number
+    }
+  /** Another run's clock sets the time, even while paused, and handles all seeks. */
+  | { readonly kind: 'following'; readonly follower: SharedClockFollower }
 
 const WATCHDOG_INTERVAL_MS = 500
 /** The real time that a message would take to cross its link while the user points at it. */
@@ -46,15 +61,15 @@ const POINTED_CROSSING_MS = 10_000
  * pause, and drives the run's animations.
  */
 export class Player {
+  private mode: PlayerMode = { kind: 'ordinary' }
   private pointedMessage: InFlightMessage | null = null
+  /** The player of a compared run, which follows this one. */
+  private companion: Player | null = null
   private readonly playhead: Playhead
   private readonly clock: ViewingClock
-  private externalClock: SharedClockFollower | null = null
-  private companion: Player | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
   private readonly run: PlayerHost
-  private animatedSeek: AnimatedSeek | null = null
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
 
@@ -70,8 +85,8 @@ export class Player {
       playback: {
         isFollowing: () => this.isFollowing(),
         canPlayPastEnd: () => this.canPlayPastEnd(),
-        stopsAtBreakpoints: () => this.animatedSeek === null,
-        findStop: (frame, viewingMs) => this.findStop(frame, viewingMs),
+        isOrdinary: () => this.mode.kind === 'ordinary',
+        pauseAfterTransition: (frame) => this.pauseAfterTransition(frame),
       },
     })
     state.subscribe(({ playing }, before) => {
@@ -116,7 +131,7 @@ export class Player {
 
   stop(): void {
     this.stopLoop?.()
-    this.endAnimatedSeek()
+    this.dropDestination()
   }
 
   /**
@@ -142,13 +157,13 @@ export class Player {
 
   /** Lets an external clock set this player's time and handle all its seeks. */
   follow(clock: SharedPlaybackClock): void {
-    this.externalClock = new SharedClockFollower(clock)
+    this.mode = { kind: 'following', follower: new SharedClockFollower(clock) }
     this.now = clock.getTime().now
   }
 
   /** Whether an external clock sets the time. The displayed frame then lags behind a seek that has resolved. */
   isFollowing(): boolean {
-    return this.externalClock !== null
+    return this.mode.kind === 'following'
   }
 
   /**
@@ -186,33 +201,35 @@ export class Player {
 
   /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
   seek(position: Position): Promise<void> {
-    return this.queueSeek(
-      () => this.externalClock?.clock.seek(position) ?? this.playhead.requestPosition(position),
-    )
+    return this.queueSeek(() => this.requestPosition(position))
   }
 
   /** Like `seek`, but to a viewing time in milliseconds. Inside a hold, it shows the partial transition. */
   seekToViewingTime(viewingMs: number): Promise<void> {
     return this.queueSeek(() => {
       const ms = Math.max(0, viewingMs)
-      const position = toSeekPosition(this.schedule.pointAt(ms))
-      return this.externalClock?.clock.seek(position) ?? this.playhead.requestPosition(position, ms)
+      return this.requestPosition(toSeekPosition(this.schedule.pointAt(ms)), ms)
     })
   }
 
   private queueSeek(seek: () => Promise<void>): Promise<void> {
     return new Promise((resolve) =>
       this.run.afterQueuedActions(() => {
-        this.endAnimatedSeek()
+        this.dropDestination()
         this.companion?.finishTransition()
         resolve(seek())
       }),
     )
   }
 
+  private requestPosition(position: Position, viewingMs: number | null = null): Promise<void> {
+    if (this.mode.kind === 'following') return this.mode.follower.clock.seek(position)
+    return this.playhead.requestPosition(position, viewingMs)
+  }
+
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
   seekAfterLoad(position: Position): Promise<void> {
-    this.endAnimatedSeek()
+    this.dropDestination()
     return this.playhead.requestAfterLoad(position)
   }
 
@@ -221,50 +238,60 @@ export class Player {
    * Resolves on arrival, or when a seek or an edit interrupts it. It passes breakpoints and violations.
    */
   playTo(position: Position, options: PlayToOptions = {}): Promise<void> {
-    if (this.externalClock !== null) return this.externalClock.clock.playTo(position, options)
+    if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
     const { maxMs = Infinity, playsOn = false } = options
-    this.endAnimatedSeek()
+    this.dropDestination()
     return new Promise((resolve) => {
-      const seek: AnimatedSeek = { position, playsOn, plan: null, resolve }
-      this.animatedSeek = seek
+      const destination = { position, playsOn, resolve }
+      this.mode = { kind: 'planning', destination }
       this.state.setState({ playing: true })
-      void this.planAnimatedSeek(seek, maxMs)
+      void this.planApproach(destination, maxMs)
     })
   }
 
-  private async planAnimatedSeek(seek: AnimatedSeek, maxMs: number): Promise<void> {
-    const { position } = seek
+  private async planApproach(destination: Destination, maxMs: number): Promise<void> {
+    const { position } = destination
+    const isDropped = () => this.getDestination() !== destination
     await this.settled()
-    const end = await this.run.frameAt(position, this.playhead.window, () => this.animatedSeek !== seek)
-    if (this.animatedSeek !== seek) return
-    if (end === null) return this.finishAnimatedSeek(seek)
-    const target = { at: position.kind === 'time' ? position.at : end.at, events: end.events }
-    const durationMs = this.schedule.viewingTimeOf(target) - this.getViewingTime()
-    seek.plan = { ...target, speedup: Math.max(1, durationMs / maxMs) }
+    const frame = await this.run.frameAt(position, this.playhead.window, isDropped)
+    if (isDropped()) return
+    if (frame === null) return this.jumpToDestination()
+    const end = { at: position.kind === 'time' ? position.at : frame.at, events: frame.events }
+    const durationMs = this.schedule.viewingTimeOf(end) - this.getViewingTime()
+    this.mode = { kind: 'approaching', destination, end, speedup: Math.max(1, durationMs / maxMs) }
   }
 
-  /** Jumps to the position that `playTo` is playing toward, if there is one. */
-  skipAnimatedSeek(): void {
-    if (this.animatedSeek !== null) this.finishAnimatedSeek(this.animatedSeek)
+  private pauseAfterTransition({ at, events }: Frame): void {
+    const position = { kind: 'events', events } as const
+    const destination = { position, playsOn: false, resolve: () => undefined }
+    this.mode = { kind: 'approaching', destination, end: { at, events }, speedup: 1 }
   }
 
-  private finishAnimatedSeek({ position, playsOn, resolve }: AnimatedSeek): void {
-    if (playsOn) return this.endAnimatedSeek()
-    this.animatedSeek = null
+  private getDestination(): Destination | null {
+    return 'destination' in this.mode ? this.mode.destination : null
+  }
+
+  /** Ends `playTo` now, if it is under way: pauses at its position or, with `playsOn`, plays on from here. */
+  jumpToDestination(): void {
+    const destination = this.getDestination()
+    if (destination === null || destination.playsOn) return this.dropDestination()
+    this.mode = { kind: 'ordinary' }
     this.state.setState({ playing: false })
     this.companion?.finishTransition()
-    void this.playhead.requestPosition(position).then(resolve)
+    void this.playhead.requestPosition(destination.position).then(destination.resolve)
   }
 
-  private endAnimatedSeek(): void {
-    const { animatedSeek } = this
-    this.animatedSeek = null
-    animatedSeek?.resolve()
+  /** Resolves `playTo`, if it is under way, without moving. */
+  private dropDestination(): void {
+    const destination = this.getDestination()
+    if (destination === null) return
+    this.mode = { kind: 'ordinary' }
+    destination.resolve()
   }
 
-  /** Cancels the current seek, even an animated one. See `Playhead.cancelSeek`. */
+  /** Cancels the current seek or `playTo`. See `Playhead.cancelSeek`. */
   cancelSeek(): void {
-    this.endAnimatedSeek()
+    this.dropDestination()
     this.playhead.cancelSeek()
   }
 
@@ -301,15 +328,27 @@ export class Player {
   private tick(elapsedMs: number): void {
     const { playing, frame } = this.state.getState()
     if (frame === null) return
-    if (playing && this.externalClock === null) requestRedraw()
-    if (this.externalClock !== null) this.syncToClock(frame, this.externalClock)
-    else if (playing && this.playhead.isSettledAt(frame)) {
-      if (this.animatedSeek !== null) this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
-      else if (this.hasFinished(frame)) this.state.setState({ playing: false })
-      else this.advanceBySchedule(frame, elapsedMs)
+    if (this.mode.kind === 'following') this.syncToClock(frame, this.mode.follower)
+    else if (playing) {
+      requestRedraw()
+      if (this.playhead.isSettledAt(frame)) this.advance(frame, elapsedMs)
     }
     for (const listener of this.listeners)
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
+  }
+
+  private advance(frame: Frame, elapsedMs: number): void {
+    const { mode } = this
+    if (mode.kind === 'ordinary') {
+      if (this.hasFinished(frame)) this.state.setState({ playing: false })
+      else this.advanceBySchedule(frame, elapsedMs)
+    } else if (mode.kind === 'approaching') {
+      const stepMs = elapsedMs * mode.speedup
+      const remainingMs = this.schedule.viewingTimeOf(mode.end) - this.getViewingTime()
+      const isArriving = remainingMs <= stepMs * this.state.getState().autoRate
+      if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
+      else this.advanceBySchedule(frame, stepMs)
+    }
   }
 
   /** Whether the run has ended and its last transition has been shown. */
@@ -334,15 +373,6 @@ export class Player {
     if (step === null) return
     if ('now' in step) this.now = step.now
     else void this.playhead.requestPosition(step.position)
-  }
-
-  private advanceAnimatedSeek(frame: Frame, elapsedMs: number, seek: AnimatedSeek): void {
-    if (seek.plan === null) return
-    const stepMs = elapsedMs * seek.plan.speedup
-    const remainingMs = this.schedule.viewingTimeOf(seek.plan) - this.getViewingTime()
-    if (remainingMs <= stepMs * this.state.getState().autoRate || this.hasFinished(frame))
-      this.finishAnimatedSeek(seek)
-    else this.advanceBySchedule(frame, stepMs)
   }
 
   private advanceBySchedule(frame: Frame, elapsedMs: number): void {
@@ -370,31 +400,6 @@ export class Player {
   private lacksRecords(): boolean {
     const { frame, status } = this.state.getState()
     return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.events))
-  }
-
-  /** Returns the event count at which playback must pause on its way to a new frame, or `null` if it goes on. */
-  private findStop(frame: Frame, viewingMs: number | null): number | null {
-    const { at, events, breakpoint } = frame
-    const violation = this.findViolationStop(frame)
-    if (breakpoint) return violation ?? events
-    if (violation !== events || viewingMs === null || this.schedule.pointAt(viewingMs).transition === 1)
-      return violation
-    // A violation is shown happening first.
-    const plan = { at, events, speedup: 1 }
-    this.animatedSeek = { position: { kind: 'events', events }, plan, resolve: () => undefined }
-    return null
-  }
-
-  /**
-   * Finds the first safety violation that playback would pass on its way to a new frame.
-   * Returns the event count at which to pause, or `null` if there is no violation.
-   */
-  private findViolationStop({ events, safety }: Frame): number | null {
-    // An animated seek does not stop for violations.
-    if (this.animatedSeek !== null) return null
-    const from = this.state.getState().frame?.events ?? events
-    const first = safety.pauseEvents.find((event) => event >= from && event < events)
-    return first === undefined ? null : first + 1
   }
 }
 

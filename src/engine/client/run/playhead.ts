@@ -8,6 +8,7 @@ import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../s
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
+import { findPlaybackStop } from './playback-stop.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import type { RunState } from './state.ts'
 import type { ViewingClock } from './viewing-clock.ts'
@@ -16,9 +17,16 @@ import type { ViewingClock } from './viewing-clock.ts'
 interface PlaybackPolicy {
   isFollowing(): boolean
   canPlayPastEnd(): boolean
-  stopsAtBreakpoints(): boolean
-  /** Returns the event count at which playback must pause on its way to a new frame, or `null` if it goes on. */
-  findStop(frame: Frame, viewingMs: number | null): number | null
+  /** Whether playback has no destination, and so stops at breakpoints and violations. */
+  isOrdinary(): boolean
+  /** Makes playback pause once the transition into `frame` has run. */
+  pauseAfterTransition(frame: Frame): void
+}
+
+/** A position to display, and what asked for it: a seek, an edit or a new scenario, or ongoing playback. */
+interface PositionRequest {
+  readonly kind: 'seek' | 'load' | 'playback'
+  readonly position: Position
 }
 
 interface PlayheadOptions {
@@ -35,8 +43,8 @@ interface PlayheadOptions {
 export class Playhead {
   /** The displayed time in µs. It advances continuously between events. */
   now = 0
-  /** The most recently requested position; `null` once it is displayed. */
-  seekTarget: Position | null = null
+  /** The most recent request; `null` once it is displayed. */
+  private pending: PositionRequest | null = null
   client: SimulationWorkerClient | null = null
   /** The revision number of the scenario whose frames are displayed. */
   epoch = 0
@@ -46,10 +54,6 @@ export class Playhead {
    * facts.
    */
   private stale = false
-  /** The position that ongoing playback, as opposed to a seek, last asked the worker for. */
-  private playbackTarget: Position | null = null
-  /** The position that the last edit or newly loaded scenario opens at. */
-  private loadTarget: Position | null = null
   window: LogWindow = { first: 'head', columns: 10 }
   /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
@@ -69,6 +73,11 @@ export class Playhead {
     this.playback = playback
   }
 
+  /** The most recently requested position; `null` once it is displayed. */
+  get seekTarget(): Position | null {
+    return this.pending?.position ?? null
+  }
+
   /**
    * Connects the player to a worker. `epoch` is the scenario's revision number; frames of other revisions are
    * ignored.
@@ -85,24 +94,26 @@ export class Playhead {
    * @param viewingMs The viewing time that `position` is the schedule's best guess for, if any.
    */
   requestPosition(position: Position, viewingMs: number | null = null): Promise<void> {
-    if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
-    this.seekTarget = position
-    this.clock.requestedMs = viewingMs
-    this.pump()
-    return this.settled()
+    return this.request({ kind: 'seek', position }, viewingMs)
   }
 
   /** Seeks to the position that an edit or a newly loaded scenario opens at. */
   requestAfterLoad(position: Position): Promise<void> {
-    this.loadTarget = position
     if (this.playback.isFollowing()) this.clock.displayedMs = null
-    return this.requestPosition(position)
+    return this.request({ kind: 'load', position }, null)
   }
 
   /** Like `requestPosition`, for ongoing playback, which stops at breakpoints and violations. */
   requestForPlayback(position: Position, viewingMs: number): void {
-    this.playbackTarget = position
-    void this.requestPosition(position, viewingMs)
+    void this.request({ kind: 'playback', position }, viewingMs)
+  }
+
+  private request(request: PositionRequest, viewingMs: number | null): Promise<void> {
+    if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
+    this.pending = request
+    this.clock.requestedMs = viewingMs
+    this.pump()
+    return this.settled()
   }
 
   /**
@@ -117,7 +128,7 @@ export class Playhead {
       this.state.setState({ frame })
     }
     this.isCancelled = this.state.getState().frame !== null
-    this.seekTarget = null
+    this.pending = null
     this.notifySettled()
     // An intermediate frame of a seek comes without the surrounding records.
     this.stale = true
@@ -126,21 +137,20 @@ export class Playhead {
 
   /** Abandons the frame that playback last requested, so that pausing stays at the displayed time. */
   cancelPlaybackRequest(): void {
-    if (this.playbackTarget !== null && this.seekTarget === this.playbackTarget) {
-      this.seekTarget = null
-      this.notifySettled()
-    }
+    if (this.pending?.kind !== 'playback') return
+    this.pending = null
+    this.notifySettled()
   }
 
   /** Resolves when no seek is pending, or the worker has failed. */
   settled(): Promise<void> {
-    if (this.seekTarget === null || this.state.getState().status.kind === 'failed') return Promise.resolve()
+    if (this.pending === null || this.state.getState().status.kind === 'failed') return Promise.resolve()
     return new Promise((resolve) => this.settleCallbacks.push(resolve))
   }
 
   /** Whether a seek is under way. Playback and following another run's clock do not count. */
   isSeeking(): boolean {
-    return !this.playback.isFollowing() && this.seekTarget !== null && this.seekTarget !== this.playbackTarget
+    return !this.playback.isFollowing() && this.pending !== null && this.pending.kind !== 'playback'
   }
 
   /** Sets the range of log entries that frames include. */
@@ -159,7 +169,7 @@ export class Playhead {
 
   /** Whether `frame` belongs to the current scenario, and no other has been requested. */
   isSettledAt(frame: Frame): boolean {
-    return frame.epoch === this.epoch && this.seekTarget === null
+    return frame.epoch === this.epoch && this.pending === null
   }
 
   /** Returns the displayed position for drawing, or `null` before the first frame. */
@@ -195,17 +205,16 @@ export class Playhead {
 
   /** Requests and displays the frame that is wanted now, which may have changed during the wait for the lock. */
   private async fetchFrame(client: SimulationWorkerClient): Promise<void> {
-    const { seekTarget, window } = this
+    const { pending, window } = this
     const { frame, breakpoints: rules } = this.state.getState()
     const position = this.findPositionToFetch()
     this.busy = position !== null
     if (position === null) return
     this.isCancelled = false
     this.stale = false
-    // Only ordinary playback stops at breakpoints. Seeks, including animated ones, pass them.
-    const isPlayback = position === this.playbackTarget && this.playback.stopsAtBreakpoints()
+    const stopsAtBreakpoints = pending?.kind === 'playback' && this.playback.isOrdinary()
     const breakpoints =
-      isPlayback && frame !== null && rules.length > 0 ? { rules, from: frame.events } : undefined
+      stopsAtBreakpoints && frame !== null && rules.length > 0 ? { rules, from: frame.events } : undefined
     const onResponse = (response: Frame) => {
       if (this.client !== client) return
       if (!(response.time >= 0)) throw new Error('it has no time')
@@ -213,8 +222,8 @@ export class Playhead {
       // Records are sent only once, so apply them even if the frame is obsolete.
       this.records.applyDelta(response.recordDelta)
       requestRedraw()
-      if (response.epoch === this.epoch && !this.isCancelled) this.applyFrame(response, seekTarget)
-      if (this.seekTarget === null) this.notifySettled()
+      if (response.epoch === this.epoch && !this.isCancelled) this.applyFrame(response, pending)
+      if (this.pending === null) this.notifySettled()
       this.pump()
     }
     const onFailure = () => {
@@ -232,12 +241,12 @@ export class Playhead {
   }
 
   /**
-   * Displays a frame received from the worker. `requested` is the position that was asked for, or `null` if
-   * the current one was refreshed.
+   * Displays a frame received from the worker. `request` is what it answers, or `null` if the current
+   * position was refreshed.
    */
-  private applyFrame(frame: Frame, requested: Position | null): void {
+  private applyFrame(frame: Frame, request: PositionRequest | null): void {
     // After a cancelled seek, the worker may need several replies to return to the displayed time.
-    if (requested === null && !frame.reached) {
+    if (request === null && !frame.reached) {
       this.stale = true
       return
     }
@@ -246,33 +255,52 @@ export class Playhead {
     if (!frame.reached && this.isSeeking()) this.setUnfinishedFrame(frame)
     // The worker simulates forward from a saved state, which can lie well before the displayed one.
     if (!frame.reached && !this.isAheadOfDisplay(frame)) return
-    if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
-    const { schedule } = this.clock
-    const viewingMs = requested !== null && requested === this.seekTarget ? this.clock.requestedMs : null
-    if (viewingMs !== null && this.retryIfMissed(frame, schedule.pointAt(viewingMs))) return
-    const isPlayback = requested !== null && requested === this.playbackTarget
-    const pauseAt = isPlayback ? this.playback.findStop(frame, viewingMs) : null
-    if (pauseAt !== null) {
-      this.playbackTarget = null
-      this.state.setState({ playing: false })
-      if (pauseAt < frame.events || frame.time > frame.at) {
-        this.seekTarget = { kind: 'events', events: pauseAt }
-        this.clock.requestedMs = null
-        return
-      }
-    }
     // A refresh must not reset the clock, which may have advanced since the request.
-    if (viewingMs !== null && pauseAt === null) this.showPoint(frame, schedule.pointAt(viewingMs), viewingMs)
-    else if (requested !== null) {
-      this.now = pauseAt === null ? this.timeAt(frame, requested) : frame.at
-      this.resetViewingTime(frame, requested)
+    if (request === null) return this.display(frame)
+    if (request.kind === 'playback' && request !== this.pending) return
+    const viewingMs = request === this.pending ? this.clock.requestedMs : null
+    const point = viewingMs === null ? null : this.clock.schedule.pointAt(viewingMs)
+    if (point !== null && this.isMissed(frame, point, request.position)) {
+      this.pending = { ...request, position: toSeekPosition(point) }
+      return
     }
+    if (request.kind === 'playback') {
+      const stop = findPlaybackStop(frame, {
+        fromEvents: (this.state.getState().frame ?? frame).events,
+        isInTransition: point !== null && point.transition < 1,
+        stopsAtViolations: this.playback.isOrdinary(),
+      })
+      if (stop?.kind === 'atEvent') return this.pauseAt(stop.events, frame)
+      if (stop?.kind === 'afterTransition') this.playback.pauseAfterTransition(frame)
+    }
+    if (point !== null && viewingMs !== null) this.showPoint(frame, point, viewingMs)
+    else {
+      this.now = this.timeAt(frame, request.position)
+      this.resetViewingTime(frame, request)
+    }
+    this.display(frame)
+    // Long seeks and large record sets take several responses. A seek forward shows its progress.
+    if (request === this.pending && frame.reached) this.pending = null
+  }
+
+  /** Pauses playback just after a number of events. `frame` is displayed unless it lies beyond that. */
+  private pauseAt(events: number, frame: Frame): void {
+    const request: PositionRequest = { kind: 'seek', position: { kind: 'events', events } }
+    this.pending = request
+    this.clock.requestedMs = null
+    this.state.setState({ playing: false })
+    if (events < frame.events || frame.time > frame.at) return
+    this.now = frame.at
+    this.clock.displayedMs = null
+    this.display(frame)
+    if (request === this.pending) this.pending = null
+  }
+
+  private display(frame: Frame): void {
     const stop = frame.breakpoint && {
       ruleStop: { rule: frame.breakpoint, event: frame.events - 1, isBreakpoint: true },
     }
     this.state.setState({ frame, status: { kind: 'ready' }, ...stop })
-    // Long seeks and large record sets take several responses. A seek forward shows its progress.
-    if (requested === this.seekTarget && (frame.reached || pauseAt !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
@@ -288,32 +316,26 @@ export class Playhead {
   }
 
   /**
-   * Corrects the seek target if the records that came with a frame put its viewing time elsewhere, such as in the
-   * hold of an event on the way. Returns whether the frame must be dropped.
+   * Whether the frame that was fetched for `requested` is not the one at `point`. The records that came with it can
+   * put a viewing time elsewhere, such as in the hold of an event on the way.
    */
-  private retryIfMissed(frame: Frame, point: SchedulePoint): boolean {
-    const isComplete = frame.reached && !this.records.lacksFactsUpTo(frame.events)
-    const position = toSeekPosition(point)
-    const isHit = frame.breakpoint
-      ? !isFramePast(frame, point)
-      : isFrameAt(frame, point) || dequal(position, this.seekTarget)
-    if (isComplete && isHit) return false
-    if (this.seekTarget === this.playbackTarget) this.playbackTarget = position
-    this.seekTarget = position
-    return true
+  private isMissed(frame: Frame, point: SchedulePoint, requested: Position): boolean {
+    if (!frame.reached || this.records.lacksFactsUpTo(frame.events)) return true
+    if (frame.breakpoint) return isFramePast(frame, point)
+    return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
   }
 
   /** Sets the viewing time for a frame that was requested by position, just before it is displayed. */
-  private resetViewingTime(frame: Frame, requested: Position): void {
+  private resetViewingTime(frame: Frame, { kind }: PositionRequest): void {
     const { playing, frame: previous } = this.state.getState()
-    const isEdit = requested === this.loadTarget && frame.events !== previous?.events
+    const isEdit = kind === 'load' && frame.events !== previous?.events
     // What the user has just done skips the rest of any hold, but gets its own transition.
     if (playing && isEdit)
       this.clock.displayedMs = this.clock.schedule.viewingTimeOfEvent({
         event: frame.events - 1,
         at: frame.time,
       })
-    else if (!this.playback.isFollowing() || requested === this.loadTarget) this.clock.displayedMs = null
+    else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayedMs = null
   }
 
   /**
