@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { type LogIndex, logIndex, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -23,6 +23,8 @@ interface Props {
   readonly entries: readonly LogEntry[]
   /** The index of the last entry, which may come after those that are listed. */
   readonly lastIndex: number
+  /** Entries up to this index are solid. */
+  readonly commitIndex?: number
   /** Makes the edits, or `null` if the list is read-only. */
   readonly onReplace: ReplaceEntries | null
   /** Lets a command open the field that appends entries. */
@@ -35,7 +37,7 @@ interface Props {
  * The entries of a log or an AppendEntries, each with its index, term and command. If it is editable, it can also
  * be truncated at any entry and appended to.
  */
-export function EntryList({ entries, lastIndex, onReplace, field, children }: Props) {
+export function EntryList({ entries, lastIndex, commitIndex = 0, onReplace, field, children }: Props) {
   // A change restates all later entries, so it needs to know them.
   const isComplete = entries.at(-1)?.index === lastIndex
   const append: EditableValue | null = onReplace && {
@@ -53,6 +55,7 @@ export function EntryList({ entries, lastIndex, onReplace, field, children }: Pr
             <Entry
               key={entry.index}
               entry={entry}
+              isCommitted={entry.index <= commitIndex}
               onChange={
                 onReplace !== null && isComplete
                   ? (changed) =>
@@ -83,13 +86,14 @@ const APPEND_LABEL = t('Append…')
 
 interface EntryProps {
   readonly entry: LogEntry
+  readonly isCommitted: boolean
   readonly onChange: ((changed: EditedEntry) => string | null) | null
   readonly onTruncate: (() => string | null) | null
 }
 
-function Entry({ entry, onChange, onTruncate }: EntryProps) {
+function Entry({ entry, isCommitted, onChange, onTruncate }: EntryProps) {
   const { index, command } = entry
-  const shownTerm = <b style={{ color: termColor(entry.term) }}>{entry.term}</b>
+  const shownTerm = <b>{entry.term}</b>
   const shownCommand =
     command.kind === 'Configuration'
       ? formatCompactConfiguration(command.configuration)
@@ -102,7 +106,8 @@ function Entry({ entry, onChange, onTruncate }: EntryProps) {
     onTruncate && t(/* id: truncateFrom */ 'Delete entry {index} and all that follow it', { index })
   return (
     <li
-      style={{ borderColor: termColor(entry.term) }}
+      style={{ '--term': termColor(entry.term) } as CSSProperties}
+      data-committed={isCommitted || undefined}
       title={t('Entry {index}, from term {term}', { index, term: entry.term })}
     >
       <small>{index}</small>

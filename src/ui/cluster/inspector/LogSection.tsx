@@ -9,7 +9,7 @@ import { EntryList, type ReplaceEntries } from '../editing/EntryList.tsx'
 const RECENT_ENTRY_COUNT = 12
 
 /** Shows the end of the part of a server's log that the frame holds, which follows the scrolling of the logs. */
-export function LogSection({ server: { id, entries, lastIndex } }: { server: ServerViewModel }) {
+export function LogSection({ server: { id, entries, lastIndex, commitIndex } }: { server: ServerViewModel }) {
   const run = useRun()
   const canEdit = useCanEditState()
   const [showsAll, setShowsAll] = useState(false)
@@ -21,7 +21,13 @@ export function LogSection({ server: { id, entries, lastIndex } }: { server: Ser
       <h3>
         <span translate="no">log[]</span> <small>{t('the index, term and command of each entry')}</small>
       </h3>
-      <EntryList entries={shown} lastIndex={lastIndex} onReplace={canEdit ? replace : null} field="log">
+      <EntryList
+        entries={shown}
+        lastIndex={lastIndex}
+        commitIndex={commitIndex}
+        onReplace={canEdit ? replace : null}
+        field="log"
+      >
         {shown.length < entries.length ? (
           <button type="button" className="panel-link" onClick={() => setShowsAll(true)}>
             {t('Show earlier entries')}
