@@ -19,7 +19,7 @@ const listEntries = ({ rows }: BoardImage) => rows.flatMap(({ log }) => log.entr
 
 test('an image shows each name and term', () => {
   const words = layOut(FIGURE_8, false).rows.flatMap(({ name, log }) => [
-    name,
+    name.text,
     ...(log.notes ?? []),
     ...log.entries.map(({ term }) => term),
   ])

@@ -6,9 +6,7 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
 import type { Tour } from '#services/tour/tour.ts'
 import { ShapeList } from '../cluster/logs/ShapeDrawing.tsx'
-import { CROWN_SVG_PATH } from '../cluster/scene/geometry.ts'
 import { usePlaybackMoment } from '../cluster/scene/use-moment.ts'
-import { termColor } from '../components/format.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
@@ -60,21 +58,11 @@ export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
       {scene && (
         <svg className="logs-drawing" {...size} role="img" aria-label={scene.description.join('. ')}>
           <ShapeList shapes={scene.shapes} minFontSize={minFontSize} />
-          {scene.crowns.map(({ box: { x, y, width }, term }) => (
-            <path
-              key={`${x} ${y}`}
-              d={CROWN_SVG_PATH}
-              fill={termColor(term)}
-              transform={`translate(${x} ${y}) scale(${width / CROWN_WIDTH})`}
-            />
-          ))}
         </svg>
       )}
     </div>
   )
 }
-
-const CROWN_WIDTH = 26
 
 /** What a close-up needs to know about its step. */
 interface Subject {

@@ -11,6 +11,7 @@ import {
   entryShape,
   formatEntryLabel,
   inflate,
+  type NameShape,
   rightOf,
   type Shape,
   textShape,
@@ -18,7 +19,7 @@ import {
 import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
 import { getLastIndexOnDisk } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
-import { type CloseUpScene, type Crown, rectShape } from './scene.ts'
+import { type CloseUpScene, MARGIN_EM, rectShape } from './scene.ts'
 
 /** Where the log indexes `first` to `last` are. */
 export interface LogGrid {
@@ -34,25 +35,27 @@ export interface LogGrid {
 export const NAME_WIDTH_EM = 4.6
 /** The width of the place before the first entry, which stands for index 0. */
 export const INDEX_ZERO_WIDTH_EM = 1.2
-/** The opacity of a crashed server's entries. */
-const CRASHED_OPACITY = 0.55
 
 /** Whether a server wears a crown. */
-export const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
+const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
 
-/** Returns the box of a log index in a row. All indexes before the first column share a narrow box. */
-export function indexBox({ x, pitch, first, fontSize }: LogGrid, { y, height }: Band, index: number): Box {
+/** Returns the box of a log index in a row. All indexes before the first column share a narrow box, as do all after the last. */
+export function indexBox(
+  { x, pitch, first, last, fontSize }: LogGrid,
+  { y, height }: Band,
+  index: number,
+): Box {
   const gap = Math.min(0.35 * fontSize, 0.12 * pitch)
   const zeroWidth = INDEX_ZERO_WIDTH_EM * fontSize
-  return index < first
-    ? { x: x - zeroWidth, y, width: zeroWidth - gap, height }
-    : { x: x + (index - first) * pitch, y, width: pitch - gap, height }
+  if (index < first) return { x: x - zeroWidth, y, width: zeroWidth - gap, height }
+  if (index > last) return { x: x + (last + 1 - first) * pitch, y, width: MARGIN_EM * fontSize, height }
+  return { x: x + (index - first) * pitch, y, width: pitch - gap, height }
 }
 
 /** Returns the box from one log index to another in a row. */
 export function spanBox(grid: LogGrid, band: Band, from: number, to: number): Box {
-  const start = indexBox(grid, band, Math.min(from, grid.last))
-  return { ...start, width: rightOf(indexBox(grid, band, Math.min(to, grid.last))) - start.x }
+  const start = indexBox(grid, band, from)
+  return { ...start, width: rightOf(indexBox(grid, band, to)) - start.x }
 }
 
 /** Builds the numbers of the columns, centered on `y`. Those in `named` stand out. */
@@ -66,7 +69,7 @@ export function buildIndexLabels(grid: LogGrid, y: number, named: readonly numbe
   })
 }
 
-/** Builds a server's snapshot and entries, and outlines the entries among `targets`. */
+/** Builds a server's snapshot and entries, and outlines the entries among `targets`. An ellipsis stands for those outside the grid. */
 export function buildLog(
   server: ServerViewModel,
   grid: LogGrid,
@@ -74,12 +77,11 @@ export function buildLog(
   { targets, hasLabels = true }: { targets: readonly HighlightTarget[]; hasLabels?: boolean },
 ): Shape[] {
   const { id, snapshot, commitIndex } = server
-  const opacity = server.state === 'down' ? CRASHED_OPACITY : 1
   const shapes: Shape[] = []
   if (snapshot !== null && snapshot.lastCompactedIndex >= grid.first) {
     const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
     const box = spanBox(grid, band, grid.first, snapshot.lastCompactedIndex)
-    shapes.push({ kind: 'snapshot', lastIncludedIndex, term, store, box, opacity })
+    shapes.push({ kind: 'snapshot', lastIncludedIndex, term, store, box, opacity: 1 })
   }
   for (const entry of server.entries) {
     const { index } = entry
@@ -87,32 +89,45 @@ export function buildLog(
     const box = indexBox(grid, band, index)
     const look =
       index > getLastIndexOnDisk(server) ? 'unwritten' : index <= commitIndex ? 'committed' : 'stored'
-    shapes.push(entryShape(entry, { box, look, opacity, hasLabel: hasLabels }))
+    shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 2.5)))
   }
+  const ellipsisAt = (index: number) => {
+    const anchor = { ...centerOf(indexBox(grid, band, index)), align: 'center' } as const
+    return textShape('…', anchor, { fontSize: grid.fontSize, style: 'note' })
+  }
+  if (grid.first > 1 && server.lastIndex > 0) shapes.push(ellipsisAt(grid.first - 1))
+  if (server.lastIndex > grid.last) shapes.push(ellipsisAt(grid.last + 1))
   return shapes
 }
 
-/** Returns a crown whose left edge is at `x` and whose middle is at `y`. */
-export const placeCrown = (x: number, y: number, fontSize: number, term: number): Crown => ({
-  box: { x, y: y - 0.45 * fontSize, width: 1.3 * fontSize, height: 0.8 * fontSize },
-  term,
+/** Builds the shape of `text` as the name of a server's row, with a crown if the server leads. */
+export const nameShape = (
+  server: ServerViewModel,
+  text: string,
+  x: number,
+  band: Band,
+  fontSize: number,
+): NameShape => ({
+  kind: 'name',
+  text,
+  leaderTerm: isLeading(server) ? server.currentTerm : null,
+  notes: [],
+  style: server.state === 'up' ? undefined : 'down',
+  box: { x, ...band, width: estimateLabelWidth(text, fontSize) },
+  fontSize,
+  noteFontSize: fontSize,
+  opacity: 1,
 })
 
-/** Builds a server's name at `x`, with a crown or the word "crashed". */
+/** Builds a server's name at `x`. A crashed server has the word "crashed" below it, or a cross if the row is low. */
 export function buildName(server: ServerViewModel, x: number, band: Band, fontSize: number): CloseUpScene {
   const isDown = server.state === 'down'
-  const hasTag = isDown && band.height >= 2 * fontSize
-  const y = band.y + band.height / 2 - (hasTag ? 0.5 * fontSize : 0)
-  const text = formatServerName(server.id)
-  const name = textShape(text, { x, y, align: 'left' }, { fontSize, style: isDown ? 'note' : 'title' })
-  const tagAt = hasTag ? { x, y: y + 1.05 * fontSize } : { x: rightOf(name.box) + 0.3 * fontSize, y }
-  const tag = textShape(hasTag ? t('crashed') : '✕', { ...tagAt, align: 'left' }, { fontSize, style: 'note' })
-  const crownX = x + estimateLabelWidth(text, fontSize) + 0.35 * fontSize
+  const hasNote = isDown && band.height >= 2 * fontSize
+  const text = formatServerName(server.id) + (isDown && !hasNote ? ' ✕' : '')
   return {
-    shapes: isDown ? [name, tag] : [name],
-    crowns: isLeading(server) ? [placeCrown(crownX, y, fontSize, server.currentTerm)] : [],
+    shapes: [{ ...nameShape(server, text, x, band, fontSize), notes: hasNote ? [t('crashed')] : [] }],
     description: [describeRow(server)],
   }
 }

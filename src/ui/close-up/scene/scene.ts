@@ -10,15 +10,8 @@ import type { Box } from '../../cluster/scene/geometry.ts'
 export interface CloseUpScene {
   /** Bottom first. */
   readonly shapes: readonly Shape[]
-  readonly crowns: readonly Crown[]
   /** What the picture shows, for screen readers. */
   readonly description: readonly string[]
-}
-
-/** A leader's crown. */
-export interface Crown {
-  readonly box: Box
-  readonly term: number
 }
 
 /** What every close-up depends on. */
@@ -81,6 +74,5 @@ export const pathShape = (style: Extract<Shape, { kind: 'path' }>['style'], d: s
 /** Joins the parts of a picture, bottom first. */
 export const combineScenes = (...parts: readonly Partial<CloseUpScene>[]): CloseUpScene => ({
   shapes: parts.flatMap(({ shapes = [] }) => shapes),
-  crowns: parts.flatMap(({ crowns = [] }) => crowns),
   description: parts.flatMap(({ description = [] }) => description),
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { serverId } from '#core/base/ids.ts'
+import { logIndex, serverId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -35,7 +35,8 @@ function drawMessage(ms: number, targets: HighlightTarget[], size?: Size) {
   return buildMessageScene(options, message, 'sent')
 }
 
-const listTexts = ({ shapes }: CloseUpScene) => shapes.filter((shape) => shape.kind === 'text')
+const listTexts = ({ shapes }: CloseUpScene) =>
+  shapes.filter((shape) => shape.kind === 'text' || shape.kind === 'name').filter(({ text }) => text !== '')
 const listStyled = ({ shapes }: CloseUpScene, style: string) =>
   shapes.filter((shape) => 'style' in shape && shape.style === style)
 const listEntries = ({ shapes }: CloseUpScene) => shapes.filter((shape) => shape.kind === 'entry')
@@ -94,6 +95,27 @@ test('a crash wipes out only what is in memory', () => {
   const scene = buildStorageScene(options, TWO_WRITES.settings)
   expect(scene.description.slice(1)).toEqual(['votedFor = S1', 'commitIndex = lost'])
   expect(listEntries(scene)).toHaveLength(2)
+})
+
+test('entries that do not fit leave an ellipsis, and a pointer to one of them points at that', () => {
+  const { options } = load(
+    290,
+    [{ kind: 'server', server: serverId(1) }, ...fields('commitIndex')],
+    SIZES.phone,
+  )
+  const server = options.servers[0] ?? expect.unreachable()
+  const entry = server.entries[0] ?? expect.unreachable()
+  const entries = Array.from({ length: 40 }, (_, i) => ({ ...entry, index: logIndex(i + 1) }))
+  const servers = [{ ...server, entries, lastIndex: logIndex(40), commitIndex: logIndex(38) }]
+  const targets = [...options.targets, { kind: 'entry', server: null, index: logIndex(10) } as const]
+  const scene = buildVariablesScene({ ...options, servers, serversAtStep: servers, targets })
+  const drawn = listEntries(scene)
+  const [before, after] = listTexts(scene).flatMap(({ text, box }) => (text === '…' ? [centerOf(box).x] : []))
+  expect(drawn[0]?.index).toBe(10)
+  expect(before).toBeLessThan(drawn[0]?.box.x ?? 0)
+  expect(after).toBeGreaterThan(Math.max(...drawn.map(({ box }) => box.x + box.width)))
+  const [pointer] = scene.shapes.flatMap((shape) => (shape.kind === 'path' ? [shape.d] : []))
+  expect(Number.parseFloat(pointer?.slice(1) ?? '')).toBeCloseTo(after ?? 0, 0)
 })
 
 const WITH_SNAPSHOTS = { ...TWO_WRITES, settings: { ...TWO_WRITES.settings, snapshotAt: 2 } }

@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { centerOf, clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import { formatServerName } from '../../components/format.ts'
-import { buildIndexLabels, buildLog, describeRow, isLeading, type LogGrid, placeCrown } from './log-row.ts'
+import { buildIndexLabels, buildLog, describeRow, type LogGrid, nameShape } from './log-row.ts'
 import {
   type CloseUpOptions,
   type CloseUpScene,
@@ -93,9 +93,10 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
       hasLabels: isCurrent,
     })
     const cross = textShape('✕', { x: x + 0.85 * fontSize, y, align: 'center' }, { fontSize, style: 'loss' })
+    // The panels share one column of names, so each shows only the crown that would follow the name.
+    const crown = nameShape(server, '', x, band, fontSize)
     return {
-      shapes: server.state === 'down' ? [...log, cross] : log,
-      crowns: isLeading(server) ? [placeCrown(x + 0.2 * fontSize, y, fontSize, server.currentTerm)] : [],
+      shapes: [...log, server.state === 'down' ? cross : crown],
       description: isCurrent ? [describeRow(server)] : [],
     }
   })

@@ -256,7 +256,7 @@ export function buildPointers(
       const text = `${name}${owner} = ${isHidden ? BLANK_TEXT : value}`
       const side = i < line.length - 1 ? -1 : 1
       // A blank's label must not give its position away.
-      const index = !isHidden ? Math.min(value, grid.last) : side < 0 ? 0 : grid.last
+      const index = !isHidden ? value : side < 0 ? 0 : grid.last
       const { x } = centerOf(indexBox(grid, { y: 0, height: 0 }, index))
       const y = edge.y + edge.away * (lineIndex * POINTER_LINE_EM + 0.3) * fontSize
       const anchor = { x: x + side * 0.7 * fontSize, y: y + edge.away * 0.45 * fontSize }

@@ -1,28 +1,22 @@
 import { termColor } from '../../components/format.ts'
 import { CROWN_SVG_PATH } from '../scene/geometry.ts'
+import type { NameShape } from './scene/shapes.ts'
 
-interface Props {
-  readonly name: string
-  /** The term that the server leads, which colors its name and crown, or `null` if it wears no crown. */
-  readonly leaderTerm: number | null
-  /** Lines of small text below the name. */
-  readonly notes: readonly string[]
-  /** The width of the name, which the crown follows, and the height to center the text in. In CSS pixels. */
-  readonly width: number
-  readonly height: number
-  readonly fontSize: number
-  readonly noteFontSize: number
-}
+type Props = Omit<NameShape, 'kind' | 'opacity'>
 
 /** Draws the name at the start of a log, with its top left corner at the origin. */
-export function NameGlyph({ name, leaderTerm, notes, width, height, fontSize, noteFontSize }: Props) {
+export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize, style }: Props) {
+  const { width, height } = box
   const lineHeight = NOTE_LINE_HEIGHT_EM * noteFontSize
   const middle = (height - notes.length * lineHeight) / 2
   const crownScale = fontSize / 22
   return (
-    <g style={leaderTerm === null ? undefined : { color: termColor(leaderTerm) }} fill="currentColor">
+    <g
+      className={style === undefined ? 'logs-name-glyph' : `logs-name-glyph ${style}`}
+      style={leaderTerm === null ? undefined : { color: termColor(leaderTerm) }}
+    >
       <text y={middle + 0.36 * fontSize} fontSize={fontSize}>
-        {name}
+        {text}
       </text>
       {leaderTerm !== null && (
         <path

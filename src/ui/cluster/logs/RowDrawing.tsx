@@ -83,7 +83,7 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
       <g
         role="button"
         tabIndex={0}
-        className={row.isInViolation ? 'logs-name violation' : 'logs-name'}
+        className="logs-name"
         aria-label={label}
         aria-pressed={row.isSelected}
         data-server={server.id}
@@ -92,13 +92,13 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
         <title>{label}</title>
         <rect x={-4} y={-1} width={width + 4} height={height + 2} rx={6} />
         <NameGlyph
-          name={isBracketed ? `(${name})` : name}
+          text={isBracketed ? `(${name})` : name}
           leaderTerm={isLeader ? server.currentTerm : null}
           notes={hasTag ? [tag] : []}
-          width={nameWidth}
-          height={height}
+          box={{ ...nameBox, width: nameWidth }}
           fontSize={size}
           noteFontSize={minFontSize}
+          style={row.isInViolation ? 'violation' : server.state === 'up' ? undefined : 'down'}
         />
       </g>
     </g>

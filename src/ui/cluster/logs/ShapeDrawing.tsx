@@ -6,6 +6,7 @@ import { EntryGlyph } from '../scene/EntryGlyph.tsx'
 import type { Box } from '../scene/geometry.ts'
 import { LabelGlyph } from '../scene/LabelGlyph.tsx'
 import { TallyGlyph } from '../scene/TallyGlyph.tsx'
+import { NameGlyph } from './NameGlyph.tsx'
 import { ALIGNMENTS, type Shape } from './scene/shapes.ts'
 import { layOutSnapshotFace } from './scene/snapshot-face.ts'
 
@@ -95,6 +96,8 @@ function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>,
           {...size}
         />
       )
+    case 'name':
+      return <NameGlyph {...shape} />
     case 'tally':
       return <TallyGlyph tally={shape.tally} pitch={shape.pitch} />
     case 'label':

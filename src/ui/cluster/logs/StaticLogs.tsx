@@ -3,8 +3,6 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { EntryGlyph, type EntryLook } from '../scene/EntryGlyph.tsx'
-import { estimateLabelWidth } from '../scene/geometry.ts'
-import { NameGlyph } from './NameGlyph.tsx'
 import { Outline } from './RowDrawing.tsx'
 import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import {
@@ -148,23 +146,9 @@ export function StaticLogsDrawing({ scene, children }: { scene: StaticLogsScene;
   )
 }
 
-function Names({ scene: { rows, nameFontSize, noteFontSize } }: { readonly scene: StaticLogsScene }) {
-  return rows.map(({ log, name, nameBox }, row) => (
-    <g key={row} className={log.isDown ? 'logs-row down' : 'logs-row'} transform={translateTo(nameBox)}>
-      <g className={log.isInViolation ? 'logs-name violation' : 'logs-name'}>
-        <NameGlyph
-          name={name}
-          leaderTerm={log.leaderTerm ?? null}
-          notes={log.notes ?? []}
-          width={estimateLabelWidth(name, nameFontSize)}
-          height={nameBox.height}
-          fontSize={nameFontSize}
-          noteFontSize={noteFontSize}
-        />
-      </g>
-    </g>
-  ))
-}
+const Names = ({ scene: { rows, minFontSize } }: { readonly scene: StaticLogsScene }) => (
+  <ShapeList shapes={rows.map(({ name }) => name)} minFontSize={minFontSize} />
+)
 
 function Cell({ entry, box, scene }: StaticRow['cells'][number] & { readonly scene: StaticLogsScene }) {
   const { index, term, isSnapshot = false, label = '', outline = null } = entry

@@ -4,7 +4,7 @@ import type { EntryLook } from '../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
 import { CROWN_WIDTH_EM, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
 import type { CellOutline } from './scene/rows.ts'
-import { clamp, type TextShape, textShape } from './scene/shapes.ts'
+import { clamp, type NameShape, type TextShape, textShape } from './scene/shapes.ts'
 
 /** An entry of a log, or a place for one. */
 export interface StaticEntry {
@@ -63,7 +63,8 @@ export interface StaticLogsOptions {
 export interface StaticRow {
   readonly log: StaticLog
   /** Its name, shortened to fit. */
-  readonly name: string
+  readonly name: NameShape
+  /** The room for the name, its crown and its notes. */
   readonly nameBox: Box
   readonly cells: readonly { readonly entry: StaticEntry; readonly box: Box }[]
 }
@@ -73,8 +74,6 @@ export interface StaticLogsScene {
   readonly width: number
   readonly height: number
   readonly minFontSize: number
-  readonly nameFontSize: number
-  readonly noteFontSize: number
   /** The left edge of the first column. */
   readonly left: number
   readonly indexes: readonly { readonly index: number; readonly label: TextShape }[]
@@ -145,15 +144,25 @@ export function buildStaticLogsScene(
     const band = { y: y + (height - cellHeight) / 2, width: cellWidth, height: cellHeight }
     y += height + rowGap
     const cells = log.entries.map((entry) => ({ entry, box: { x: columnX(entry.index), ...band } }))
-    return { log, name: names[i] ?? '', nameBox, cells }
+    const text = names[i] ?? ''
+    const name: NameShape = {
+      kind: 'name',
+      text,
+      leaderTerm: log.leaderTerm ?? null,
+      notes: log.notes ?? [],
+      style: log.isInViolation ? 'violation' : log.isDown ? 'down' : undefined,
+      box: { ...nameBox, width: estimateLabelWidth(text, nameFontSize) },
+      fontSize: nameFontSize,
+      noteFontSize,
+      opacity: 1,
+    }
+    return { log, name, nameBox, cells }
   })
 
   return {
     width: Math.floor(left + indexes.length * pitch - gap + MARGIN_PX),
     height: Math.ceil(y - rowGap + MARGIN_PX),
     minFontSize,
-    nameFontSize,
-    noteFontSize,
     left,
     indexes: indexes.map((index) => {
       const anchor = { x: columnX(index) + cellWidth / 2, y: 0.45 * top, align: 'center' } as const

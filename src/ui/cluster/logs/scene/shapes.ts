@@ -58,6 +58,19 @@ export interface CapsuleShape extends Placed {
   readonly term: number
 }
 
+/** The name at the start of a log. A leader's crown follows its box. */
+export interface NameShape extends Placed {
+  readonly kind: 'name'
+  readonly text: string
+  /** The term that the server leads, which colors its name and crown, or `null` if it wears no crown. */
+  readonly leaderTerm: number | null
+  /** Lines of small text below the name. */
+  readonly notes: readonly string[]
+  readonly fontSize: number
+  readonly noteFontSize: number
+  readonly style?: 'down' | 'violation' | undefined
+}
+
 /** A rounded rectangle. */
 interface RectShape extends Placed {
   readonly kind: 'rect'
@@ -117,7 +130,15 @@ interface TallyShape extends Placed {
 
 /** Any shape of the logs. */
 export type Shape =
-  EntryShape | CapsuleShape | TextShape | LabelShape | RectShape | PathShape | SnapshotShape | TallyShape
+  | EntryShape
+  | CapsuleShape
+  | TextShape
+  | LabelShape
+  | NameShape
+  | RectShape
+  | PathShape
+  | SnapshotShape
+  | TallyShape
 
 /** Returns the text of a log entry, such as `x←3` or `S1–5`. */
 export const formatEntryLabel = (payload: EntryPayload): string =>
