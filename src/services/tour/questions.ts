@@ -66,6 +66,9 @@ export function submitTourAnswer(run: Run, chosenAnswers: readonly number[]): vo
   void revealAnswer(run)
 }
 
+/** The longest that a message takes to arrive after an answer. What other servers do meanwhile is not the subject. */
+const MAX_ANSWER_PLAY_MS = 1500
+
 /**
  * Reveals the answer to the current tour question. For "who can win?", it first simulates the elections. For
  * "what if?", it opens a side-by-side comparison. If the user was the server, it plays the server's own decision.
@@ -85,7 +88,7 @@ async function revealAnswer(run: Run): Promise<void> {
     })
   if (step?.question?.kind === 'decide') {
     tour.setState({ isAnswerRevealed: true })
-    return run.player.playTo({ kind: 'time', ...step.question.until })
+    return run.player.playTo({ kind: 'time', ...step.question.until }, { maxMs: MAX_ANSWER_PLAY_MS })
   }
   if (step?.question?.kind !== 'winners') return tour.setState({ isAnswerRevealed: true })
   const found = await run.request({ kind: 'winners', position: getTourStepPosition(step) })
@@ -163,16 +166,8 @@ export function getCorrectAnswerServers({
   return electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
 }
 
-/**
- * Returns the step whose text is on screen. While playback moves to the next step, that is the next one, unless the
- * step before it asked a question: the viewer should see the outcome before reading about it.
- */
+/** Returns the step whose text is on screen: the current one, or the one before while playback moves to a step without text. */
 export function getNarratedStep({ entries, index, isAnimating }: Tour): TourStep | undefined {
-  const [previous, current] = [entries[index - 1]?.step, entries[index]?.step]
-  if (!isAnimating || previous === undefined || current === undefined) return current
-  // A comparison or a goal has shown its outcome already, and a step back in time starts another story.
-  const kind = previous.question?.kind
-  const awaitsOutcome =
-    kind !== undefined && kind !== 'what if' && kind !== 'goal' && previous.at <= current.at
-  return awaitsOutcome || current.text === '' ? previous : current
+  const current = entries[index]?.step
+  return isAnimating && current?.text === '' ? (entries[index - 1]?.step ?? current) : current
 }

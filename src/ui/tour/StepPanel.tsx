@@ -1,10 +1,11 @@
 import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getStepDetails } from '#services/tour/step-details.ts'
-import { getCurrentTourPart, returnToTourStep } from '#services/tour/tour.ts'
+import { getCurrentTourPart, isLiveGoalStep, returnToTourStep } from '#services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useShowsTourStep, useTour } from '../hooks/use-tour.ts'
+import { LazyGoalBar } from './goal/lazy.ts'
 import { StepRules } from './StepRules.tsx'
 import { TourNavigation, type TourNavigationProps } from './TourNavigation.tsx'
 import { TourSources } from './TourSources.tsx'
@@ -88,6 +89,7 @@ function measureNeededHeight(content: HTMLElement): void {
 function Step({ isAway }: { isAway: boolean }) {
   const run = useRun()
   const isAnimating = useTour((tour) => tour.isAnimating)
+  const hasGoal = useTour(isLiveGoalStep)
   const sources = useTour((tour) => getCurrentTourPart(tour).sources)
   const section = useTour((tour) => getStepDetails(tour, tour.index)?.section)
   return (
@@ -101,7 +103,7 @@ function Step({ isAway }: { isAway: boolean }) {
           </Button>
         </p>
       )}
-      <TourStepContent />
+      <TourStepContent controls={hasGoal && <LazyGoalBar />} />
       {!isAnimating && <StepRules />}
       <TourSources sources={sources} />
     </>

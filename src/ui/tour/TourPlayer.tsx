@@ -2,13 +2,11 @@ import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
-import { isLiveGoalStep } from '#services/tour/tour.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useTour } from '../hooks/use-tour.ts'
-import { LazyGoalBar } from './goal/lazy.ts'
 import { useOmittedDetailsAttribute } from './omitted-details.ts'
 import './tour-player.css'
 
@@ -35,7 +33,6 @@ export function TourPlayer({ isLesson, footer, children }: Props) {
   })
   const omits = useOmittedDetailsAttribute()
   const hasQuestion = useTour(({ entries, index }) => entries[index]?.step.question != null)
-  const hasGoal = useTour(isLiveGoalStep)
   return (
     <div className="tour-player" data-subject={subject} data-question={hasQuestion || undefined}>
       <div className="tour-picture" data-omits={omits}>
@@ -53,7 +50,6 @@ export function TourPlayer({ isLesson, footer, children }: Props) {
             </PanelErrorBoundary>
           </div>
         )}
-        {hasGoal && <LazyGoalBar />}
       </div>
       {footer && <div className="tour-footer">{footer}</div>}
       {children}

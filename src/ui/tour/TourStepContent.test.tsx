@@ -48,22 +48,14 @@ test('a step shows its text on the way, and its question only on arrival', () =>
   expect(screen.getByText('After')).toBe(text)
 })
 
-test('a prediction stays up until its outcome has been seen', () => {
-  const { container, arrive } = renderTransition(step('Before', PREDICTION), step('Outcome'))
-  expect(container.textContent).toBe(`Before${PREDICTION.text}`)
-  expect(screen.queryByRole('spinbutton')).toBeNull()
-  arrive()
+test('an answered question does not return while the next step plays', () => {
+  const { container } = renderTransition(step('Before', PREDICTION), step('Outcome'))
   expect(container.textContent).toBe('Outcome')
 })
 
-test('a task that has been done is not asked for again', () => {
-  const task: TourQuestion = { kind: 'do', text: 'Crash it.', button: 'Crash', server: null }
-  expect(renderTransition(step('Before', task), step('Outcome')).container.textContent).toBe('Before')
-})
-
-test('a question does not stay up over a step that goes back in time', () => {
-  const before = { ...step('Before', PREDICTION), at: millis(9) }
-  expect(renderTransition(before, step('Again')).container.textContent).toBe('Again')
+test('on the way to a step without text, the text before it stays, without its question', () => {
+  const { container } = renderTransition(step('Before', PREDICTION), step(''))
+  expect(container.textContent).toBe('Before')
 })
 
 test('a term is underlined only in the first step that uses it', () => {

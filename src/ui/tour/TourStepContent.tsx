@@ -1,5 +1,5 @@
 import { ArrowRight, Check, X } from 'lucide-react'
-import { use } from 'react'
+import { type ReactNode, use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import {
@@ -41,13 +41,13 @@ const MajorityPicker = lazyComponent(() =>
 const NO_SERVER_LABEL = tInContext('no server', 'None')
 
 /**
- * Shows the text and question of the tour's current step. While playback moves toward the step, it shows only text
- * that gives nothing away. Renders nothing if there is no step.
+ * Shows the text and question of the tour's current step. While playback moves toward the step, it shows only the
+ * text. Renders nothing if there is no step.
+ * @param props.controls The buttons that act on the cluster, to go right below the sentence that asks for them.
  */
-export function TourStepContent() {
+export function TourStepContent({ controls }: { readonly controls?: ReactNode }) {
   const step = useTour(getNarratedStep)
   const isAnimating = useTour((tour) => tour.isAnimating)
-  const isCurrent = useTour((tour) => tour.entries[tour.index]?.step === step)
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   const familiarTerms = useFamiliarTerms(step)
   if (step === undefined) return null
@@ -63,12 +63,7 @@ export function TourStepContent() {
         </p>
       )}
       {step.shows.includes('clients') && <LastClientCommand />}
-      {question !== null && !isAnimating && <QuestionForm question={question} />}
-      {question !== null && !isCurrent && question.kind !== 'do' && (
-        <div className="question">
-          <h2>{question.text}</h2>
-        </div>
-      )}
+      {isAnimating ? controls : question !== null && <QuestionForm question={question} controls={controls} />}
     </FamiliarTermsContext>
   )
 }
@@ -86,7 +81,7 @@ function LastClientCommand() {
 }
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
-function QuestionForm({ question }: { question: TourQuestion }) {
+function QuestionForm({ question, controls }: { question: TourQuestion; controls: ReactNode }) {
   const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
   const isPrediction = useTour(isPredictionStep)
@@ -96,6 +91,7 @@ function QuestionForm({ question }: { question: TourQuestion }) {
         <p className="question-label">{t('Make a prediction')}</p>
       )}
       {!showsElectionResults && <h2>{question.text}</h2>}
+      {controls}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
       {question.kind === 'servers' && !isAnswerRevealed && (
         <ServerOptions isSingle={question.right.length === 1} />

@@ -56,6 +56,8 @@ export function GoalBar() {
     <div
       className="action-bar goal-bar"
       data-phase={phase}
+      data-has-buttons={question.buttons.length > 0 || undefined}
+      aria-live="off"
       data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
       <GoalStatus question={question} phase={phase} />
@@ -96,7 +98,7 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     if (phase === 'shown') return ''
     if (isChoosing) return t('Choose an action.')
     if (hasTool) return ''
-    if (phase === 'ready') return instruction || t('Make your move with a button here.')
+    if (phase === 'ready') return instruction
     if (playing) return t('Watch what happens…')
     if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
     if (isStuck && question.isImpossible)
