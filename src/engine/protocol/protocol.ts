@@ -190,8 +190,6 @@ export interface Frame {
   readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */
   readonly changes: readonly VariableChange[]
-  /** Set if the last event was an intervention that fired a running election timer, and so started an election or pre-vote. */
-  readonly firedTimer?: FiredTimerViewModel | undefined
   readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: RunEndViewModel | null
@@ -203,13 +201,6 @@ export interface Frame {
   readonly recordDelta: RunRecordsDelta
   /** Set if the servers run a learner's program. Build Raft defines its contents. */
   readonly program?: object
-}
-
-/** A server as it was just before its election timer was fired. */
-interface FiredTimerViewModel
-  extends Pick<ServerViewModel, 'id' | 'role' | 'currentTerm' | 'votedFor' | 'writing'> {
-  /** The share of its timeout that was left, from 0 to 1. */
-  readonly remaining: number
 }
 
 /** When and why a run ended. */

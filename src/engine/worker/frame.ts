@@ -1,7 +1,7 @@
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
-import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
+import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '#core/base/ids.ts'
 import { stepsFor } from '#core/bugs/step-with-bugs.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
@@ -18,7 +18,6 @@ import {
   simulationTimeToHostClock,
 } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import type {
@@ -76,7 +75,6 @@ export function buildFrame(
     firstLogIndex: first,
     lastEvent: history.lastEvent,
     changes: history.listLastChanges(),
-    firedTimer: findFiredTimer(history),
     upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation,
@@ -85,26 +83,6 @@ export function buildFrame(
     }),
     safety: summarizeSafetyChecks(history),
     recordDelta,
-  }
-}
-
-function findFiredTimer(history: SafetyCheckedSimulationHistory): Frame['firedTimer'] {
-  const fact = history.lastEvent?.facts.find(isForcedTimeout)
-  const before = fact && 'server' in fact ? history.findVariablesBefore(fact.server) : undefined
-  const { now, hosts } = history.world
-  if (before === undefined || before.electionDue === NEVER || before.electionDue <= now) return undefined
-  const { id, role, currentTerm, votedFor, electionSetAt, electionDue, heldMessageCount: held } = before
-  const remaining = Math.min(1, (electionDue - now) / (electionDue - electionSetAt))
-  // A write that had already begun goes on unchanged, except that more messages may now wait for the disk.
-  const write = diskWriteFrame(hosts[id - 1] as Host)
-  const writing = write === null || held === null ? null : { ...write, held }
-  return {
-    id,
-    role,
-    currentTerm: currentTerm as Term,
-    votedFor: votedFor as ServerId | null,
-    writing,
-    remaining,
   }
 }
 

@@ -27,12 +27,7 @@ import {
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
-import {
-  copyVariablesBeforeEvent,
-  listVariableChanges,
-  type ServerVariables,
-  type VariableChange,
-} from './variables.ts'
+import { copyVariablesBeforeEvent, listVariableChanges, type VariableChange } from './variables.ts'
 
 /** Memory limits for a `SimulationHistory`. */
 export interface SimulationHistoryMemoryLimits {
@@ -141,11 +136,6 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   /** Lists the variables and store values that the last event before the seek position changed. */
   listLastChanges(): VariableChange[] {
     return listVariableChanges(this.latestEvents.variablesBefore, this.world.hosts)
-  }
-
-  /** Returns a server's variables as they were before the last event, if that event could change them. */
-  findVariablesBefore(server: ServerId): ServerVariables | undefined {
-    return this.latestEvents.variablesBefore.find(({ id }) => id === server)
   }
 
   /** Returns the time of the next event after the seek position, or Infinity if there is none. */

@@ -1,9 +1,9 @@
 // Copies of a server's Figure 2 variables, and the differences between two copies.
 
-import { isServer, type LogIndex, type Micros, type ServerId } from '../../base/ids.ts'
+import { isServer, type LogIndex, type ServerId } from '../../base/ids.ts'
 import type { Server } from '../../raft/model/server.ts'
 import type { SimulationEventTrigger } from '../cluster/event-context.ts'
-import { type Host, hostClockToSimulationTime } from '../cluster/host.ts'
+import type { Host } from '../cluster/host.ts'
 
 /** The variables that every server has, apart from its log (Figure 2). */
 export type ServerVariableName = 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied'
@@ -24,11 +24,6 @@ export type VariableChange = { readonly server: ServerId } & (
 export interface ServerVariables extends Readonly<Record<ServerVariableName, number | null>> {
   readonly id: ServerId
   readonly role: Host['server']['role']
-  /** When the election timer was reset and when it is due, in simulation time. */
-  readonly electionSetAt: Micros
-  readonly electionDue: Micros
-  /** How many outgoing messages wait for the disk, or `null` if no write is in progress. */
-  readonly heldMessageCount: number | null
   /** Empty unless the server is a leader. */
   readonly followers: readonly (Readonly<Record<LeaderVariableName, LogIndex>> & { readonly id: ServerId })[]
   readonly store: ReadonlyMap<string, string>
@@ -77,13 +72,10 @@ function diffVariables(old: ServerVariables, current: ServerVariables): Variable
   return changes
 }
 
-function copyVariables({ id, server, up, clock, writing }: Host): ServerVariables {
+function copyVariables({ id, server, up }: Host): ServerVariables {
   return {
     id,
     role: server.role,
-    electionSetAt: hostClockToSimulationTime(clock, server.electionSetAt),
-    electionDue: hostClockToSimulationTime(clock, server.electionDue),
-    heldMessageCount: writing.content === null ? null : writing.heldMessages.length,
     currentTerm: server.currentTerm,
     votedFor: server.votedFor,
     commitIndex: up ? server.commitIndex : null,

@@ -5,11 +5,12 @@ import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/tour-step.ts'
+import { getStepDetails } from '#services/tour/step-details.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
 import { findCaptionFact } from '../caption/caption-subject.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
-import { getStepSubject, NO_SUBJECT, type Subject, toSubject } from './subject.ts'
+import { getOutcomeSubject, getStepSubject, NO_SUBJECT, type Subject, toSubject } from './subject.ts'
 
 /** Holds the server whose name the user is pointing at in a step's text. It replaces any other subject. */
 export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
@@ -20,9 +21,9 @@ export const pointedServerStore = createStore<{ readonly server: ServerId | null
  */
 export function useSubject(): Subject {
   const run = useRun()
-  const step = useTour(({ index, entries, attempt }) =>
-    attempt !== null && attempt.phase !== 'ready' ? null : entries[index]?.step,
-  )
+  const step = useTour(({ index, entries }) => entries[index]?.step)
+  const evidence = useTour((tour) => getStepDetails(tour, tour.index)?.claims.happened)
+  const phase = useTour(({ attempt }) => attempt?.phase ?? 'ready')
   const isAtStep = useIsAtTourStep()
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || isAtStep) return null
@@ -33,12 +34,15 @@ export function useSubject(): Subject {
   const { server } = useStore(pointedServerStore)
   return useMemo(() => {
     if (server !== null) return toSubject(highlightServers(server))
-    if (isAtStep) return step ? getStepSubject(step) : NO_SUBJECT
+    if (isAtStep && step !== undefined) {
+      if (phase === 'ready') return getStepSubject(step, evidence)
+      return phase === 'reached' || phase === 'shown' ? getOutcomeSubject(step) : NO_SUBJECT
+    }
     return toSubject([
       ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
       ...(deciding === null ? [] : listRuleEntries(deciding)),
     ])
-  }, [server, isAtStep, step, record, deciding])
+  }, [server, isAtStep, step, evidence, phase, record, deciding])
 }
 
 /** Whether playback has come to rest at a tour step, or in an attempt at its goal. */

@@ -18,7 +18,7 @@ import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
 import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
-import { useSubject } from '../scene/use-subject.ts'
+import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
@@ -54,18 +54,23 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const subject = sideBySide === null ? ownSubject : NO_SUBJECT
   const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
   const question = useTour(({ entries, index }) => entries[index]?.step.question)
-  const ownServer = question?.kind === 'decide' ? question.server : null
+  const isAtRest = useIsAtRest()
+  const selectedServers = selection?.kind === 'server' ? [selection.server] : []
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
-  const highlighted = subject.messages
-  const focus = [...selected, ...highlighted]
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   const scene =
     moment &&
     buildRingScene(moment, {
       ...options,
-      focus,
+      subject: {
+        ...subject,
+        servers: [...selectedServers, ...subject.servers],
+        messages: [...selected, ...subject.messages],
+      },
+      isAtRest,
+      showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
       reducedMotion,
-      selected: selection?.kind === 'server' ? selection.server : ownServer,
+      selected: selectedServers[0] ?? subject.exchange?.server ?? null,
     })
   useLayoutEffect(() => {
     if (sceneRef !== undefined) sceneRef.current = scene
@@ -83,9 +88,9 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   )
   return (
     <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
-      <MessageOutlines messages={scene.messages} names={highlighted} className="message-highlight" />
+      <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
       <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
-      {(ownServer !== null || question?.kind === 'majorities') && <StepMarks layout={layout} />}
+      {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
       {sideBySide?.marks(scene)}
     </RingDrawing>
   )

@@ -74,7 +74,7 @@ export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
 function getTrailColor(label: Label): string {
   const part = label.rows[0]?.[0]
   if (label.color !== undefined) return getLabelColor(label)
-  if (part?.kind === 'entry') return getLabelColor({ color: part.term })
+  if (part?.kind === 'entry' || part?.kind === 'tile') return getLabelColor({ color: part.term })
   return getLabelColor(part?.kind === 'pill' && part.tone !== 'plain' ? { color: part.tone } : label)
 }
 

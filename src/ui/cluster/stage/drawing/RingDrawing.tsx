@@ -49,7 +49,6 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       <Links
         layout={layout}
         cuts={scene.cuts}
-        wall={scene.wall}
         down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
       />
       {scene.wall !== null && <PartitionWall wall={scene.wall} progress={scene.wallProgress} />}

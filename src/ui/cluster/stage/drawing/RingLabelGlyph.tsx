@@ -81,6 +81,17 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       const smallest = part.label === '' ? fontSize : Math.max(minFontSize, 0.85 * fontSize)
       return <EntryGlyph {...part} width={width} height={height} minFontSize={smallest} />
     }
+    case 'tile':
+      return (
+        <EntryGlyph
+          look="stored"
+          term={part.term}
+          label=""
+          width={width}
+          height={height}
+          minFontSize={Infinity}
+        />
+      )
     case 'tally':
       return (
         <g transform={part.isUpright && `translate(0 ${height}) rotate(-90)`}>

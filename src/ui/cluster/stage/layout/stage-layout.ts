@@ -59,13 +59,27 @@ export interface SiteRegion extends Site {
 export const presentationMinFontSize = (): number =>
   Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
 
+/** How large things are for up to so many servers, as shares of the pane. Fewer servers are drawn larger. */
+const PROPORTIONS = [
+  { maxServers: 1, radius: 0.2, fontSize: 0.052 },
+  { maxServers: 3, radius: 0.115, fontSize: 0.038 },
+  { maxServers: 6, radius: 0.09, fontSize: 0.028 },
+] as const
+const CROWDED_PROPORTIONS = { radius: 0.09, fontSize: 0.026 } as const
+const MAX_FONT_SIZE_PX = 20
+const MAX_RADIUS_PX = 70
+
 /** Lays out `count` servers on an ellipse, without sites. See also `layOutStage`. */
 export function computeStageLayout(count: number, pane: StagePane): StageLayout {
   const { width, height, minFontSize } = pane
   const extent = Math.min(height, 0.9 * width)
-  const fontSize = Math.max(minFontSize, Math.min(20, Math.round((count > 6 ? 0.026 : 0.028) * extent)))
+  const shares = PROPORTIONS.find(({ maxServers }) => count <= maxServers) ?? CROWDED_PROPORTIONS
+  const fontSize = Math.max(minFontSize, Math.min(MAX_FONT_SIZE_PX, Math.round(shares.fontSize * extent)))
   // Shrink the servers until the links between neighbors have room for a message.
-  let radius = Math.min(Math.max(0.09 * extent, 2.2 * minFontSize), Math.max(70, 3 * minFontSize))
+  let radius = Math.min(
+    Math.max(shares.radius * extent, 2.2 * minFontSize),
+    Math.max(MAX_RADIUS_PX, 3 * minFontSize),
+  )
   let servers = placeServers(count, pane, radius, fontSize)
   while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius) {
     radius *= 0.96
@@ -93,8 +107,9 @@ function placeServers(count: number, { width, height }: Size, radius: number, em
   const bottom = 1.1 * radius + (height > 30 * em ? 3.5 : 2) * em + 4
   const freeHeight = Math.max(0, height - top - bottom)
   const freeRadiusX = Math.max(0, width / 2 - 1.1 * radius - (count > 6 ? 1.6 : 2.6) * em)
-  if (count <= 2)
-    return (count === 1 ? [0] : [-1, 1]).map((side) => ({
+  if (count === 1) return [placeOnLongAxis({ width, height }, LONE_SERVER_PLACE)]
+  if (count === 2)
+    return [-1, 1].map((side) => ({
       x: width / 2 + side * Math.min(freeRadiusX, 16 * em),
       y: top + freeHeight / 2,
     }))
@@ -113,6 +128,12 @@ function placeServers(count: number, { width, height }: Size, radius: number, em
   const cy = top + (freeHeight - span * ry) / 2 + ry
   return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
 }
+
+/** A lone server faces its client across the pane. These are their places along it, from 0 to 1. */
+const [LONE_CLIENT_PLACE, LONE_SERVER_PLACE] = [0.22, 0.7]
+
+const placeOnLongAxis = ({ width, height }: Size, place: number): StagePoint =>
+  width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
 
 const getShortestLink = (servers: readonly StagePoint[]): number =>
   servers.length < 2
@@ -144,7 +165,9 @@ function placeClients(servers: readonly StagePoint[], radius: number, em: number
       Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
     return servers.every((at) => clearance(at) > 0.4 * radius + (client.height > 2 * em ? 2 * em : 0))
   }
-  const first = sizes.map((size) => inCorner(size, 0, 0))
+  const first = sizes.map((size) =>
+    servers.length === 1 ? { ...size, ...placeOnLongAxis(pane, LONE_CLIENT_PLACE) } : inCorner(size, 0, 0),
+  )
   const second = sizes.flatMap((size) => [inCorner(size, 0, 1), inCorner(size, 1, 1)])
   return [first, second].map((boxes) => boxes.find(hasRoom) ?? (boxes.at(-1) as CenteredBox))
 }

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { scenarioFromJson } from '#core/scenario/file.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { formatCommand } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
@@ -23,4 +25,37 @@ test('writes to a leader that was deposed are shown to have had no reply', () =>
   expect(moment?.frame.servers[0]?.role).toBe('follower')
   expect(client?.label.rows[1]).toMatchObject([{ text: '2 got no reply', color: 'refused' }])
   expect(client?.tether).toBeNull()
+})
+
+test.for([
+  { width: 620, height: 480 },
+  { width: 390, height: 300 },
+  { width: 560, height: 470, minFontSize: 20 },
+])('at $width×$height, a later "done" does not seem to cover writes that still wait', (pane) => {
+  const put = (server: number, key: string) => ({
+    kind: 'Command',
+    server,
+    command: { kind: 'Put', key, value: '1' },
+  })
+  const acts = [
+    [1, { kind: 'TimeOut', server: 1 }],
+    [70, { kind: 'Partition', groups: [[1, 2, 3]] }],
+    [80, put(1, 'a')],
+    [82, put(1, 'b')],
+    [130, { kind: 'TimeOut', server: 6 }],
+    [200, put(6, 'c')],
+  ] as const
+  const script = acts.map(([ms, act]) => ({ at: millis(ms), act }))
+  const parsed = scenarioFromJson({
+    whitewater: 1,
+    seed: 11,
+    servers: 7,
+    settings: { clientTimeout: millis(10_000) },
+    script,
+  })
+  const moment = [...stepThrough(parsed.ok ? parsed.scenario : expect.unreachable(), 1000)].at(-1)
+  const [client] = buildRingScene(moment ?? expect.unreachable(), pane).clients
+  const parts = [client?.label, client?.status?.label].flatMap((label) => label?.rows.flat() ?? [])
+  const text = parts.flatMap((part) => ('text' in part ? part.text : [])).join(' ')
+  expect(text).toMatch(/done.*2 (earlier: )?waiting/)
 })

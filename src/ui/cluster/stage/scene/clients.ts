@@ -28,16 +28,25 @@ export interface SceneClient {
   readonly isStale: boolean
   /** Below 1 while it appears. See `getClientOpacity`. */
   readonly opacity?: number
-  /** The line to the server that has its latest command while it waits, or else to the one that it is next to. */
+  /** The line to the server that has its latest command while it waits, or else to the one that it is next to, or the only one. */
   readonly tether: MessagePath | null
 }
 
-/** Describes the clients, each with what it is waiting for or what became of its last command. */
-export function listClients(frame: Frame, facts: readonly FactRecord[], layout: StageLayout): SceneClient[] {
+/**
+ * Describes the clients, each with what it is waiting for or what became of its last command.
+ * @param showsFirst Whether to include the first client even if it has no place and has sent nothing.
+ */
+export function listClients(
+  frame: Frame,
+  facts: readonly FactRecord[],
+  layout: StageLayout,
+  showsFirst = false,
+): SceneClient[] {
   return frame.clients.flatMap(({ id, open, done }, i) => {
     const [at, place = null] = [layout.clients[i], layout.clientPlaces[i]]
     const last = done.at(-1)
-    if (at === undefined || (place === null && open.length === 0 && last === undefined)) return []
+    const isIdle = place === null && open.length === 0 && last === undefined
+    if (at === undefined || (isIdle && !(showsFirst && i === 0))) return []
     const name = formatNodeName(id)
     const isStale = last !== undefined && isStaleRead(facts, id, last)
     const title = t('Client {client}', { client: name })
@@ -47,12 +56,13 @@ export function listClients(frame: Frame, facts: readonly FactRecord[], layout: 
       fitsIn(label, at, layout),
     )
     const { texts = [], color } = status ?? {}
-    const more = others.length === 0 ? [] : [[words(formatMore(others))]]
+    const more = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
     const style = color === undefined ? {} : { color }
     // A status beside the box would be in the way of the client's messages, which say the same.
     const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
     const awaited = shown !== undefined && open.includes(shown) && !isLost(shown) ? shown.server : null
-    const server = awaited ?? (place?.kind === 'server' ? place.server : null)
+    const server =
+      awaited ?? (place?.kind === 'server' ? place.server : frame.servers.length === 1 ? 1 : null)
     const track = server === null ? null : getTrack(layout, { from: id, to: server, crowned: [] }, POINT)
     return {
       id,
@@ -121,27 +131,25 @@ function listBoxLabels({ name, title, status, others, frame }: BoxContents): Lab
   if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
   const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
     firsts.flatMap((first) => seconds.map((second) => ({ rows: [[words(name), first], [second]] })))
-  const areStranded = others.every((operation) => isStranded(operation, frame))
-  const line = describeOperation(areStranded ? { ...other, state: 'given up' } : other, 1, false)
+  const line = describeOperation(isStranded(other, frame) ? { ...other, state: 'given up' } : other, 1, false)
   const earlier = others.length === 1 ? toParts(line).slice(0, 2) : []
   return [
     ...pair(earlier, latest.slice(0, 2)),
-    ...pair(latest.slice(0, 2), toParts(countOthers(others, areStranded))),
+    ...pair(latest.slice(0, 2), toParts(countOthers(others, frame))),
   ]
 }
 
 const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
   texts.map((text) => ({ kind: 'text', text, isStrong: true, color }))
 
-const formatMore = ({ length: count }: readonly ClientOperation[]): string => t('+{count} more', { count })
-
-function countOthers(others: readonly ClientOperation[], areStranded: boolean): StatusLine {
+/** Sums up the earlier commands. Even the shortest form must not let them pass for answered. */
+function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLine {
   const count = others.length
   if (others.every(isLost))
-    return { texts: [t('{count} earlier: lost', { count }), formatMore(others)], color: 'refused' }
-  return areStranded
-    ? { texts: [t('{count} got no reply', { count }), formatMore(others)], color: 'refused' }
-    : { texts: [t('+{count} more pending', { count }), formatMore(others)] }
+    return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
+  if (others.every((operation) => isStranded(operation, frame)))
+    return { texts: [t('{count} got no reply', { count })], color: 'refused' }
+  return { texts: [t('{count} earlier: waiting', { count }), t('{count} waiting', { count })] }
 }
 
 /** Whether a write waits for a server that has crashed or does not lead, with no message about it on the way. */

@@ -2,7 +2,7 @@
 
 import type { ServerId } from '#core/base/ids.ts'
 import { quorumSize } from '#core/bugs/bugs.ts'
-import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { smoothstep } from '../../scene/geometry.ts'
@@ -72,11 +72,9 @@ function followCandidate(server: ServerViewModel, own: readonly RecentFact[]): S
   const isOwnPending = role === 'candidate' && writing !== null && writing.durableTerm < currentTerm
   const granted = isOwnPending || server.lacksOwnVote ? voted('granted') : [id, ...voted('granted')]
   const start = own.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
-  // A fired timer has already used up part of the transition.
-  const speed = start !== undefined && isForcedTimeout(start.fact) ? 1 : 2
   return {
     answers: { of: 'votes', granted, refused: voted('refused') },
-    opacity: smoothstep(speed * (start?.transition ?? 1)),
+    opacity: smoothstep(2 * (start?.transition ?? 1)),
   }
 }
 

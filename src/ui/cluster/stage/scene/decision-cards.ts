@@ -1,5 +1,4 @@
 import type { ServerId } from '#core/base/ids.ts'
-import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
@@ -45,15 +44,24 @@ function listVariants({
 
 function describeDecision(fact: Fact): Decision | null {
   if (isForcedTimeout(fact))
-    return { comparison: [strong(t('timed out early'))], results: [], tone: 'warning' }
+    return { comparison: [strong(t('forced to time out'))], results: [], tone: 'warning' }
   switch (fact.kind) {
     case 'VoteGranted':
     case 'PreVoteGranted': {
       if (fact.logs === undefined) return null
-      const compared = compareLogs(fact.logs, formatServerName(fact.candidate))
-      const broken = { comparison: compared.comparison, results: [t('breaks a rule')] }
+      const candidate = formatServerName(fact.candidate)
+      const compared = compareLogs(fact.logs, candidate)
       const isHypothetical = fact.kind === 'PreVoteGranted'
-      return { ...(fact.broke === undefined ? compared : broken), tone: 'granted', isHypothetical }
+      if (fact.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
+      const comparison = isBehind(fact.logs)
+        ? compared.comparison
+        : [words(t('voted for {candidate}', { candidate }))]
+      return {
+        comparison,
+        results: [t('breaks a rule')],
+        tone: 'warning',
+        isHypothetical,
+      }
     }
     case 'VoteRefused':
     case 'PreVoteRefused':
@@ -119,7 +127,7 @@ function describeRefusal(refusal: VoteRefusal): Reason {
 
 const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reason => ({
   comparison: compareTerms(theirs, mine),
-  results: [t('{server}’s term is stale', { server: formatServerName(sender) }), t('stale term')],
+  results: [formatStaleTerm(sender), t('stale term')],
 })
 
 /** Whether the candidate's log is less up-to-date than the voter's (§5.4.1). */
@@ -129,8 +137,8 @@ export const isBehind = ({ theirs, mine }: ComparedLogs): boolean =>
 /** Compares two logs by their last terms and, only if those are equal, by their lengths (§5.4.1). */
 function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason {
   const results = isBehind({ theirs, mine })
-    ? [t('{candidate} is behind', { candidate })]
-    : [t('{candidate} is up-to-date', { candidate }), t('up-to-date')]
+    ? [t('{candidate}’s log is behind', { candidate })]
+    : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
   if (theirs.index === 0 && mine.index === 0) return { comparison: [words(t('both logs empty'))], results }
   const heading = [words(t('{candidate}’s log vs. mine', { candidate }))]
   const terms = comparisonRow(
@@ -172,26 +180,22 @@ const compareTerms = (left: number, right: number): LabelPart[] => [
 
 const formatOrder = (difference: number): string => (difference === 0 ? '=' : difference < 0 ? '<' : '>')
 
-/** Says in a few words why a vote was refused, such as "voted for S2". */
-export function formatRefusalReason({ why, term, candidate }: VoteRefusal): string {
+/** Says in a few words why a vote was refused, such as "already voted". */
+export function formatRefusalReason({ why, candidate }: VoteRefusal): string {
   switch (why.kind) {
     case 'LogBehind':
-      return t('{candidate} is behind', { candidate: formatServerName(candidate) })
+      return t('{candidate}’s log is behind', { candidate: formatServerName(candidate) })
     case 'LogShorter':
-      return t('has a longer log')
+      return t('{candidate}’s log is shorter', { candidate: formatServerName(candidate) })
     case 'StaleTerm':
-      return formatStaleTerm(term, why.mine)
+      return formatStaleTerm(candidate)
     case 'AlreadyVoted':
-      return t('voted for {candidate}', { candidate: formatServerName(why.votedFor) })
+      return t('already voted')
     case 'HearsLeader':
       return t('has a leader')
   }
 }
 
-/** Compares a request's term with that of the server that refused it. */
-export const formatStaleTerm = (stale: number, current: number): string =>
-  t('term {stale} {relation} {current}', {
-    stale: displayTerm(stale),
-    relation: formatOrder(stale - current),
-    current: displayTerm(current),
-  })
+/** Says that a request was refused because its sender's term is lower. */
+export const formatStaleTerm = (sender: number): string =>
+  t('{server}’s term is stale', { server: formatServerName(sender) })

@@ -20,6 +20,8 @@ export type LabelPart =
   | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
   /** A log entry. Without a label, it is a small chip that shows only the term. */
   | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
+  /** An entry with no room for its command. A number alone could be read as its index, so it has only its term's color. */
+  | { readonly kind: 'tile'; readonly term: number }
   /** An upright tally fills from the bottom. */
   | { readonly kind: 'tally'; readonly tally: Tally; readonly pitchEm: number; readonly isUpright?: true }
   /** The last entries of a log, as small cells. The first `committed` of them are solid. */

@@ -60,8 +60,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'InstallSnapshot':
       return describeSnapshot(message)
     case 'InstallSnapshotReply':
-      if (message.term > message.requestTerm)
-        return reply('refused', formatStaleTerm(message.requestTerm, message.term))
+      if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
       return message.done
         ? reply('granted', t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }))
         : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
@@ -86,6 +85,12 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     default:
       return unreachable(message)
   }
+}
+
+/** Returns the labels of a message for which `listMessageLabels` has none, for when it is the subject. */
+export function listRoutineLabels({ message }: InFlightMessage): Label[] {
+  const term = 'term' in message ? message.term : 0
+  return notice(message.kind === 'AppendEntries' ? t('heartbeat') : t('reply'), term)
 }
 
 const DOT: LabelPart = { kind: 'dot' }
@@ -158,19 +163,19 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
         : formatEntryPayload(command),
     ),
   })
-  const chips = (count: number): Label => ({
+  const tiles = (count: number): Label => ({
     rows: [
       [
-        ...entries.slice(0, count).map(({ term }) => termChip(term)),
+        ...entries.slice(0, count).map(({ term }): LabelPart => ({ kind: 'tile', term })),
         ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
       ],
     ],
   })
   return [
     ...(entries.length <= 2 ? [row(...entries.map(labeled))] : []),
-    ...(entries.length > 1 ? [chips(entries.length <= 4 ? 4 : 3)] : []),
-    ...(entries.length > 2 ? [chips(1)] : []),
-    row(termChip(entries[0]?.term ?? 0)),
+    ...(entries.length > 1 ? [tiles(entries.length <= 4 ? 4 : 3)] : []),
+    ...(entries.length > 2 ? [tiles(1)] : []),
+    row({ kind: 'tile', term: entries[0]?.term ?? 0 }),
   ]
 }
 
@@ -192,9 +197,12 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
     ]
   const termThere = receiver.tail.at(prevLogIndex - receiver.lastIndex - 1)
   if (prevLogIndex > receiver.lastIndex || (termThere ?? message.prevLogTerm) !== message.prevLogTerm) {
-    const probe: LabelPart = { kind: 'entry', term: message.prevLogTerm, label: '', look: 'probe' }
+    const index = displayIndex(prevLogIndex)
+    const style = { isFramed: true, color: term }
+    const question = strong(t('Have entry {index}?', { index }))
     return [
-      { ...row(words(`#${displayIndex(prevLogIndex)}`), probe), isFramed: true, color: term },
+      { ...style, rows: [[question], [words(t('from term')), termChip(message.prevLogTerm)]] },
+      { ...style, rows: [[question]] },
       { ...row(DOT), color: term },
     ]
   }
@@ -217,8 +225,7 @@ function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageCont
 function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
   const { lastVouchedIndex, prevLogIndex: index, conflict } = message
   if (!message.success) {
-    if (message.term > message.requestTerm)
-      return reply('refused', formatStaleTerm(message.requestTerm, message.term))
+    if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
     if (conflict === null) return reply('refused', t('refused'))
     return reply(
       'refused',

@@ -2,11 +2,12 @@
 
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { MessageId } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
 import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import type { Subject } from '../../scene/subject.ts'
 import { isSameMessageId, messageProgressFraction } from '../../selectors/messages.ts'
 import {
   boxAround,
@@ -30,7 +31,7 @@ import { findWallCrossing, type Wall } from '../layout/wall.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
 import { memoizeByObject } from './memoize.ts'
-import { listMessageLabels, type MessageContext } from './message-labels.ts'
+import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
 
 /** A message on the ring. */
 export interface SceneMessage {
@@ -57,14 +58,14 @@ interface Options {
   readonly wall: Wall | null
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
-  /** The selected and highlighted messages, which get their labels first. */
-  readonly focus: readonly MessageId[]
+  readonly subject: Subject
+  readonly isAtRest: boolean
   /** The selected server. */
   readonly selected: number | null
   readonly reducedMotion: boolean
 }
 
-/** With more messages than this in flight, only those in focus and those of an election are more than dots. */
+/** With more messages than this in flight, only the subject's and those of an election are more than dots. */
 const HEAVY_LOAD_MESSAGES = 32
 /** Where a message stands on its arrow with reduced motion. The two directions of a link then do not collide. */
 const STILL_PROGRESS = 0.35
@@ -79,6 +80,8 @@ const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVo
 const CUT_SETBACK = 0.02
 /** A label must fit for a whole stretch of its way, so that it changes size only a few times. */
 const STRETCHES = 5
+/** How far the subject may be drawn from where it is at rest, as fractions of its way, the nearest first. */
+const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
 const MIN_PROMINENCE = 0.15
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
@@ -86,11 +89,21 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
   const { frame, facts, factCount, transition } = moment
   const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
   const context = { events: frame.events, factCount, servers: frame.servers, facts }
-  const rankOf = (flight: InFlightMessage) =>
-    options.focus.some((name) => isSameMessageId(name, flight.name)) ? 0 : rankMessage(flight, moment)
+  const { subject } = options
   const ranked = flights
     .map((flight) => {
-      const rank = rankOf(flight)
+      if (isNamedBy(subject, flight, frame)) {
+        const labels = getLabels(flight, context)
+        return {
+          flight,
+          rank: SUBJECT_RANK,
+          labels: labels.length > 0 ? labels : listRoutineLabels(flight),
+          isRoutine: false,
+        }
+      }
+      if (subject.isExclusive && !isPartOf(subject, flight))
+        return { flight, rank: ROUTINE_RANK, labels: [], isRoutine: true }
+      const rank = rankMessage(flight, moment)
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
       const labels = mayHaveLabel ? getLabels(flight, context) : []
       return { flight, rank, labels, isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK }
@@ -103,9 +116,12 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
   const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
     repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server
   const traffic = new Traffic(moment, options)
-  const placed = ranked.map(({ flight, rank, labels }) =>
-    traffic.add(flight, recedes(flight, rank) ? labels.slice(-1) : labels),
-  )
+  const placed = ranked.map(({ flight, rank, labels: all }) => {
+    const labels = recedes(flight, rank) ? all.slice(-1) : all
+    return options.isAtRest
+      ? traffic.addAtRest(flight, labels, rank === SUBJECT_RANK)
+      : traffic.add(flight, labels)
+  })
   // A shape gives way to the labels that it does not pass over, and to the more important shapes.
   const listCovering = (index: number, isRaised: boolean) =>
     placed
@@ -119,6 +135,32 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
     const prominence = isShape && label !== null ? getProminence(box, listCovering(i, isRaised)) : 1
     return { flight, box, label, isShape, isRaised, isRoutine, opacity, prominence, trail }
   })
+}
+
+/** Whether the subject is this very message, or the exchange in which it has just been sent as the reply. */
+const isNamedBy = (
+  { messages, exchange }: Subject,
+  { name, cause }: InFlightMessage,
+  frame: Frame,
+): boolean =>
+  messages.some((id) => isSameMessageId(id, name)) ||
+  (name.from === exchange?.server && name.to === exchange.sender && cause === frame.events - 1)
+
+/** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
+function isPartOf(subject: Subject, flight: InFlightMessage): boolean {
+  const { servers, entries, links, messages, exchange } = subject
+  if (messages.length > 0 || exchange !== null) return false
+  const { message } = flight
+  const isEnd = (server: number) => server === message.from || server === message.to
+  const carries = (index: number) =>
+    message.kind === 'AppendEntries' &&
+    index > message.prevLogIndex &&
+    index <= message.prevLogIndex + message.entries.length
+  return (
+    servers.some(isEnd) ||
+    links.some(({ from, to }) => isEnd(from) && isEnd(to)) ||
+    entries.some(({ index }) => carries(index) || message.kind === 'ClientReply')
+  )
 }
 
 type Placement = Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'>
@@ -146,6 +188,8 @@ interface Mover {
   readonly label: Label | null
   readonly size: Size
   readonly track: Track
+  /** How far it is drawn ahead of where it is, as a fraction of its way. */
+  readonly shift: number
 }
 
 /** Gives each message the longest label that stays clear of everything placed before it. */
@@ -162,24 +206,44 @@ class Traffic {
   /** @param labels From the longest to the plain shape, which may pass under anything rather than come and go. */
   add(flight: InFlightMessage, labels: readonly Label[]): Placement {
     const { now } = this.moment
-    const fitting = this.findFitting(flight, labels.slice(0, -1))
-    if (fitting !== null) this.labeled.push(fitting)
-    const mover = fitting ?? this.createMover(flight, labels.at(-1) ?? null)
-    const trail = mover.label && this.getTrail(mover)
-    return { box: this.boxAt(mover, now), label: mover.label, isShape: fitting === null, trail }
+    const times = [now, ...listStretchTimes(flight, now)]
+    for (const label of this.isFull() ? [] : labels.slice(0, -1)) {
+      const mover = this.createMover(flight, label)
+      if (times.every((time) => this.fits(mover, time))) return this.placeLabel(mover)
+    }
+    return this.place(this.createMover(flight, labels.at(-1) ?? null), true)
   }
 
-  private findFitting(flight: InFlightMessage, labels: readonly Label[]): Mover | null {
-    if (this.labeled.length >= (isRoomy(this.options.space.layout) ? 6 : 4)) return null
-    for (const label of labels) {
-      const mover = this.createMover(flight, label)
-      const times = [this.moment.now, ...listStretchTimes(flight, this.moment.now)]
-      if (mover.track.first <= mover.track.last && times.every((time) => this.fits(mover, time))) return mover
-    }
-    return null
+  /**
+   * Adds a message to a picture that will not change, in which nothing may lie under anything else.
+   * @param mayShift Whether it may stand at another point of its way to get a longer label.
+   */
+  addAtRest(flight: InFlightMessage, labels: readonly Label[], mayShift: boolean): Placement {
+    const shifts = mayShift ? SHIFTS : [0]
+    for (const label of this.isFull() ? labels.slice(-1) : labels)
+      for (const shift of shifts) {
+        const mover = { ...this.createMover(flight, label), shift }
+        if (this.fits(mover, this.moment.now)) return this.placeLabel(mover)
+      }
+    return this.place(this.createMover(flight, null), true)
+  }
+
+  private isFull(): boolean {
+    return this.labeled.length >= (isRoomy(this.options.space.layout) ? 6 : 4)
+  }
+
+  private placeLabel(mover: Mover): Placement {
+    this.labeled.push(mover)
+    return this.place(mover, false)
+  }
+
+  private place(mover: Mover, isShape: boolean): Placement {
+    const trail = mover.label && this.getTrail(mover)
+    return { box: this.boxAt(mover, this.moment.now), label: mover.label, isShape, trail }
   }
 
   private fits(mover: Mover, time: number): boolean {
+    if (mover.track.first > mover.track.last) return false
     const box = this.boxAt(mover, time)
     const padded = growBox(box, LABEL_GAP_PX)
     const isInTheWay = (other: Mover) =>
@@ -195,13 +259,13 @@ class Traffic {
       label === null ? { width: 0.6 * fontSize, height: 0.6 * fontSize } : layOutLabel(label, fontSize)
     const { from, to } = flight.name
     const size = { width, height }
-    return { flight, label, size, track: getTrack(space.layout, { from, to, crowned }, size) }
+    return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
   }
 
-  private fractionAt({ flight, label, track }: Mover, time: number): number {
+  private fractionAt({ flight, label, track, shift }: Mover, time: number): number {
     const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
-    const progress = messageProgressFraction(flight, time)
+    const progress = Math.max(0, Math.min(1, messageProgressFraction(flight, time) + shift))
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
     const shown = this.options.reducedMotion
       ? STILL_PROGRESS
@@ -235,6 +299,7 @@ function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[]
   return [0, 0.5, 1].map((part) => lerp(legAt, at, (stretch + part) / STRETCHES))
 }
 
+const SUBJECT_RANK = 0
 const ELECTION_RANK = 2
 const CLIENT_RANK = 3
 const ROUTINE_RANK = 7

@@ -46,3 +46,21 @@ test.for([
       ).toHaveLength(2)
     }
 })
+
+test('a scattered partition has two sides and no bars, but any other cut link has one', () => {
+  const acts = [
+    { kind: 'Partition', groups: [[serverId(2), serverId(8)]] },
+    { kind: 'Cut', from: serverId(2), to: serverId(8) },
+  ] as const
+  const script = acts.map((act, i) => ({ at: millis(i + 1), skip: 0, act }))
+  const [split, cut] = [...stepThrough({ ...DEFAULT_SCENARIO, servers: 9, script }, 2)].map((moment) =>
+    buildRingScene(moment, { width: 900, height: 700 }),
+  )
+  expect(split?.sides.map(({ arcs }) => arcs.flat().toSorted())).toEqual([
+    [1, 3, 4, 5, 6, 7, 9],
+    [2, 8],
+  ])
+  expect(split?.cuts).toHaveLength(2 * 7)
+  expect(split?.cuts.filter(({ hasBar }) => hasBar)).toEqual([])
+  expect(cut?.cuts.filter(({ hasBar }) => hasBar)).toEqual([{ from: 2, to: 8, isOneWay: true, hasBar: true }])
+})

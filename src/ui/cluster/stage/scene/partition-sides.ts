@@ -62,18 +62,46 @@ function placeSideLabel(
   return best
 }
 
-/** Returns the wall between two sides that each take one arc of the ring. Other cuts are marked link by link. */
+/** Returns the wall between two sides that each take one arc of the ring. */
 export function findWall(sides: readonly SceneSide[], layout: StageLayout): Wall | null {
   const [a, b, other] = sides.flatMap(({ arcs }) => arcs)
   if (sides.length !== 2 || a === undefined || b === undefined || other !== undefined) return null
   return a.length + b.length === layout.servers.length ? layOutWall(layout, a, b) : null
 }
 
+/** A link that loses every message from `from` to `to`. */
+export interface SceneCut {
+  readonly from: number
+  readonly to: number
+  readonly isOneWay: boolean
+  readonly hasBar: boolean
+}
+
+/**
+ * Lists each cut link once. Between the sides of a partition, bars on all of them would hide the sides, so there a link
+ * has one only while it stops a message, and never at the wall.
+ * @param stopped The messages that are drawn on their way to a cut, or lost at one.
+ */
+export function listCuts(
+  { cuts }: Frame,
+  { sides, wall }: { readonly sides: readonly SceneSide[]; readonly wall: Wall | null },
+  stopped: readonly { readonly from: number; readonly to: number }[],
+): SceneCut[] {
+  const sideOf = (id: number) => sides.find(({ arcs }) => arcs.some((arc) => arc.includes(id)))
+  return cuts.flatMap(([from, to]) => {
+    const isOneWay = !cuts.some(([a, b]) => a === to && b === from)
+    if (!isOneWay && from > to) return []
+    const isEnd = (id: number) => id === from || id === to
+    const stopsMessage = wall === null && stopped.some((message) => isEnd(message.from) && isEnd(message.to))
+    return { from, to, isOneWay, hasBar: sideOf(from) === sideOf(to) || stopsMessage }
+  })
+}
+
 /** Splits one side's servers into arcs: runs of neighbors on the `ring` of a layout, clockwise. */
 export function splitIntoArcs(side: readonly number[], ring: readonly number[]): number[][] {
   const next = (id: number) => ring[(ring.indexOf(id) + 1) % ring.length] ?? 0
-  return side
-    .filter((id) => !side.some((other) => next(other) === id))
+  return ring
+    .filter((id) => side.includes(id) && !side.some((other) => next(other) === id))
     .map((first) => {
       const arc = [first]
       for (let id = next(first); side.includes(id); id = next(id)) arc.push(id)

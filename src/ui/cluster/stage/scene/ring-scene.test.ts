@@ -32,7 +32,9 @@ const PANE = { width: 2400, height: 1800 }
 const read = (label: Label | undefined): string =>
   (label?.rows ?? [])
     .flat()
-    .flatMap((part) => ('text' in part ? part.text : part.kind === 'entry' ? `[${part.term}]` : []))
+    .flatMap((part) =>
+      'text' in part ? part.text : part.kind === 'entry' ? `[${part.term}]${part.label}` : [],
+    )
     .join(' ')
 
 const DIFFERENCES = {
@@ -48,7 +50,7 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
     return {
       kind: 'stale',
       card: `term [${term}] < [${currentTerm}]`,
-      reply: `term ${term} < ${currentTerm}`,
+      reply: `S${from}’s term is stale`,
     }
   const isTaken = term === currentTerm && votedFor !== null && votedFor !== from
   if (isTaken && voteTwice) return { kind: 'second vote', card: 'breaks a rule', reply: null }
@@ -56,7 +58,7 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
     return {
       kind: 'taken',
       card: `S${from} is too late I voted for ${votedFor === voter.id ? 'myself' : `S${votedFor}`}`,
-      reply: `voted for S${votedFor}`,
+      reply: 'already voted',
     }
   const order = Math.sign(lastLogTerm - lastTerm(log)) || Math.sign(lastLogIndex - lastIndex(log))
   const isByTerm = lastLogTerm !== lastTerm(log) && lastLogIndex > 0 && lastIndex(log) > 0
@@ -64,7 +66,7 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
   const terms = `last term [${lastLogTerm}] ${isByTerm ? '<=>'[order + 1] : '='} [${lastTerm(log)}]`
   const lengths = `length ${lastLogIndex} ${'<=>'[order + 1]} ${lastIndex(log)}`
   const rows = isByTerm ? [terms] : lastLogIndex > 0 && lastIndex(log) > 0 ? [terms, lengths] : [lengths]
-  const verdict = `S${from} is ${order < 0 ? 'behind' : 'up-to-date'}`
+  const verdict = `S${from}’s log is ${order < 0 ? 'behind' : 'up-to-date'}`
   const compared =
     lastLogIndex + lastIndex(log) === 0 ? ['both logs empty'] : [`S${from}’s log vs. mine`, ...rows]
   return { kind, card: [...compared, verdict].join(' '), reply: order < 0 ? verdict : null }
@@ -194,14 +196,18 @@ class RingOracle {
     for (const { message, serial } of flights) {
       const labels = labelsOf(serial)
       const drawn = scene.messages.find(({ flight }) => flight.serial === serial)?.label
-      const isQuestion = (part: LabelPart) =>
-        ('text' in part && part.text.endsWith('?')) || (part.kind === 'entry' && part.look === 'probe')
+      const isQuestion = (part: LabelPart) => 'text' in part && part.text.endsWith('?')
       // The shortest form has no room to say what a question is about.
       expect(labels.at(-1)?.rows.flat().filter(isQuestion) ?? []).toEqual([])
+      // A number without a word or a command beside it could be a term or an index.
+      expect(
+        labels.map(read).filter((text) => /^(\[\d+\] ?)+$/.test(text)),
+        'bare numbers',
+      ).toEqual([])
       if (drawn != null) expect(labels).toContainEqual(drawn)
       if (message.kind === 'AppendEntries' && message.entries.length > 0) {
         const parts = labels[0]?.rows.flat() ?? []
-        const terms = parts.flatMap((part) => (part.kind === 'entry' ? part.term : []))
+        const terms = parts.flatMap((part) => ('term' in part ? part.term : []))
         const more = Number(parts.find((part) => part.kind === 'pill')?.text ?? 0)
         expect(terms).toEqual(message.entries.slice(0, message.entries.length - more).map(({ term }) => term))
         this.seen.add('entries')

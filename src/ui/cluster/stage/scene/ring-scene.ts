@@ -1,11 +1,11 @@
 // The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
 
 import { dequal } from 'dequal'
-import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
-import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { smoothstep } from '../../scene/geometry.ts'
+import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX, type Size } from '../layout/glyph-metrics.ts'
 import { getChipsBox } from '../layout/spots.ts'
 import {
@@ -18,14 +18,13 @@ import { layOutStage, type StageContents } from '../layout/topology-layout.ts'
 import type { Wall } from '../layout/wall.ts'
 import { getClientOpacity, listClients, type SceneClient } from './clients.ts'
 import { countTowardMajority, type ServerCount } from './counts.ts'
-import { placeDecisions, type SceneDecision } from './decisions.ts'
-import { runOutFiredTimer } from './fired-timer.ts'
+import { findEvidence, placeDecisions, type SceneDecision } from './decisions.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
 import { fadeCoveredLinkLabels, placeLinkLabels, type SceneLinkLabel } from './link-labels.ts'
 import { listLosses, type SceneLoss } from './losses.ts'
 import { memoizeByObject } from './memoize.ts'
 import { placeMessages, type SceneMessage } from './messages.ts'
-import { findWall, placePartitionSides, type SceneSide } from './partition-sides.ts'
+import { findWall, listCuts, placePartitionSides, type SceneCut, type SceneSide } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
 import {
   describeDisc,
@@ -48,9 +47,13 @@ export interface RingOptions {
   readonly reducedMotion?: boolean
   /** Draws the end of each server's log beside it, for views that do not show the logs. */
   readonly showsLogs?: boolean
-  /** The messages that get their labels first, such as the selected one. */
-  readonly focus?: readonly MessageId[]
-  /** The selected server. Its decisions are drawn even if they repeat another's, and if its log is being repaired, that exchange is the subject. */
+  /** What the picture is about. */
+  readonly subject?: Subject
+  /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
+  readonly isAtRest?: boolean
+  /** Draws the first client before it has sent anything. */
+  readonly showsClient?: boolean
+  /** The selected server. If its log is being repaired, that exchange is followed. */
   readonly selected?: number | null
   /** The size of the status chips, which lie over the top right corner. Labels keep out from under them. */
   readonly chips?: Size | null
@@ -71,7 +74,7 @@ export interface SceneServer {
 /** Everything on the ring at one moment. No label overlaps a server, another label or the edge of the pane. */
 export interface RingScene {
   readonly layout: StageLayout
-  readonly cuts: Frame['cuts']
+  readonly cuts: readonly SceneCut[]
   readonly linkLabels: readonly SceneLinkLabel[]
   readonly sides: readonly SceneSide[]
   /** The line between the two sides of a partition, if one line can separate them. */
@@ -92,45 +95,60 @@ export interface RingScene {
 /** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
-  const { reducedMotion = false, showsLogs = false, focus = [], selected = null, chips = null } = options
-  const { moment, remaining } = runOutFiredTimer(reducedMotion ? { ...playing, transition: 1 } : playing)
+  const {
+    reducedMotion = false,
+    showsLogs = false,
+    showsClient = false,
+    selected = null,
+    chips = null,
+  } = options
+  const { subject: given = NO_SUBJECT, isAtRest = false } = options
+  const isAboutDecision = given.exchange !== null || findEvidence(playing, given).length > 0
+  const subject = isAboutDecision ? { ...given, isExclusive: true } : given
+  const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
   const layout = getLayoutAt(moment, { width, height, minFontSize })
   const recent = listMarkedFacts(moment)
-  const timers = frame.servers.map((server): SceneTimer[] => {
-    const running = listTimers(server, frame.settings, now)
-    if (remaining === null || server.id !== frame.firedTimer?.id) return running
-    return [{ kind: 'election', remaining }, ...running.filter(({ kind }) => kind === 'write')]
-  })
+  const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
-  const counts = frame.servers.map((server) => countTowardMajority(server, frame.settings, recent))
+  // A count that was won earlier would be taken for the one that the exchange is about.
+  const counted =
+    subject.exchange === null ? recent : recent.filter(({ event }) => event === frame.events - 1)
+  const counts = frame.servers.map((server) => countTowardMajority(server, frame.settings, counted))
   const still = placeStillParts(frame, {
     layout,
     chips,
     crowned,
     showsLogs,
+    showsClient,
     counts: counts.map(({ count }) => count),
     leases: timers.map((running) => running.some(({ kind }) => kind === 'lease')),
     facts: moment.facts,
     factCount: moment.factCount,
   })
   const space = still.space.copy()
-  // A card stands in for the motion of a fired timer.
-  const decided = reducedMotion ? recent : recent.filter(({ fact }) => !isForcedTimeout(fact))
-  const decisions = placeDecisions(frame, decided, space, selected)
+  const decisions = placeDecisions(moment, recent, space, { subject, isAtRest })
   const messages = placeMessages(moment, {
     space,
     wall: still.wall,
     crowned,
-    focus,
+    subject,
+    isAtRest,
     selected,
     reducedMotion,
   })
+  const losses = isAboutDecision ? [] : listLosses(moment, layout, still.wall)
+  const stopped = [
+    ...messages
+      .filter(({ flight, label }) => flight.lost === 'Cut' && label !== null)
+      .map(({ flight }) => flight.name),
+    ...losses.map(({ record }) => record),
+  ]
   const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
-  return {
+  const scene: RingScene = {
     layout,
-    cuts: frame.cuts,
+    cuts: listCuts(frame, still, stopped),
     linkLabels: fadeCoveredLinkLabels(still.linkLabels, labeled),
     servers: still.servers.map(({ disc, status }, i) => ({
       disc,
@@ -141,7 +159,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
       crown: crowns[i] ?? null,
     })),
     clients: still.clients.map((client) => {
-      const opacity = getClientOpacity(client.id, moment)
+      const opacity = showsClient ? 1 : getClientOpacity(client.id, moment)
       return opacity === 1 ? client : { ...client, opacity }
     }),
     sides: still.sides,
@@ -149,8 +167,25 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     wallProgress: frame.lastEvent?.facts.some(splitsNetwork) ? smoothstep(moment.transition) : 1,
     decisions,
     messages,
-    losses: listLosses(moment, layout, still.wall),
+    losses,
     hasArrows: reducedMotion,
+  }
+  return isAtRest ? removeFades(scene) : scene
+}
+
+/** Draws every mark that is fading at full strength. */
+function removeFades(scene: RingScene): RingScene {
+  const opaque = <Mark>(mark: Mark): Mark => ({ ...mark, opacity: 1 })
+  return {
+    ...scene,
+    servers: scene.servers.map((server) => ({
+      ...server,
+      statusOpacity: 1,
+      crown: server.crown?.opacity ? opaque(server.crown) : null,
+    })),
+    linkLabels: scene.linkLabels.map(opaque),
+    decisions: scene.decisions.map(opaque),
+    losses: scene.losses.map(opaque),
   }
 }
 
@@ -162,6 +197,7 @@ interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
   readonly chips: Size | null
   readonly crowned: readonly number[]
   readonly showsLogs: boolean
+  readonly showsClient: boolean
   /** Each server's tallies and whether it holds a lease, indexed by ID − 1. */
   readonly counts: readonly (ServerCount | null)[]
   readonly leases: readonly boolean[]
@@ -170,7 +206,7 @@ interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
 /** Places what neither moves nor fades, and returns it with the space that is left. */
 const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   const { layout, chips, crowned, counts, leases } = inputs
-  const clients = listClients(frame, inputs.facts, layout)
+  const clients = listClients(frame, inputs.facts, layout, inputs.showsClient)
   const space = new LabelSpace(layout, [
     ...crowned.map((id) => getCrownBox(getNodePosition(layout, id), layout.radius)),
     ...clients.map(({ box }) => box),

@@ -1,0 +1,104 @@
+// Goes through every step of every built-in lesson and scenario, and checks the picture that it rests on.
+
+import { describe, expect, test } from 'vitest'
+import { isOccurrence } from '#analysis/goals/occurrences.ts'
+import { CLOSE_UP_IDS } from '#core/scenario/tour-step.ts'
+import { type Box, boxesOverlap } from './scene/geometry.ts'
+import { isSameMessageId } from './selectors/messages.ts'
+import { listCards } from './stage/scene/decision-cards.ts'
+import { buildRingScene, type RingOptions, type RingScene } from './stage/scene/ring-scene.ts'
+import { BUILT_IN_TOURS, listRestingPictures, type RestingPicture } from './testing/resting-pictures.ts'
+
+type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>
+
+/** The sizes of the ring alone, and of the ring and the logs together. */
+const SCREENS: Readonly<Record<string, { alone: Pane; ring: Pane; logs: Pane }>> = {
+  laptop: {
+    alone: { width: 935, height: 600 },
+    ring: { width: 411, height: 600 },
+    logs: { width: 524, height: 600 },
+  },
+  projector: {
+    alone: { width: 1280, height: 470, minFontSize: 20 },
+    ring: { width: 560, height: 470, minFontSize: 20 },
+    logs: { width: 720, height: 470, minFontSize: 20 },
+  },
+  phone: {
+    alone: { width: 390, height: 440 },
+    ring: { width: 390, height: 215 },
+    logs: { width: 390, height: 250 },
+  },
+}
+
+describe.for(BUILT_IN_TOURS)('$id', ({ scenes }) => {
+  test('every step rests on a finished picture of its subject', () => {
+    const problems = listRestingPictures(scenes).flatMap((picture) =>
+      Object.entries(SCREENS).flatMap(([screen, panes]) =>
+        findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),
+      ),
+    )
+    expect(problems).toEqual([])
+  })
+})
+
+function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]): string[] {
+  const { step, moment, subject } = picture
+  const hasCloseUp = CLOSE_UP_IDS.some((id) => step.shows.includes(id))
+  if (hasCloseUp && !step.shows.includes('ring')) return []
+  const isAlone = !hasCloseUp && !step.shows.includes('logs')
+  const options = { subject, isAtRest: true }
+  const ring = buildRingScene(moment, {
+    ...options,
+    ...(isAlone ? panes.alone : panes.ring),
+    showsLogs: isAlone,
+  })
+  return [...findMissingOnRing(picture, ring), ...findFaded(ring)]
+}
+
+function* findMissingOnRing(
+  { subject, moment, isAnswered }: RestingPicture,
+  ring: RingScene,
+): Generator<string> {
+  const labels = [
+    ...ring.servers.map(({ status }) => status),
+    ...ring.sides.map(({ placed }) => placed),
+    ...ring.clients.flatMap((client) => [client, client.status]),
+    ...ring.decisions,
+    ...ring.messages.filter(({ label }) => label !== null),
+  ].flatMap((placed) => placed?.box ?? [])
+  const isCovered = (box: Box) => labels.some((other) => other !== box && boxesOverlap(box, other))
+  if (labels.some(isCovered)) yield 'two labels overlap'
+
+  for (const server of subject.servers)
+    if (ring.servers[server - 1] === undefined) yield `S${server} is missing`
+  for (const name of isAnswered ? [] : subject.messages) {
+    const message = ring.messages.find(({ flight }) => isSameMessageId(flight.name, name))
+    if (message?.label == null || isCovered(message.box)) yield 'the highlighted message cannot be seen'
+  }
+
+  const facts = moment.facts.slice(0, moment.factCount).map(({ fact }) => fact)
+  for (const claim of subject.evidence) {
+    const fact = facts.findLast((other) => isOccurrence(other, claim))
+    const cards = fact === undefined ? [] : listCards(fact, null)
+    if (cards.length > 0 && !ring.decisions.some(({ label }) => cards.includes(label)))
+      yield `nothing shows ${claim.kind}`
+  }
+
+  if (subject.exchange === null) return
+  const { server } = subject.exchange
+  if (ring.decisions.some((decision) => decision.server !== server)) yield 'another server has a card'
+  const last = moment.frame.lastEvent?.facts.find(
+    ({ kind }) => kind === 'VoteGranted' || kind === 'VoteRefused',
+  )
+  if (isAnswered && last !== undefined && !listCards(last, null).includes(ring.decisions[0]?.label as never))
+    yield 'the vote has no card'
+}
+
+/** Finds any opacity in a scene that is neither 0 nor 1. */
+function* findFaded(value: unknown, path = ''): Generator<string> {
+  if (typeof value !== 'object' || value === null) return
+  for (const [key, inner] of Object.entries(value)) {
+    if (/opacity|prominence/i.test(key) && inner !== 0 && inner !== 1) yield `${path}.${key} is ${inner}`
+    else yield* findFaded(inner, `${path}.${key}`)
+  }
+}

@@ -1,0 +1,67 @@
+// Every position at which a built-in lesson or scenario comes to rest, with what its picture is about.
+
+import { findSolutionEnd, type StepPosition, withGoalMoves } from '#analysis/goals/attempt.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import type { LessonStepDetails } from '#content/lessons/lesson.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { getOutcomeSubject, getStepSubject, type Subject } from '../scene/subject.ts'
+
+/** A step as it is first shown, or after its answer or solution has played. */
+export interface RestingPicture {
+  readonly name: string
+  readonly scenario: Scenario
+  readonly step: TourStep
+  readonly details: LessonStepDetails | undefined
+  readonly isAnswered: boolean
+  readonly moment: PlaybackMoment
+  readonly subject: Subject
+}
+
+type Scene = { readonly scenario: Scenario; readonly steps: readonly LessonStepDetails[] }
+
+/** The built-in lessons and scenarios. */
+export const BUILT_IN_TOURS: readonly { readonly id: string; readonly scenes: readonly Scene[] }[] = [
+  ...COURSE_LESSONS,
+  ...SCENARIO_LIBRARY.map(({ id, scenario }) => ({
+    id: `scenario ${id}`,
+    scenes: [{ scenario, steps: [] }],
+  })),
+]
+
+/** Lists the pictures on which some scenes rest, in order. */
+export function listRestingPictures(scenes: readonly Scene[]): RestingPicture[] {
+  const steps = scenes.flatMap(({ scenario, steps }) =>
+    scenario.stops.map((step, i) => ({ scenario, step, details: steps[i] })),
+  )
+  return steps.flatMap((source, i) => {
+    const { scenario, step, details } = source
+    const { question } = step
+    const subject = getStepSubject(step, details?.claims.happened)
+    const asked = {
+      ...source,
+      name: `step ${i + 1}`,
+      isAnswered: false,
+      subject,
+      moment: restAt(scenario, step),
+    }
+    const answered = { ...asked, name: `step ${i + 1}, answered`, isAnswered: true }
+    if (question?.kind === 'decide') return [asked, { ...answered, moment: restAt(scenario, question.until) }]
+    if (question?.kind !== 'goal' || question.solution.length === 0) return [asked]
+    const solved = withGoalMoves(scenario, step, question.solution)
+    const moment = restAt(solved, findSolutionEnd(scenario, step, question))
+    return [asked, { ...answered, scenario: solved, subject: getOutcomeSubject(step), moment }]
+  })
+}
+
+function restAt(scenario: Scenario, { at, skip }: StepPosition): PlaybackMoment {
+  const playback = new HeadlessPlayback(scenario, { first: 'head', columns: 64 })
+  const frame = playback.frameAt({ kind: 'time', at, skip })
+  const { records, schedule } = playback
+  const now = frame.end?.at ?? at
+  const viewingMs = schedule.viewingTimeOf({ at: now, events: frame.events })
+  return createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
+}
