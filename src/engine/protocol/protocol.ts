@@ -242,8 +242,6 @@ export interface ServerViewModel {
   readonly clockRate: number
   readonly peers: readonly PeerViewModel[]
   readonly store: readonly (readonly [string, string])[]
-  /** Whether the server is down, and its store held anything when it crashed. Absent in a recorded trace. */
-  readonly hasLostValues?: boolean
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
   /** The terms of the last few entries, for the miniature log drawn under the server. */

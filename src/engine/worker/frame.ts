@@ -131,7 +131,6 @@ export function buildSimulatedServerViewModel(
     clockRate: clock.rate,
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
     store: [...server.store],
-    hasLostValues: !up && host.hadValuesAtCrash,
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
     tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,

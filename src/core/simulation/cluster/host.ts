@@ -92,8 +92,6 @@ export interface Host {
   unsafeEditCount: number
   /** Whether an operator has forced a configuration on this server. */
   wasConfigurationForced: boolean
-  /** Whether the key-value store held anything when this host last crashed. It does not affect the run. */
-  hadValuesAtCrash: boolean
   up: boolean
   /** Whether the process is frozen. Its timers do not fire, and incoming messages queue in `inbox`. */
   paused: boolean
@@ -136,7 +134,6 @@ export function createHost(
     hasLostLogTail: false,
     unsafeEditCount: 0,
     wasConfigurationForced: false,
-    hadValuesAtCrash: false,
     up: !initial?.isDown,
     paused: false,
     inbox: [],
@@ -197,7 +194,6 @@ export function findEventThatSetTimer(host: Host, now: Micros): number {
 
 /** Stops the machine and discards everything that has not reached its disk, including the page cache (§5.1). */
 export function crashHost(host: Host): void {
-  if (host.up) host.hadValuesAtCrash = host.server.store.size > 0
   host.up = false
   host.paused = false
   host.inbox = []

@@ -1,4 +1,4 @@
-import { type CSSProperties, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
+import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
@@ -15,8 +15,13 @@ import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
 import { useLogInteractions } from './cell-navigation.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
 import type { LogColumns } from './scene/columns.ts'
-import { buildLogsScene } from './scene/logs-scene.ts'
-import { getRunLogsOptions, type LogsComparison, type LogsSceneOptions } from './scene/options.ts'
+import { createLogsSceneBuilder, type LogsScene } from './scene/logs-scene.ts'
+import {
+  estimateLogLength,
+  getRunLogsOptions,
+  type LogsComparison,
+  type LogsSceneOptions,
+} from './scene/options.ts'
 import { type LogScrollPosition, useLogScroll } from './use-log-scroll.ts'
 import './log-matrix.css'
 
@@ -66,6 +71,7 @@ function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   const options: LogsSceneOptions = {
     ...size,
     ...getRunLogsOptions(run),
+    plannedLength: usePlannedLength(),
     minFontSize,
     comparison,
     selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
@@ -90,6 +96,14 @@ function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   )
 }
 
+/** Returns how long the logs of the current step's scene get, or `undefined` outside a tour. */
+function usePlannedLength(): number | undefined {
+  return useTour(({ scenes, entries, index }) => {
+    const scene = scenes[entries[index]?.scene ?? -1]
+    return scene && estimateLogLength(scene)
+  })
+}
+
 interface LiveLogsProps {
   readonly options: LogsSceneOptions
   readonly label: string
@@ -99,12 +113,21 @@ interface LiveLogsProps {
 /** A narrower box, such as a pane that is about to expand, has no room even for the servers' names. */
 const MIN_WIDTH_PX = 80
 
-/** Renders in every animation frame. */
+/** Renders in every animation frame. Its child does so only while something in the picture moves. */
 function LiveLogs({ options, label, position }: LiveLogsProps) {
-  const { player } = useRun()
   const moment = usePlaybackMoment()
+  const [buildScene] = useState(createLogsSceneBuilder)
   const isHidden = options.width < MIN_WIDTH_PX || options.height === 0
-  const scene = moment === null || isHidden ? null : buildLogsScene(moment, options)
+  const scene = moment === null || isHidden ? null : buildScene(moment, options)
+  return <InteractiveLogs scene={scene} label={label} position={position} />
+}
+
+interface InteractiveLogsProps extends Omit<LiveLogsProps, 'options'> {
+  readonly scene: LogsScene | null
+}
+
+const InteractiveLogs = memo(function InteractiveLogs({ scene, label, position }: InteractiveLogsProps) {
+  const { player } = useRun()
   const { first, columns } = chooseLogWindow(scene?.columns)
   useEffect(() => player.setLogWindow({ first, columns }), [player, first, columns])
   const scroll = useLogScroll(scene?.columns, position)
@@ -122,7 +145,7 @@ function LiveLogs({ options, label, position }: LiveLogsProps) {
       )}
     </>
   )
-}
+})
 
 /** Frames include this many entries on each side of the visible ones, so that scrolling reveals no gap. */
 const OVERSCAN_COLUMNS = 16

@@ -65,8 +65,8 @@ const gridAttributes = ({ rows, columns }: LogsScene) => ({
 const DECORATION = { className: 'logs-layer', 'aria-hidden': true } as const
 
 function isBehindRows(shape: Shape): boolean {
-  if (shape.kind === 'rect') return ['column', 'card', 'prefix', 'solid'].includes(shape.style)
-  if (shape.kind === 'path') return shape.style === 'route' || shape.style === 'guide'
+  if (shape.kind === 'rect') return ['column', 'card', 'prefix'].includes(shape.style)
+  if (shape.kind === 'path') return shape.style === 'guide'
   return shape.kind === 'entry' && shape.look === 'expected'
 }
 

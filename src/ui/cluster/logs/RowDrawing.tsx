@@ -132,7 +132,14 @@ const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
   const { entry, box, look, previous } = cell
   const description = describeCell(server, cell)
   const label = cell.hasLabel ? formatEntryLabel(entry.command) : ''
-  const glyph = { term: entry.term, label, width: box.width, height: box.height, minFontSize }
+  const glyph = {
+    term: entry.term,
+    hasTerm: cell.hasTerm,
+    label,
+    width: box.width,
+    height: box.height,
+    minFontSize,
+  }
   return (
     <g {...cellAttributes(props, entry.index)} aria-label={description}>
       <title>{description}</title>

@@ -71,11 +71,8 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         </text>
       )
   }
-  const { box } = shape
-  const tilt =
-    shape.kind === 'entry' && shape.tilt ? ` rotate(${shape.tilt} ${box.width / 2} ${box.height / 2})` : ''
   return (
-    <g transform={translateTo(box) + tilt} opacity={opacity}>
+    <g transform={translateTo(shape.box)} opacity={opacity}>
       {drawAtOrigin(shape, minFontSize)}
     </g>
   )
@@ -101,23 +98,7 @@ function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>,
     case 'tally':
       return <TallyGlyph tally={shape.tally} pitch={shape.pitch} />
     case 'label':
-      return (
-        <LabelGlyph
-          text={shape.text}
-          tone={shape.tone}
-          fontSize={shape.fontSize}
-          color={colorOf(shape.term)?.color}
-        />
-      )
-    case 'capsule':
-      return (
-        <g className="logs-capsule" style={colorOf(shape.term)}>
-          <rect width={width} height={height} rx={height / 2} />
-          <text x={width / 2} y={height / 2 + 0.35 * shape.fontSize} fontSize={shape.fontSize}>
-            {shape.text}
-          </text>
-        </g>
-      )
+      return <LabelGlyph text={shape.text} tone={shape.tone} fontSize={shape.fontSize} />
   }
 }
 

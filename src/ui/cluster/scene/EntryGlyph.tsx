@@ -22,6 +22,8 @@ interface Props {
   readonly term: number
   /** The command, such as `x←3`. It is shortened to fit. If it is empty or there is no room, only the term is shown. */
   readonly label: string
+  /** False leaves out the term, if there is a command to show instead. */
+  readonly hasTerm?: boolean
   readonly width: number
   readonly height: number
   /** The smallest font size, in CSS pixels. */
@@ -55,7 +57,7 @@ const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 function EntryText(props: Props) {
   const { look, term, label, width, height, minFontSize } = props
   const termText = look === 'probe' && term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)
-  if (look === 'command' || look === 'expected')
+  if (look === 'command' || look === 'expected' || (props.hasTerm === false && label !== ''))
     return label === '' ? null : (
       <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
     )

@@ -4,22 +4,42 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
-import { NO_SUBJECT } from '../../scene/subject.ts'
 import { isLeaderAppend } from './backlogs.ts'
-import { ERASED_LIFETIME_MS } from './erasures.ts'
+import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
 import type { LogsSceneOptions } from './options.ts'
 import type { Repair } from './repairs.ts'
 import { clamp } from './shapes.ts'
-import type { SceneTiming } from './timing.ts'
+import { EASE_MS, type SceneTiming } from './timing.ts'
 
 /** The distance between columns, in ems: at most, at least for commands, and at least for terms alone. */
 const PITCH_EM = { max: 6, commands: 3.8, terms: 1.75 } as const
 /** Cells that are narrower than this, in ems, show only their term. */
 const MIN_LABELED_WIDTH_EM = 3.1
+/** The space between two cells of a row: as a fraction of a column, and at least. */
+const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
+/** The fraction of a column that may stick out of the area while it fades. */
+const MAX_OVERHANG = 0.25
+/** With at least this many columns, more of them are spent on the space around what matters. */
+const MANY_COLUMNS = 8
+
+/** In ems, the margin of the picture and the space after a name, which holds the crown. A narrow pane has less of both. */
+const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.6, afterName: 2.4 } } as const
+const MAX_NARROW_PANE_EM = 40
+/** The font size of a name, its usual width and its greatest, in ems. */
+const NAME_EM = { fontSize: 1.15, usual: 1.4, max: 6 } as const
+/** The width of the state machines: as a fraction of the pane, and in ems at least, at most and beside short logs. */
+const MACHINE_WIDTH = { ratio: 0.19, minEm: 4.8, maxEm: 11.5, plannedEm: 7.5 } as const
+/** The space between the logs and the state machines, in ems: at least, and beside short logs, for the apply arrow. */
+const MACHINE_GAP_EM = { min: 0.8, planned: 3 } as const
+/** State machines must leave room for this many commands, and for the initial entries at this pitch. */
+const BESIDE_MACHINES = { commands: 4, initialPitchEm: 2.6 } as const
 
 /** The horizontal layout, in CSS pixels. */
 export interface LogColumns {
+  /** The space that text keeps from the edges of the pane. */
   readonly margin: number
+  /** Where the names start. It is beyond the margin if short logs are centered. */
+  readonly start: number
   readonly nameWidth: number
   /** The edges of the area that holds the entries. */
   readonly left: number
@@ -51,18 +71,23 @@ interface Inputs {
 /** Lays out the columns. They narrow as the logs grow, and scroll once commands would no longer fit. */
 export function layOutColumns(inputs: Inputs): LogColumns {
   const { frame, timing, options, fontSize } = inputs
-  const { initialLength = 0, comparison } = options
-  const panes = divideWidth(inputs)
+  const { initialLength = 0, plannedLength, comparison } = options
+  const longest = Math.max(measureLongestLog(frame, timing), comparison?.longest ?? 0)
+  const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
+  const panes = divideWidth(inputs, planned ?? Infinity)
   const width = panes.right - panes.left
   const fitting = (pitchEm: number) => Math.max(2, Math.floor(width / (pitchEm * fontSize)))
   const initialColumns = initialLength < fitting(PITCH_EM.terms) ? initialLength + 1 : 0
   const capacity = Math.max(fitting(PITCH_EM.commands), initialColumns)
-  // Empty columns at the end leave room for the next entry and for copies in flight.
-  const spare = capacity >= Math.max(8, initialLength + 2) ? 2 : 1
-  const needed = Math.max(measureLongestLog(frame, timing), comparison?.longest ?? 0) + spare
-  const visible = clamp(needed, Math.min(capacity, width / (PITCH_EM.max * fontSize)), capacity)
+  // Without a plan, empty columns at the end leave room for the next entries.
+  const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
+  const needed = planned === undefined ? longest + spare : longest
+  const visible = Math.min(
+    capacity,
+    planned ?? Math.max(needed, Math.round(width / (PITCH_EM.max * fontSize))),
+  )
   const pitch = width / visible
-  const cellWidth = pitch - Math.max(3, 0.12 * pitch)
+  const cellWidth = pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
   const maxOffset = Math.max(0, needed - capacity)
   const offset = clamp(chooseOffset(inputs, maxOffset, visible), 0, maxOffset)
   return {
@@ -78,8 +103,16 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   }
 }
 
-/** The fraction of a column that may stick out of the area while it fades. */
-const MAX_OVERHANG = 0.25
+/** Returns the width that the picture needs to show logs of a given length at their largest, in ems. */
+export function measurePlannedWidthEm(length: number): number {
+  const { margin, afterName } = SPACING_EM.narrow
+  const machine = MACHINE_GAP_EM.planned + MACHINE_WIDTH.plannedEm
+  return 2 * (margin + 1) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
+}
+
+/** Whether the column of a log index is at least partly visible. */
+export const isInView = ({ first, last }: LogColumns, index: number): boolean =>
+  index >= first && index <= last
 
 /** Returns the left edge of the cells at a log index, which may be fractional. */
 export const columnX = ({ left, offset, pitch }: LogColumns, index: number): number =>
@@ -89,20 +122,41 @@ export const columnX = ({ left, offset, pitch }: LogColumns, index: number): num
 export const columnOpacity = ({ offset, visible }: LogColumns, index: number): number =>
   1 - smoothstep(Math.max(offset + 1 - index, index - offset - visible) / MAX_OVERHANG)
 
-function divideWidth({ frame, options, fontSize }: Inputs) {
-  const { width, initialLength = 0, hasStateMachines = true } = options
-  const widthEm = width / fontSize
-  const margin = (widthEm < 40 ? 0.6 : 1.4) * fontSize
-  const names = frame.servers.map(({ id }) => estimateLabelWidth(formatServerName(id), 1.15 * fontSize))
-  const nameWidth = Math.min(6 * fontSize, Math.max(...names))
-  const left = margin + nameWidth + (widthEm < 40 ? 2.4 : 3.2) * fontSize
-  const machineWidth = clamp(0.19 * width, 4.8 * fontSize, 11.5 * fontSize)
-  const x = width - margin - machineWidth
-  const right = x - 0.8 * fontSize
-  const isRoomy = right - left >= Math.max(4 * PITCH_EM.commands, 2.6 * (initialLength + 1)) * fontSize
-  return hasStateMachines && isRoomy
-    ? { margin, nameWidth, left, right, machines: { x, width: machineWidth } }
-    : { margin, nameWidth, left, right: width - margin, machines: null }
+/** @param length The most columns that the logs need. What they leave goes to the state machines, then to the margins. */
+function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
+  const { initialLength = 0, hasStateMachines = true } = options
+  const paneEm = options.width / fontSize
+  const { margin, afterName } = paneEm < MAX_NARROW_PANE_EM ? SPACING_EM.narrow : SPACING_EM.wide
+  const names = frame.servers.map(({ id }) => estimateLabelWidth(formatServerName(id), NAME_EM.fontSize))
+  const name = Math.min(NAME_EM.max, Math.max(...names))
+  let unused = paneEm - 2 * margin - name - afterName
+  const take = (wanted: number) => {
+    const taken = clamp(wanted, 0, unused)
+    unused -= taken
+    return taken
+  }
+  const minMachine = clamp(MACHINE_WIDTH.ratio * paneEm, MACHINE_WIDTH.minEm, MACHINE_WIDTH.maxEm)
+  const minLogs = Math.max(
+    Math.min(BESIDE_MACHINES.commands, options.plannedLength ?? Infinity) * PITCH_EM.commands,
+    BESIDE_MACHINES.initialPitchEm * (initialLength + 1),
+  )
+  const hasMachines = hasStateMachines && unused >= minLogs + MACHINE_GAP_EM.min + minMachine
+  let [gap, machine] = hasMachines ? [take(MACHINE_GAP_EM.min), take(minMachine)] : [0, 0]
+  const logs = take(length * PITCH_EM.max)
+  if (hasMachines) {
+    machine += take(MACHINE_WIDTH.plannedEm - machine)
+    gap += take(MACHINE_GAP_EM.planned - gap)
+  }
+  const start = margin + Math.max(0, unused) / 2
+  const left = start + name + afterName
+  return {
+    margin: margin * fontSize,
+    start: start * fontSize,
+    nameWidth: name * fontSize,
+    left: left * fontSize,
+    right: (left + logs) * fontSize,
+    machines: hasMachines ? { x: (left + logs + gap) * fontSize, width: machine * fontSize } : null,
+  }
 }
 
 /** Returns the length of the longest log, including erased entries. It follows the real length smoothly. */
@@ -114,7 +168,7 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
     const { fact } = record
     if ('removed' in fact && fact.removed !== undefined) {
       const beyond = (fact.removed.at(-1)?.index ?? 0) - longest
-      if (beyond > 0) erasedLength = Math.max(erasedLength, longest + beyond * keepRoom(timing, record))
+      if (beyond > 0) erasedLength = Math.max(erasedLength, longest + beyond * keepColumns(timing, record))
     } else if (isLeaderAppend(fact) && fact.index >= longest - 1)
       lengths[fact.server - 1] = (lengths[fact.server - 1] ?? 0) - 1 + timing.easeAfter(record)
   }
@@ -122,17 +176,20 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
 }
 
 /** The columns of erased entries close only after the entries have faded. */
-const keepRoom = (timing: SceneTiming, record: FactRecord) =>
-  timing.opacityOf(record, ERASED_LIFETIME_MS + 450)
+function keepColumns(timing: SceneTiming, record: FactRecord): number {
+  const topic = findRemoval(record)
+  return topic === null ? 0 : timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS + EASE_MS, topic)
+}
 
 /** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
-function chooseOffset({ repairs, options }: Inputs, head: number, visible: number): number {
-  const { scrollOffset = null, subject = NO_SUBJECT } = options
+function chooseOffset({ repairs, options, timing }: Inputs, head: number, visible: number): number {
+  const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
-  const context = visible >= 8 ? 3 : 2
+  const context = visible >= MANY_COLUMNS ? 3 : 2
   let offset = head
   for (const { focus, index } of repairs) offset -= focus * (head - clamp(index - context, 0, head))
-  const indexes = subject.entries.map(({ index }) => index)
-  const isShown = indexes.length === 0 || indexes.some((index) => index > offset && index <= offset + visible)
-  return isShown ? offset : Math.min(...indexes) - context
+  const indexes = timing.subject.entries.map(({ index }) => index)
+  if (indexes.length === 0) return offset
+  // If they do not all fit, the first ones are shown.
+  return Math.min(Math.max(offset, Math.max(...indexes) - Math.ceil(visible)), Math.min(...indexes) - 1)
 }

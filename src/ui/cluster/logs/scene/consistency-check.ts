@@ -1,24 +1,31 @@
 // The comparison that a follower makes when a request of the followed repair arrives (§5.3).
 
-import { displayIndex, displayTerm } from '#core/base/numbering.ts'
+import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { type Box, smoothstep } from '../../scene/geometry.ts'
-import { columnOpacity } from './columns.ts'
-import { PUSH_PHASE } from './erasures.ts'
-import { cellBox, type LogsLayout, laneOf, laneSpaceOf, prefixBox, rowOf } from './layout.ts'
-import { buildGuide, buildProbe, buildRequest, LANE_PROGRESS, outlineMargin } from './repair-shapes.ts'
-import { findSending, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
+import type { Box } from '../../scene/geometry.ts'
+import { isInView } from './columns.ts'
+import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
+import { measureLastStep, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
 import {
-  centerOf,
-  entryShape,
-  expectedShape,
-  inflate,
-  keepInside,
-  labelShape,
-  rightOf,
-  type Shape,
-} from './shapes.ts'
+  buildGuide,
+  buildProbe,
+  buildRequestCells,
+  formatTermConflict,
+  outlineOf,
+  REQUEST_PHASES,
+} from './requests.ts'
+import { anchorsBeside, expectedShape, labelShape, rightOf, type Shape } from './shapes.ts'
+import { EASE_MS, type Phase } from './timing.ts'
+
+/**
+ * The parts of the arrival's transition in which the outcome appears, the request's unused entries fade, and a verdict
+ * appears that had to wait for their place.
+ */
+const PHASES = { outcome: [0, 0.2], fade: [0.3, 0.75], lateVerdict: [0.75, 1] } as const satisfies Record<
+  string,
+  Phase
+>
 
 /** The outcome of a consistency check. */
 export interface ConsistencyCheck {
@@ -42,13 +49,13 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   const check = readCheck(layout, record)
   if (check === null) return null
   const [next] = repair.requests
-  const approach = next === undefined ? 0 : smoothstep(timing.progressOf(next, 1) / (LANE_PROGRESS / 2))
+  const approach = next === undefined ? 0 : timing.flightOf(next, REQUEST_PHASES.line)
+  // It has faded before its lane closes.
   const opacity =
-    repair.focus * (1 - approach) * timing.opacityOf(repair.end ?? record, REPAIR_LIFETIME_MS - 500)
-  if (opacity === 0 || check.index < layout.columns.first || check.index > layout.columns.last) return null
+    repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS - EASE_MS)
+  if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [
-    ...buildFadingRequest(layout, repair, record),
-    ...buildRefusedEntries(layout, repair, record, opacity),
+    ...buildFadingEntries(layout, repair, record),
     ...buildCheck(layout, repair, check, record, opacity),
   ]
   return { ...check, shapes }
@@ -84,43 +91,16 @@ function readCheck({ frame }: LogsLayout, { fact }: FactRecord): Check | null {
   return { server, index, leaderTerm: termAt(leader, index), followerTerm: null, matches: false }
 }
 
-/** The request that has just arrived fades, except for the entries that slide into the log. */
-function buildFadingRequest(layout: LogsLayout, repair: Repair, record: FactRecord): Shape[] {
+/** The entries of the request that has just arrived fade, except for those that slide into the log. */
+function buildFadingEntries(layout: LogsLayout, repair: Repair, record: FactRecord): Shape[] {
   const trigger = layout.frame.lastEvent?.what
-  const opacity = 1 - layout.timing.transitionOf(record, PUSH_PHASE[0], 0.8)
+  const opacity = 1 - layout.timing.transitionOf(record, PHASES.fade)
   if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
     return []
   const firstStored = record.fact.kind === 'EntriesAppended' ? record.fact.first : Infinity
-  return buildRequest(layout, trigger.flight.message, laneOf(layout, repair), opacity).filter((shape) =>
-    shape.kind === 'entry' ? shape.look !== 'probe' && shape.index < firstStored : firstStored === Infinity,
+  return buildRequestCells(layout, trigger.flight.message, laneOf(layout, repair), opacity).filter(
+    ({ look, index }) => look !== 'probe' && index < firstStored,
   )
-}
-
-/** The entries of a refused request stay behind the probe, faintly. */
-function buildRefusedEntries(
-  layout: LogsLayout,
-  repair: Repair,
-  record: FactRecord,
-  opacity: number,
-): Shape[] {
-  const { frame, timing, columns } = layout
-  const leader = frame.servers[repair.leader - 1]
-  const sending = findSending(timing.facts, record.cause, repair.server)
-  if (record.fact.kind !== 'AppendRefused' || sending === undefined || leader?.role !== 'leader') return []
-  const lane = laneOf(layout, repair)
-  return leader.entries
-    .filter(
-      ({ index }) =>
-        index >= Math.max(sending.first, columns.first) && index <= Math.min(sending.last, columns.last),
-    )
-    .map((entry) =>
-      entryShape(entry, {
-        look: 'stored',
-        box: cellBox(layout, lane, entry.index),
-        opacity: 0.3 * opacity * columnOpacity(columns, entry.index),
-        hasLabel: columns.hasLabels,
-      }),
-    )
 }
 
 function buildCheck(
@@ -132,60 +112,50 @@ function buildCheck(
 ): Shape[] {
   const { index, leaderTerm, followerTerm, matches } = check
   const lane = laneOf(layout, repair)
-  const opacity = fade * layout.timing.transitionOf(record, 0, 0.2)
-  const cell = cellBox(layout, rowOf(layout, repair.server), index)
-  const outline = inflate(cell, outlineMargin(layout))
-  // In a very low pane, the words would cover the rows.
-  const room = smoothstep((laneSpaceOf(layout, repair).height - 1.5 * layout.fontSize) / 3)
-  const shapes: Shape[] = [
-    ...buildGuide(layout, repair, index, matches ? fade - opacity : fade),
-    buildVerdict(layout, check, { record, probe: cellBox(layout, lane, index), opacity: opacity * room }),
+  const opacity = fade * layout.timing.transitionOf(record, PHASES.outcome)
+  const probe = cellBox(layout, lane, index)
+  const shapes = [
+    buildGuide(layout, repair, { index, length: 1, opacity: matches ? fade - opacity : fade }),
+    ...buildVerdict(layout, check, { record, probe, opacity }),
   ]
-  // An entry in a snapshot has no cell to outline.
-  if (index > (layout.frame.servers[repair.server - 1]?.snapshot?.lastCompactedIndex ?? 0))
-    shapes.push({ kind: 'rect', style: matches ? 'match' : 'mismatch', box: outline, opacity })
   if (leaderTerm !== null) shapes.push(buildProbe(layout, lane, { index, term: leaderTerm, opacity: fade }))
-  if (followerTerm === null) shapes.push(expectedShape(cell, index, 0, opacity))
-  if (!matches) return shapes
-  // By the Log Matching Property, the two logs are identical up to here (§5.3).
-  const prefixes = [repair.leader, repair.server].flatMap((id): Shape[] => {
-    const box = prefixBox(layout, rowOf(layout, id), index)
-    return box === null
-      ? []
-      : [{ kind: 'rect', style: 'prefix', box: inflate(box, outlineMargin(layout) + 2), opacity }]
-  })
-  return [...prefixes, ...shapes]
+  if (matches) {
+    // By the Log Matching Property, the two logs are identical up to here (§5.3).
+    for (const id of [repair.leader, repair.server]) {
+      const box = prefixBox(layout, rowOf(layout, id), index)
+      if (box !== null) shapes.push({ kind: 'rect', style: 'prefix', box: outlineOf(layout, box), opacity })
+    }
+    return shapes
+  }
+  const cell = cellBox(layout, rowOf(layout, repair.server), index)
+  if (followerTerm === null) shapes.push(expectedShape(cell, index, opacity))
+  return [...shapes, { kind: 'rect', style: 'mismatch', box: outlineOf(layout, probe, cell), opacity }]
 }
 
-/** The comparison in words, to the left of the probe if there is room. */
+/** The comparison in words, to the left of the probe if there is room. In a very low pane, they would cover the rows. */
 function buildVerdict(
   layout: LogsLayout,
   check: Check,
   { record, probe, opacity }: { record: FactRecord; probe: Box; opacity: number },
-): Shape {
-  const { fontSize, options } = layout
-  const { index, leaderTerm, followerTerm, matches } = check
-  const style = { fontSize, tone: matches ? 'granted' : 'refused', opacity } as const
-  const { y } = centerOf(probe)
-  const gap = 0.7 * fontSize
-  const terms = {
-    leaderTerm: leaderTerm === null ? '' : displayTerm(leaderTerm),
-    followerTerm: followerTerm === null ? '' : displayTerm(followerTerm),
-  }
-  const texts = matches
-    ? [t('same up to here')]
-    : followerTerm === null
-      ? [t('no entry {index}', { index: displayIndex(index) })]
-      : [
-          t('terms differ: {leaderTerm} ≠ {followerTerm}', terms),
-          t('term {leaderTerm} ≠ {followerTerm}', terms),
-        ]
-  const labels = texts.map((text) => labelShape(text, { x: probe.x - gap, y, align: 'right' }, style))
-  // The request's entries are on the right until the transition is nearly over.
-  const onRight = labelShape(
-    texts[0] ?? '',
-    { x: rightOf(probe) + gap, y, align: 'left' },
-    { ...style, opacity: opacity * layout.timing.transitionOf(record, 0.75, 1) },
-  )
-  return keepInside(labels.find(({ box }) => box.x >= layout.columns.margin) ?? onRight, options)
+): Shape[] {
+  const { fontSize, options, timing } = layout
+  const text = describeOutcome(check)
+  const style = { fontSize, tone: check.matches ? 'granted' : 'refused', opacity } as const
+  const [left, right] = anchorsBeside(probe, fontSize)
+  const labels = [
+    labelShape(text, left, style),
+    labelShape(text, right, { ...style, opacity: opacity * timing.transitionOf(record, PHASES.lateVerdict) }),
+  ]
+  return labels
+    .filter(
+      ({ box }) => box.x >= 0 && rightOf(box) <= options.width && box.height * LANE_FILL <= probe.height,
+    )
+    .slice(0, 1)
+}
+
+function describeOutcome({ index, leaderTerm, followerTerm, matches }: Check): string {
+  if (matches) return t('same up to here')
+  return leaderTerm === null || followerTerm === null
+    ? t('no entry {index}', { index: displayIndex(index) })
+    : formatTermConflict(leaderTerm, followerTerm)
 }

@@ -5,6 +5,7 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { isLeaderAppend } from './backlogs.ts'
 import type { LogsLayout } from './layout.ts'
+import { sumFocus } from './repairs.ts'
 
 /** How long a tally stays after its entry is committed, in milliseconds of viewing time. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -17,8 +18,6 @@ export interface CopyCount {
   readonly index: number
   /** One for each majority that the entry needs, which is two in joint consensus (§6). */
   readonly tallies: readonly Tally[]
-  /** The voters that are counted. */
-  readonly holders: readonly number[]
   /** `held` means that a majority has the entry, but it is from an earlier term (§5.4.2). */
   readonly status: 'waiting' | 'held' | 'committed'
   /** Set if committing the entry also committed earlier ones (§5.3). */
@@ -27,36 +26,83 @@ export interface CopyCount {
 }
 
 /** Lists the counts that are visible, the latest leader's first. */
-export const listCopyCounts = (layout: LogsLayout): CopyCount[] =>
-  listLeaders(layout.frame.servers)
-    .flatMap((leader) => chooseCopyCount(layout, leader) ?? [])
-    .map((count) => recedeDuringRepair(layout, count))
-    .filter(({ opacity }) => opacity > 0)
+export function listCopyCounts(layout: LogsLayout): CopyCount[] {
+  // A trace does not record what a leader knows about its followers.
+  const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
+  return leaders.flatMap((leader) => {
+    const count = countSubjectCopies(layout, leader) ?? chooseCopyCount(layout, leader)
+    return count === undefined || count.opacity === 0 || isLeftOut(layout, count) ? [] : [count]
+  })
+}
+
+/** A step that is about entries counts only those. */
+function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
+  const { timing } = layout
+  if (timing.subject.entries.length === 0) return timing.isLeftOut({ server: leader })
+  return timing.subject.isExclusive && !isSubjectEntry(layout, leader, index)
+}
+
+/** Whether a step is about a leader's entry, or about a copy of it. */
+function isSubjectEntry({ frame, timing }: LogsLayout, leader: number, index: number): boolean {
+  const termOn = (server: number) =>
+    frame.servers[server - 1]?.entries.find((entry) => entry.index === index)?.term
+  const { isExclusive, entries } = timing.subject
+  return (
+    isExclusive &&
+    entries.some((one) => one.index === index && termOn(one.server ?? leader) === termOn(leader))
+  )
+}
+
+/** Counts the last of a leader's entries that a step is about, provided that the count explains its state. */
+function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
+  const { frame, options } = layout
+  const entry = leader.entries.findLast(({ index }) => isSubjectEntry(layout, leader.id, index))
+  if (entry === undefined) return undefined
+  const count = countCopies(layout, leader, entry.index)
+  if (entry.index <= leader.commitIndex) {
+    const commit = findLastCommit(layout, leader)
+    const isDecisive = commit?.fact.last === entry.index && isDecidingCount(leader, count)
+    return isDecisive
+      ? { ...count, status: 'committed', commitsEarlier: commit.fact.first < entry.index }
+      : undefined
+  }
+  // The step may be asking what the entry still needs.
+  if (options.hasOpenQuestion) return undefined
+  if (entry.term === leader.currentTerm) return count
+  // An earlier leader may have committed the entry without this one knowing.
+  return hasMajority(count) && entry.index > frame.committed ? { ...count, status: 'held' } : undefined
+}
+
+function findLastCommit({ timing }: LogsLayout, { id }: ServerViewModel) {
+  const record = timing.facts.findLast(({ fact }) => fact.kind === 'Committed' && fact.server === id)
+  return record?.fact.kind === 'Committed' ? { ...record, fact: record.fact } : undefined
+}
+
+/** After a change of configuration, the count of a committed entry may no longer be the one that decided. */
+const isDecidingCount = ({ members }: ServerViewModel, count: CopyCount): boolean =>
+  hasMajority(count) && members.index <= count.index
 
 /** Chooses the one entry to count for a leader: the one that it has just committed, or else the one it waits for. */
 function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const { timing } = layout
-  // A trace does not record what a leader knows about its followers.
-  if (leader.leaderState === null) return undefined
   const { id, commitIndex, lastIndex } = leader
-  const commit = timing.facts.findLast(({ fact }) => fact.kind === 'Committed' && fact.server === id)
+  const commit = findLastCommit(layout, leader)
   const append = timing.facts.findLast(
     ({ fact }) => isLeaderAppend(fact) && fact.server === id && fact.index === commitIndex + 1,
   )
   // In the first half of the change, the count of the committed entry fades out. In the second, the next fades in.
   let change = lastIndex === commitIndex ? 0 : append === undefined ? 1 : timing.easeAfter(append)
-  if (commit?.fact.kind === 'Committed' && commit.fact.last === commitIndex) {
+  if (commit?.fact.last === commitIndex) {
     const count = countCopies(layout, leader, commitIndex)
-    // After a change of configuration, the count may no longer be the one that decided.
-    if (hasMajority(count) && leader.members.index <= commitIndex) {
+    if (isDecidingCount(leader, count)) {
       change = Math.min(change, timing.easeAfter(commit, SUPERSEDED_LIFETIME_MS))
       const opacity = (1 - 2 * change) * timing.opacityOf(commit, COMMITTED_LIFETIME_MS)
       if (opacity > 0)
         return { ...count, status: 'committed', commitsEarlier: commit.fact.first < commitIndex, opacity }
     }
   }
-  const waiting = change > 0.5 ? chooseWaitingCount(layout, leader) : undefined
-  return waiting && { ...waiting, opacity: 2 * change - 1 }
+  const waiting = 2 * change > 1 ? chooseWaitingCount(layout, leader) : undefined
+  return waiting && recedeDuringRepair(layout, { ...waiting, opacity: 2 * change - 1 })
 }
 
 /** Counts the first waiting entry of the leader's term, unless an earlier one is all that is making progress. */
@@ -79,7 +125,6 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
 
 /** A tally that is still waiting gives way to a repair, until the repair has added the followed server to its count. */
 function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
-  if (count.status === 'committed') return count
   const { frame, repairs, timing } = layout
   const [followed] = repairs
   const step = followed?.steps.findLast(
@@ -88,7 +133,7 @@ function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === followed?.server)
   const isCounted = step !== undefined && peer !== undefined && peer.matchIndex >= count.index
   const returned = isCounted ? timing.easeAfter(step) : 0
-  return { ...count, opacity: count.opacity * (1 - sumFocus(layout) * (1 - returned)) }
+  return { ...count, opacity: count.opacity * (1 - sumFocus(repairs) * (1 - returned)) }
 }
 
 const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
@@ -108,11 +153,5 @@ function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: numb
       return { voters: size, granted: count, refused: 0, needed, term }
     },
   )
-  const holders = [...new Set([...members.voters, ...(members.next ?? [])])].filter(
-    (voter) => lastStoredOn(voter) >= index,
-  )
-  return { leader: id, index, tallies, holders, status: 'waiting', opacity: 1 }
+  return { leader: id, index, tallies, status: 'waiting', opacity: 1 }
 }
-
-/** How much of the attention the repairs have, from 0 to 1. */
-export const sumFocus = ({ repairs }: LogsLayout) => repairs.reduce((total, { focus }) => total + focus, 0)

@@ -1,7 +1,6 @@
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
-import type { SceneTiming } from './timing.ts'
+import type { Phase, SceneTiming, Topic } from './timing.ts'
 
 /** How long erased entries stay visible, in milliseconds of viewing time. */
 export const ERASED_LIFETIME_MS = 10_000
@@ -25,24 +24,33 @@ export function listErasures(timing: SceneTiming): Erasure[] {
   const latest = new Map<number, Erasure>()
   for (const record of timing.facts) {
     const { fact } = record
-    if (!('removed' in fact) || fact.removed === undefined) continue
-    // A snapshot replaces entries without losing them.
-    if (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') continue
+    const removal = findRemoval(record)
+    if (removal === null || timing.isLeftOut(removal)) continue
+    const { server, entries } = removal
     const leader = fact.kind === 'EntriesErased' ? fact.leader : null
-    const opacity = measureOpacity(timing, record)
-    latest.set(fact.server, { server: fact.server, leader, entries: fact.removed, record, opacity })
+    latest.set(server, { server, leader, entries, record, opacity: measureOpacity(timing, record, removal) })
   }
   return [...latest.values()].filter(({ opacity }) => opacity > 0)
 }
 
-function measureOpacity(timing: SceneTiming, record: FactRecord): number {
-  const opacity = timing.opacityOf(record, ERASED_LIFETIME_MS)
-  if (opacity === 0) return 0
+/** Returns the entries that a fact removes from the end of a log, with the index of the first, or `null` if it removes none. */
+export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entries'>) | null {
+  // A snapshot replaces entries without losing them.
+  if (!('removed' in fact) || fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') return null
+  const { server, removed: entries = [] } = fact
+  return entries[0] === undefined ? null : { server, index: entries[0].index, entries }
+}
+
+/** Whether erased entries go above their row. They leave on the side away from the leader, whose entries push them. */
+export const leavesUpward = ({ server, leader }: Pick<Erasure, 'server' | 'leader'>): boolean =>
+  leader !== null && leader > server
+
+function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): number {
+  const opacity = timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS, topic)
+  if (opacity === 0 || timing.isSubject(topic)) return opacity
   const later = timing.facts.find(
     (other) =>
-      other.event > record.event &&
-      needsRoom(other) &&
-      timing.ageOf(record) - timing.ageOf(other) > SAME_STORY_MS,
+      other.event > record.event && needsRoom(other) && timing.timeBetween(record, other) > SAME_STORY_MS,
   )
   if (later === undefined) return opacity
   return Math.min(
@@ -55,30 +63,4 @@ const needsRoom = ({ fact }: FactRecord): boolean =>
   fact.kind === 'EntriesErased' || (fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm')
 
 /** The part of a transition in which new entries push the old ones out. The match is shown before it. */
-export const PUSH_PHASE = [0.3, 1] as const
-
-/** The space beside a row that holds its erased entries. */
-export interface ErasureSpace {
-  readonly server: number
-  readonly isAbove: boolean
-  /** How far it has opened, from 0 to 1. */
-  readonly openness: number
-}
-
-/** Lists the spaces for erased entries. One opens while the message that will erase them is on its way. */
-export function listErasureSpaces(
-  frame: Frame,
-  erasures: readonly Erasure[],
-  approaching: readonly { server: number; leader: number; openness: number }[],
-  timing: SceneTiming,
-): ErasureSpace[] {
-  const past = erasures.map(({ server, leader, record, opacity }) => ({
-    server,
-    isAbove: leader !== null && leader > server,
-    openness: leader === null ? opacity * timing.transitionOf(record, 0, 0.5) : opacity,
-  }))
-  const coming = approaching
-    .filter(({ server }) => frame.servers[server - 1]?.pendingTruncationIndex != null)
-    .map(({ server, leader, openness }) => ({ server, isAbove: leader > server, openness }))
-  return [...past, ...coming]
-}
+export const PUSH_PHASE: Phase = [0.3, 1]

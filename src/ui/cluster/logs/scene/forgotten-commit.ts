@@ -1,14 +1,14 @@
 // A commitIndex is volatile (Figure 2), so a crash can leave a committed entry that no log shows as committed.
 
-import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { sumFocus } from './copy-counts.ts'
+import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { omits } from './options.ts'
+import { sumFocus } from './repairs.ts'
 import { keepInside, type Shape, textShape } from './shapes.ts'
-import { buildColumnBand, nameEntry } from './tallies.ts'
+import { buildColumnBand, nameByIndex, nameEntry } from './tallies.ts'
 
 /** The last committed entry, while no running server knows that it is committed. */
 export interface ForgottenCommit {
@@ -20,22 +20,23 @@ export interface ForgottenCommit {
 
 /** Builds the note that takes the place of the tallies. Returns `null` if a trace lacks the data for it. */
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
-  const { frame, columns, options, fontSize, tallyY: y } = layout
+  const { frame, columns, options, timing, fontSize, tallyY: y } = layout
   const { committed: index, servers, violation } = frame
-  if (options.hasOpenQuestion || omits(options, 'commitment')) return null
-  if (violation !== null || index < Math.max(1, columns.first) || index > columns.last) return null
+  if (y === null || options.hasOpenQuestion || omits(options, 'commitment')) return null
+  if (violation !== null || !isInView(columns, index)) return null
+  if (servers.every(({ id }) => timing.isLeftOut({ server: id, index }))) return null
   if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return null
   if (servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)) return null
   if (servers.every(({ lastIndex }) => lastIndex < index)) return null
   const entry = findUndisputedEntry(frame, index)
-  const opacity = 1 - sumFocus(layout)
+  const opacity = 1 - sumFocus(layout.repairs)
   const anchor = { x: cellBox(layout, rowOf(layout, 1), index).x, y, align: 'left' } as const
-  const note = [nameEntry(layout, index, entry?.command), `#${displayIndex(index)}`]
+  const note = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
     .map((name) => t('{entry} is committed, but no running server knows it', { entry: name }))
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
     .find(({ box }) => box.width <= options.width - 2)
   if (note === undefined) return null
-  return { index, entry, shapes: [...buildColumnBand(layout, { index, opacity }), keepInside(note, options)] }
+  return { index, entry, shapes: [buildColumnBand(layout, { index, opacity }), keepInside(note, options)] }
 }
 
 /** Returns the entry at an index if most logs have it and none has another. */

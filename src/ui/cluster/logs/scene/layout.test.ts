@@ -2,8 +2,10 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { messages } from '#content/locales/zh-CN.po'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
+import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
+import { initialDiskState } from '#core/simulation/model/script-builders.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { type Box, boxesOverlap } from '../../scene/geometry.ts'
+import { NO_SUBJECT } from '../../scene/subject.ts'
 import {
   ALL_LIBRARY_IDS,
   buildRunScene,
@@ -13,8 +15,14 @@ import {
   randomRun,
   TYPICAL_LIBRARY_IDS,
 } from '../testing/logs-runs.ts'
-import { type LogsScene, listShapeGroups } from './logs-scene.ts'
-import { inflate, type Shape } from './shapes.ts'
+import {
+  findClipped,
+  findDroppedValues,
+  findOverlaps,
+  findProblemsAtRest,
+} from '../testing/scene-problems.ts'
+import { buildLogsScene, createLogsSceneBuilder, type LogsScene, listShapeGroups } from './logs-scene.ts'
+import { estimateLogLength, type LogsSceneOptions } from './options.ts'
 
 const PANES = {
   laptop: { width: 745, height: 420 },
@@ -22,6 +30,7 @@ const PANES = {
   zoomed: { width: 376, height: 181 },
   zoomedWide: { width: 528, height: 327 },
   debugger: { width: 480, height: 260, hasIndexMarkers: true },
+  timeline: { width: 551, height: 113, hasIndexMarkers: true },
   presentation: { width: 590, height: 520, minFontSize: 20 },
 }
 const LIBRARY_RUNS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }).map(libraryRun)
@@ -41,7 +50,15 @@ describe('nothing is clipped, and what stands still does not overlap', () => {
         const scene = buildRunScene(run, moment, options)
         const found = [
           ...findClipped(scene),
-          ...findCovered(scene),
+          ...findDroppedValues(scene),
+          ...findProblemsAtRest(
+            buildRunScene(run, moment, {
+              ...options,
+              plannedLength: estimateLogLength(run.scenario),
+              isAtRest: true,
+            }),
+            NO_SUBJECT,
+          ).map((problem) => `at rest, ${problem}`),
           ...(moment.transition === 1 ? findOverlaps(scene) : []),
         ]
         for (const problem of found) problems.add(`${pane}, event ${moment.frame.events}: ${problem}`)
@@ -50,88 +67,6 @@ describe('nothing is clipped, and what stands still does not overlap', () => {
     expect([...problems].slice(0, 5)).toEqual([])
   })
 })
-
-interface NamedBox {
-  readonly name: string
-  readonly box: Box
-}
-
-const nameBoxes = (shapes: readonly Shape[]): NamedBox[] =>
-  shapes.flatMap((shape) => {
-    if (shape.kind === 'path' || shape.kind === 'rect' || shape.opacity < 0.5) return []
-    return [
-      {
-        name: 'text' in shape ? `“${shape.text}”` : 'look' in shape ? shape.look : shape.kind,
-        box: shape.box,
-      },
-    ]
-  })
-
-function findClipped(scene: LogsScene): string[] {
-  const shapes = listShapeGroups(scene).flatMap((group) => group.shapes)
-  const isOutside = ({ x, y, width, height }: Box) =>
-    !(x >= 0 && y >= 0 && x + width <= scene.width && y + height <= scene.height)
-  return [
-    ...[...nameBoxes(shapes), ...listRowBoxes(scene)]
-      .filter(({ box }) => isOutside(box))
-      .map(({ name }) => `${name} is clipped`),
-    ...shapes.flatMap((shape) =>
-      'text' in shape && shape.text !== '' && shape.fontSize < scene.minFontSize - 0.01
-        ? [`“${shape.text}” is small`]
-        : [],
-    ),
-  ]
-}
-
-const listRowBoxes = ({ rows }: LogsScene): NamedBox[] =>
-  rows.flatMap(({ server: { id }, nameBox, cells, machine }) => [
-    { name: `the name of S${id}`, box: nameBox },
-    ...cells
-      .filter(({ opacity }) => opacity === 1)
-      .map(({ entry, box }) => ({ name: `S${id}[${entry.index}]`, box })),
-    ...(machine === null ? [] : [{ name: `the state machine of S${id}`, box: machine.box }]),
-  ])
-
-function findOverlaps(scene: LogsScene): string[] {
-  const texts = (shapes: readonly Shape[]) => shapes.filter(({ kind }) => kind === 'text')
-  const boxes = [
-    ...listRowBoxes(scene),
-    ...nameBoxes([
-      ...scene.indexes.map(({ label }) => label),
-      ...scene.titles,
-      ...(scene.forgottenCommit?.shapes ?? []),
-      ...texts([...scene.marks, ...scene.client]),
-      ...[...scene.tallies, ...scene.erasures].flatMap(({ shapes }) => shapes),
-      ...(scene.check?.shapes.filter((shape) => !('look' in shape) || shape.look === 'probe') ?? []),
-    ]),
-  ]
-  // A label's box includes its padding, and the space above and below its letters.
-  return boxes.flatMap((a, i) =>
-    boxes
-      .slice(i + 1)
-      .flatMap((b) =>
-        boxesOverlap(inflate(a.box, -1), inflate(b.box, -1)) ? [`${a.name} overlaps ${b.name}`] : [],
-      ),
-  )
-}
-
-/** Finds what a message covers. A repair's request is exempt, because it crosses rows on its way to its lane. */
-function findCovered({ messages, rows, check, followed }: LogsScene): string[] {
-  const flying = messages
-    .filter(({ flight }) => flight.message.to !== followed)
-    .flatMap(({ shapes }) => nameBoxes(shapes.filter(({ kind }) => kind === 'capsule' || kind === 'label')))
-  const standing = [
-    ...rows.flatMap(({ opacity, cells }) =>
-      opacity < 1 ? [] : cells.map(({ box }) => ({ name: 'an entry', box })),
-    ),
-    ...nameBoxes(check?.shapes.filter((shape) => !('look' in shape) || shape.look === 'probe') ?? []),
-  ]
-  return flying.flatMap((a, i) =>
-    [...flying.slice(i + 1), ...standing]
-      .filter((b) => boxesOverlap(a.box, b.box))
-      .map((b) => `${a.name} covers ${b.name}`),
-  )
-}
 
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
@@ -201,3 +136,59 @@ function* mapLazily<T, U>(items: Iterable<T>, convert: (item: T) => U): Generato
 }
 
 const describeScene = (scene: LogsScene) => JSON.stringify([scene.rows, listShapeGroups(scene)])
+
+test.for([
+  { name: 'minority-leader', minReused: 0.5 },
+  { name: 'long-absent-snapshot', minReused: 0.5 },
+  // Here, some repair is moving most of the time.
+  { name: 'figure-7', minReused: 0.3 },
+])(
+  'a scene of $name is reused for $minReused of the frames, and only if a new one would equal it',
+  ({ name, minReused }) => {
+    const run = libraryRun(name)
+    const buildMemoized = createLogsSceneBuilder()
+    const scenes: LogsScene[] = []
+    for (const moment of playRun(run, 70)) {
+      const scene = buildMemoized(moment, { ...PANES.laptop })
+      if (scene === scenes.at(-1))
+        expect(describeScene(scene)).toBe(describeScene(buildLogsScene(moment, PANES.laptop)))
+      scenes.push(scene)
+    }
+    expect(1 - new Set(scenes).size / scenes.length).toBeGreaterThan(minReused)
+  },
+)
+
+/** Builds the first scene of servers that all start with the same log. */
+function buildFirstScene(servers: number, terms: string, options: Partial<LogsSceneOptions>) {
+  const initial = Array.from({ length: servers }, () => initialDiskState(1, null, terms))
+  const view = buildScenarioViewState(0)
+  const scenario = buildScenario({ name: '', seed: 1, servers, initial, script: [], view })
+  return buildRunScene({ name: '', scenario }, new HeadlessPlayback(scenario).momentAt(0), options)
+}
+
+test.for([
+  [1, '1'],
+  [3, '111'],
+] as const)(
+  '%i logs that stay as short as %s are enlarged and centered, without empty columns',
+  ([servers, terms]) => {
+    const pane = { width: 570, height: 540 }
+    const ordinary = buildFirstScene(servers, terms, pane)
+    const { fontSize, columns, indexes } = buildFirstScene(servers, terms, {
+      ...pane,
+      plannedLength: terms.length,
+    })
+    expect(fontSize).toBeGreaterThan(1.25 * ordinary.fontSize)
+    expect(indexes).toHaveLength(terms.length)
+    expect(pane.width - (columns.machines?.x ?? 0) - (columns.machines?.width ?? 0)).toBeCloseTo(
+      columns.start,
+    )
+  },
+)
+
+test('above the timeline on a laptop, five rows keep room for a line of text', () => {
+  const { rows, minFontSize } = buildFirstScene(5, '111', PANES.timeline)
+  expect(Math.min(...rows.flatMap(({ cells }) => cells.map(({ box }) => box.height)))).toBeGreaterThan(
+    minFontSize + 3,
+  )
+})

@@ -1,12 +1,20 @@
 // Sizes the text and divides the height among the header, the rows and the tallies. All sizes are in CSS pixels.
+//
+//   Logs  ▢ stored  ■ known committed      the title line
+//   index   1    2    3                    the heading line
+//   S1     [ ]  [ ]  [ ]                   a row
+//                    [ ]                   a gutter, which opens for a repair's request or for erased entries
+//   S2     [ ]  [ ]
+//          ● ● | ○                         the tally line
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Box } from '../../scene/geometry.ts'
-import { columnX, type LogColumns, layOutColumns } from './columns.ts'
-import { type Erasure, type ErasureSpace, listErasureSpaces, listErasures } from './erasures.ts'
+import { columnX, type LogColumns, layOutColumns, measurePlannedWidthEm } from './columns.ts'
+import { type Erasure, listErasures } from './erasures.ts'
+import { type Gutters, measureGutters } from './gutters.ts'
 import type { LogsSceneOptions } from './options.ts'
-import { easeInRequest, findAbandonedRoom, listRepairs, type Repair, type RepairRoom } from './repairs.ts'
+import { listRepairs, type Repair } from './repairs.ts'
 import { clamp } from './shapes.ts'
 import type { SceneTiming } from './timing.ts'
 
@@ -14,12 +22,10 @@ import type { SceneTiming } from './timing.ts'
 export type Band = Pick<Box, 'y' | 'height'>
 
 /** Where one server's row is. */
-export interface RowLayout extends Band {
-  /** How much it is set apart, together with what is drawn beside it, from 0 to 1. */
-  readonly emphasis: number
-  /** Less than 1 while a new server's row appears. */
-  readonly presence: number
-  /** The strip that holds what is drawn beside the row, for each of its sides. */
+export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {
+  /** Grows from 0 to 1 while a new server's row appears. */
+  readonly scale: number
+  /** The space on each side of the row: its half of the gap to the next row, and any gutter. */
   readonly above: Band
   readonly below: Band
 }
@@ -38,45 +44,61 @@ export interface LogsLayout {
   readonly columns: LogColumns
   /** Indexed by server ID minus one. */
   readonly rows: readonly RowLayout[]
-  /** The middle of the line of titles, or `null` if there is no room for it. */
+  /** The middle of each line of text, or `null` if there is no room for that line. */
   readonly titleY: number | null
-  readonly indexY: number
-  readonly tallyY: number
+  readonly headingY: number
+  readonly tallyY: number | null
 }
 
-/** The heights of the strips beside a row, in units of a row. */
-const UNITS = { lane: 1.1, erased: 0.7, marker: 0.45 } as const
-/** The room that the gaps between the rows hold in reserve for those strips, so that the rows keep their height. */
-const RESERVE_UNITS = 2.2
-/** Heights in ems. A row's height includes the gap to the next. */
-const HEIGHT_EM = {
-  title: 2.7,
-  indexes: 1.8,
-  tally: 2.5,
-  maxRow: 5,
-  labeledRow: 2.5,
-  minRow: 1.2,
-} as const
+/** The limits of the font size: of ordinary text, of the smallest text, and of a picture that is enlarged to its plan. */
+const FONT_SIZE_PX = { min: 11, max: 20, minSmall: 10, maxEnlarged: 28 } as const
+/** The size of the smallest text, relative to ordinary text. */
+const SMALL_TEXT_RATIO = 0.8
+/** Text is sized so that a pane measures at least this many ems. */
+const PANE_EM = { width: 57, height: 26 } as const
+
+/** The heights of the lines of text, in ems. */
+type LineHeights = Readonly<Record<'title' | 'heading' | 'tally', number>>
+const FULL_LINES: LineHeights = { title: 2.7, heading: 1.8, tally: 2.5 }
+const UNTITLED_LINES: LineHeights = { title: 0, heading: 2.1, tally: 2.5 }
+const TIGHT_LINES: LineHeights = { title: 0, heading: 1.4, tally: 1.8 }
+const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
+
+/** A row's height in ems, with its padding: at most, with room for two lines of text, and with room for one. */
+const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
+/** The title needs a pane with room for this many rows, so that it does not go when a small cluster grows. */
+const MIN_TITLED_ROWS = 4
+/** The space between two cells of a column that are as close as they get: as a fraction of a row, and its limits. */
+const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
+/** What a cell needs besides its two lines of text, to write a command below its term. */
+const TWO_LINE_PADDING_PX = 11
+/** The gaps between the rows, in row heights: each at most, and in total. Gutters take their space from them. */
+const GAPS = { each: 0.7, total: 2.2 } as const
+/** How much of the space beside a row a request fills. */
+export const LANE_FILL = 0.72
 
 /** Lays out the logs. The result changes continuously with the moment. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
-  const { width, height, selected = null } = options
-  const fontSize = Math.max(options.minFontSize ?? 11, Math.min(20, width / 57, height / 26))
-  const minFontSize = options.minFontSize ?? Math.max(10, 0.8 * fontSize)
-  const repairs = listRepairs(frame, timing, selected)
+  const repairs = listRepairs(frame, timing, options.selected ?? null)
   const erasures = listErasures(timing)
-  const approaching = repairs.flatMap(({ server, leader, requests }) =>
-    requests.map((flight) => ({ server, leader, openness: easeInRequest(timing, flight) })),
-  )
-  const spaces = listErasureSpaces(frame, erasures, approaching, timing)
-  const fixedEm = HEIGHT_EM.title + HEIGHT_EM.indexes + HEIGHT_EM.tally
-  const hasTitles = height / fontSize >= fixedEm + Math.max(4, frame.servers.length) * HEIGHT_EM.labeledRow
-  const top = ((hasTitles ? HEIGHT_EM.title : 0.3) + HEIGHT_EM.indexes) * fontSize
-  const rooms = [...repairs, ...findAbandonedRoom(frame, timing, repairs)]
-  const demands = frame.servers.map(({ id }) => measureRow(id, rooms, spaces, timing))
-  const area = { y: top, height: height - top - HEIGHT_EM.tally * fontSize }
+  const requests = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
+    ...gutters,
+    scale: measureRowScale(timing, i + 1),
+  }))
+  const count = sum(requests.map(({ scale }) => scale))
+  const { fontSize, minFontSize } = chooseFontSizes(options, count)
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
-  const { rows, bottom } = stackRows(demands, area, { fontSize, minFontSize, columns })
+  const lines = chooseLines(options.height / fontSize, frame.servers.length)
+  // A picture that does not need the whole height is centered.
+  const height = Math.min(options.height, measureFullHeightEm(lines, count) * fontSize)
+  const top = (options.height - height) / 2
+  const headingTop = top + lines.title * fontSize
+  const rowsTop = headingTop + lines.heading * fontSize
+  const tallyTop = top + height - lines.tally * fontSize
+  const rowHeights = {
+    min: ROW_EM.oneLine * fontSize,
+    readable: columns.hasLabels ? 2 * minFontSize + TWO_LINE_PADDING_PX : 2 * fontSize,
+  }
   return {
     frame,
     timing,
@@ -87,17 +109,11 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     minFontSize,
     columns,
     markedLeader: findMarkedLeader(frame, options),
-    rows,
-    titleY: hasTitles ? 0.58 * HEIGHT_EM.title * fontSize : null,
-    indexY: top - 0.75 * fontSize,
-    tallyY: bottom + 1.1 * fontSize,
+    rows: stackRows(requests, { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }, rowHeights),
+    titleY: lines.title > 0 ? (top + headingTop) / 2 : null,
+    headingY: (headingTop + rowsTop) / 2,
+    tallyY: lines.tally > 0 ? (tallyTop + top + height) / 2 : null,
   }
-}
-
-function findMarkedLeader({ servers }: Frame, { selected, hasIndexMarkers }: LogsSceneOptions) {
-  // A trace does not record what a leader knows about its followers.
-  const leaders = listLeaders(servers).filter(({ peers }) => peers.length > 0)
-  return leaders.find(({ id }) => id === selected) ?? (hasIndexMarkers ? leaders[0] : undefined)
 }
 
 /** Returns the layout of a server's row. */
@@ -118,77 +134,89 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
   return right - x < 2 ? null : { x, y, width: right - x, height }
 }
 
-/** Returns the space beside a follower's row on the side of its leader. */
-export const laneSpaceOf = (
-  layout: LogsLayout,
-  { server, leader }: Pick<Repair, 'server' | 'leader'>,
-): Band => rowOf(layout, server)[leader < server ? 'above' : 'below']
-
-/** Returns the strip in which a leader's messages stop beside a follower's row. */
-export function laneOf(layout: LogsLayout, repair: Pick<Repair, 'server' | 'leader'>): Band {
-  const row = rowOf(layout, repair.server)
-  const space = laneSpaceOf(layout, repair)
-  const height = clamp(0.68 * space.height, Math.min(row.height, 1.2 * layout.minFontSize), row.height)
+/** Returns the lane in which a leader's requests wait. It is beside the follower's row, on the side of the leader. */
+export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'server' | 'leader'>): Band {
+  const row = rowOf(layout, server)
+  const space = leader < server ? row.above : row.below
+  const height = Math.min(row.height, LANE_FILL * space.height)
   return { y: space.y + (space.height - height) / 2, height }
 }
 
-/** What a row needs: the space on each side, in units of a row. */
-interface RowDemand extends Pick<RowLayout, 'emphasis' | 'presence'> {
-  readonly above: number
-  readonly below: number
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+/** Text grows with the pane. If the logs will stay short, it grows further, until the picture fills the pane. */
+function chooseFontSizes(options: LogsSceneOptions, rowCount: number) {
+  const { width, height, plannedLength } = options
+  const ordinary = clamp(
+    Math.min(width / PANE_EM.width, height / PANE_EM.height),
+    options.minFontSize ?? FONT_SIZE_PX.min,
+    FONT_SIZE_PX.max,
+  )
+  const filling =
+    plannedLength === undefined
+      ? ordinary
+      : Math.min(
+          width / measurePlannedWidthEm(plannedLength),
+          height / measureFullHeightEm(FULL_LINES, rowCount),
+        )
+  const fontSize = clamp(filling, ordinary, FONT_SIZE_PX.maxEnlarged)
+  const small = Math.max(FONT_SIZE_PX.minSmall, SMALL_TEXT_RATIO * fontSize)
+  return { fontSize, minFontSize: options.minFontSize ?? small }
 }
 
-function measureRow(
-  id: number,
-  rooms: readonly RepairRoom[],
-  spaces: readonly ErasureSpace[],
-  timing: SceneTiming,
-): RowDemand {
-  const sides = { above: 0, below: 0 }
-  const reserve = (isAbove: boolean, units: number) => {
-    const side = isAbove ? 'above' : 'below'
-    sides[side] = Math.max(sides[side], units)
-  }
-  let emphasis = 0
-  for (const { leader, focus } of rooms.filter(({ server }) => server === id)) {
-    reserve(leader < id, UNITS.lane * focus)
-    reserve(leader > id, UNITS.marker * focus)
-    emphasis = Math.max(emphasis, focus)
-  }
-  for (const { isAbove, openness } of spaces.filter(({ server }) => server === id)) {
-    reserve(isAbove, UNITS.erased * openness)
-    emphasis = Math.max(emphasis, openness)
-  }
-  const added = timing.facts.findLast(({ fact }) => fact.kind === 'ServerAdded' && fact.server === id)
-  return { ...sides, emphasis, presence: added === undefined ? 1 : timing.transitionOf(added) }
+/** In a low pane, the lines around the rows give way, so that the entries keep their text. */
+function chooseLines(heightEm: number, rowCount: number): LineHeights {
+  const fits = (lines: LineHeights, rowsEm: number) => sum(Object.values(lines)) + rowsEm <= heightEm
+  if (fits(FULL_LINES, Math.max(MIN_TITLED_ROWS, rowCount) * ROW_EM.twoLines)) return FULL_LINES
+  if (fits(UNTITLED_LINES, rowCount * ROW_EM.twoLines)) return UNTITLED_LINES
+  return fits(TIGHT_LINES, rowCount * ROW_EM.oneLine) ? TIGHT_LINES : BARE_LINES
 }
 
-/** Strips take their room from the gaps first, then from all rows alike, and at last give way themselves. */
+/** Returns the height of the picture if its rows are as high as they get. */
+const measureFullHeightEm = (lines: LineHeights, rowCount: number): number =>
+  sum(Object.values(lines)) + (rowCount + measureGaps(rowCount)) * ROW_EM.max
+
+/** Returns the total of the gaps that rows like to have between them, in row heights. */
+const measureGaps = (rowCount: number): number => Math.min(GAPS.total, GAPS.each * rowCount)
+
+function measureRowScale(timing: SceneTiming, server: number): number {
+  const added = timing.facts.findLast(({ fact }) => fact.kind === 'ServerAdded' && fact.server === server)
+  return added === undefined ? 1 : timing.transitionOf(added)
+}
+
+/** Fills an area with rows. Gutters take their space from the gaps first, then from all rows alike, and at last shrink. */
 function stackRows(
-  demands: readonly RowDemand[],
+  requests: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
   area: Band,
-  { fontSize, minFontSize, columns }: Pick<LogsLayout, 'fontSize' | 'minFontSize' | 'columns'>,
-) {
-  const count = demands.reduce((total, { presence }) => total + presence, 0)
-  const strips = demands.reduce((total, { presence, above, below }) => total + presence * (above + below), 0)
-  // A command is written below its term.
-  const readable = columns.hasLabels ? 2 * minFontSize + 11 : 2 * fontSize
-  const preferred = clamp(area.height / (count + RESERVE_UNITS), readable, HEIGHT_EM.maxRow * fontSize)
-  const minUnit = Math.min(HEIGHT_EM.minRow * fontSize, area.height / count)
-  const unit = clamp(area.height / (count + strips), minUnit, preferred)
-  const spare = Math.max(0, area.height - count * unit)
-  const stripUnit = strips === 0 ? 0 : Math.min(unit, spare / strips)
-  const pitch = unit + Math.min(0.7 * unit, (spare - strips * stripUnit) / count)
-  const cellHeight = Math.max(0, unit - clamp(0.09 * unit, 3, 8))
+  rowHeights: { readonly min: number; readonly readable: number },
+): RowLayout[] {
+  const count = sum(requests.map(({ scale }) => scale))
+  const gutters = sum(requests.map(({ scale, above, below }) => scale * (above + below)))
+  const preferred = Math.max(rowHeights.readable, area.height / (count + measureGaps(count)))
+  const smallest = Math.min(rowHeights.min, area.height / count)
+  const rowHeight = clamp(area.height / (count + gutters), smallest, preferred)
+  const spare = Math.max(0, area.height - count * rowHeight)
+  const gutterUnit = gutters === 0 ? 0 : Math.min(rowHeight, spare / gutters)
+  const padding = Math.min(
+    rowHeight,
+    clamp(ROW_PADDING.ratio * rowHeight, ROW_PADDING.minPx, ROW_PADDING.maxPx),
+  )
+  const gap = padding + (spare - gutters * gutterUnit) / count
   let y = area.y
-  const rows = demands.map(({ emphasis, presence, ...sides }): RowLayout => {
-    const margin = (presence * (pitch - cellHeight)) / 2
-    const height = presence * cellHeight
-    const above = { y, height: presence * sides.above * stripUnit + margin }
-    const top = y + above.height
-    const below = { y: top + height, height: presence * sides.below * stripUnit + margin }
-    y = below.y + below.height
-    return { y: top, height, emphasis, presence, above, below }
+  const take = (height: number): Band => {
+    y += height
+    return { y: y - height, height }
+  }
+  return requests.map(({ emphasis, scale, ...sides }) => {
+    const above = take(scale * (gap / 2 + sides.above * gutterUnit))
+    const cells = take(scale * (rowHeight - padding))
+    const below = take(scale * (gap / 2 + sides.below * gutterUnit))
+    return { ...cells, emphasis, scale, above, below }
   })
-  return { rows, bottom: y }
+}
+
+function findMarkedLeader({ servers }: Frame, { selected, hasIndexMarkers }: LogsSceneOptions) {
+  // A trace does not record what a leader knows about its followers.
+  const leaders = listLeaders(servers).filter(({ peers }) => peers.length > 0)
+  return leaders.find(({ id }) => id === selected) ?? (hasIndexMarkers ? leaders[0] : undefined)
 }

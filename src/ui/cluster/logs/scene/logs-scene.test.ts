@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
-import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
+import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { REPLICATION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/replication.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { entriesOf } from '../../stage/testing/oracle-run.ts'
@@ -17,7 +16,6 @@ import {
   playRun,
   randomRun,
   TYPICAL_LIBRARY_IDS,
-  watchScenes,
 } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
@@ -61,34 +59,13 @@ describe('the picture agrees with the simulation', () => {
       checkSnapshots(scene, oracle)
       checkTallies(scene, oracle)
       checkForgottenCommit(scene, oracle)
-      checkMessages(scene, oracle)
+      checkRequest(scene, oracle)
+      checkMarks(scene, oracle)
       checkConsistencyCheck(scene, oracle)
       checkErasures(scene, oracle, moment)
     }
     expect(checked).toBeGreaterThan(0)
   })
-})
-
-test.for([
-  { crashAt: 420, isLost: false },
-  { crashAt: 600, isLost: true },
-])('a crash at $crashAt ms loses memory only if the write was applied', ({ crashAt, isLost }) => {
-  const command = { kind: 'Put', key: 'x', value: '1' } as const
-  const server = serverId(1)
-  const script = [
-    { at: millis(1), skip: 0, act: { kind: 'TimeOut', server } },
-    { at: millis(400), skip: 0, act: { kind: 'Command', server, command } },
-    { at: millis(crashAt), skip: 0, act: { kind: 'Crash', server } },
-  ] as const
-  const seen = watchScenes({ name: 'crash', scenario: { ...DEFAULT_SCENARIO, script } }, ({ rows: [row] }) =>
-    row?.server.state === 'down'
-      ? {
-          hasWrite: row.cells.some(({ entry }) => entry.command.kind === 'Put'),
-          notes: row.machine?.texts.length,
-        }
-      : null,
-  )
-  expect(seen).toEqual([{ hasWrite: true, notes: Number(isLost) }])
 })
 
 function checkRows(scene: LogsScene, oracle: LogOracle): void {
@@ -108,23 +85,19 @@ function checkRows(scene: LogsScene, oracle: LogOracle): void {
   }))
   expect(drawn).toEqual(expected)
   for (const { server, cells, machine } of scene.rows) {
-    const { up, disk, server: state } = hostOf(oracle, server.id)
-    if (!up && machine !== null)
-      expect(machine.texts.length > 0, 'memory is marked as lost').toBe(
-        (oracle.keysWhenLastUp.get(server.id) ?? 0) > 0,
-      )
+    const { disk, server: state } = hostOf(oracle, server.id)
     const onDisk = ({ index, term }: { index: number; term: number }) =>
       index <= disk.log.base || entriesOf(disk.log)[index - disk.log.base - 1]?.term === term
     expect(cells.filter(({ look, entry }) => look !== 'unwritten' && !onDisk(entry))).toEqual([])
-    for (const { text } of machine?.store ? machine.texts : []) {
-      const [key = '', value] = text.split(/ ?= ?/)
-      if (!text.endsWith('…')) expect(state.store.get(key)).toBe(value)
+    for (const pair of machine?.texts.flatMap(({ text }) => text.split(', ')) ?? []) {
+      const [key = '', value] = pair.split(/ ?= ?/)
+      if (!pair.endsWith('…')) expect(state.store.get(key)).toBe(value)
     }
   }
 }
 
 /** The state in a snapshot, whether in a log or on its way, is the one that the simulation holds. */
-function checkSnapshots({ rows, messages, minFontSize }: LogsScene, oracle: LogOracle): void {
+function checkSnapshots({ rows, request, minFontSize }: LogsScene, oracle: LogOracle): void {
   for (const { server, snapshot: cell } of rows) {
     const text = cell && layOutSnapshotFace(cell.snapshot, cell.box, minFontSize).state?.text.text
     const pairs = text ? text.split(', ').filter((pair) => pair !== '…') : []
@@ -132,7 +105,7 @@ function checkSnapshots({ rows, messages, minFontSize }: LogsScene, oracle: LogO
       expect(hostOf(oracle, server.id).server.snapshot?.store.get(key)).toBe(value)
   }
   const flights = oracle.world.network.inFlight.all()
-  for (const { flight, shapes } of messages)
+  for (const { flight, shapes } of request === null ? [] : [request])
     for (const { store } of shapes.filter((shape) => shape.kind === 'snapshot'))
       expect(flights.find(({ serial }) => serial === flight.serial)?.message).toMatchObject({
         done: true,
@@ -141,8 +114,8 @@ function checkSnapshots({ rows, messages, minFontSize }: LogsScene, oracle: LogO
 }
 
 function checkTallies(scene: LogsScene, oracle: LogOracle): void {
-  for (const { leader, index, status, holders, shapes, tallies: counts } of scene.tallies) {
-    const namesIndex = shapes.some((shape) => shape.kind === 'text' && shape.text.includes(`#${index}`))
+  for (const { leader, index, status, shapes, tallies: counts } of scene.tallies) {
+    const namesIndex = shapes.some((shape) => shape.kind === 'text' && shape.text.includes(`Entry ${index}`))
     expect(isShown(scene, index) || namesIndex, 'the counted entry can be found').toBe(true)
     const { server } = hostOf(oracle, leader)
     const { voters = [], next = null } = server.configurations.at(-1)?.configuration ?? {}
@@ -156,7 +129,6 @@ function checkTallies(scene: LogsScene, oracle: LogOracle): void {
       needed: Math.floor(set.length / 2) + (oracle.world.settings.countMinority ? 0 : 1),
     }))
     expect(counts).toMatchObject(expected)
-    expect(new Set(holders)).toEqual(new Set([...voters, ...(next ?? [])].filter(hasCopy)))
     expect(server.role).toBe('leader')
     expect(status === 'committed').toBe(index <= server.commitIndex)
     if (status !== 'held') continue
@@ -174,32 +146,42 @@ function checkForgottenCommit({ forgottenCommit }: LogsScene, { world }: LogOrac
   if (entry !== undefined) expect(entry.term).toBe(world.committedTerms.at(-1)?.term)
 }
 
-function checkMessages(scene: LogsScene, { world }: LogOracle): void {
-  const flights = world.network.inFlight.all()
-  for (const { flight, shapes } of scene.messages) {
-    const message = flights.find(({ serial }) => serial === flight.serial)?.message
-    expect(message).toBeDefined()
-    if (message?.kind !== 'AppendEntries') continue
-    for (const { index, term, label } of entryShapes(shapes, 'stored')) {
-      const entry = message.entries[index - message.prevLogIndex - 1]
-      expect([term, label]).toEqual([entry?.term, label && entry && formatEntryLabel(entry.command)])
-    }
-    const carried = message.entries.flatMap(({ command, term }) => [formatEntryLabel(command), String(term)])
-    for (const shape of shapes) {
-      if (shape.kind !== 'capsule' || shape.text === `to S${message.to}`) continue
-      for (const text of shape.text.split(' · ')) if (!text.endsWith('…')) expect(carried).toContain(text)
-    }
-    for (const { index, term } of entryShapes(shapes, 'probe'))
-      expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])
+function checkRequest({ request, followed }: LogsScene, { world }: LogOracle): void {
+  if (request === null) return
+  const message = world.network.inFlight.all().find(({ serial }) => serial === request.flight.serial)?.message
+  expect(message?.to).toBe(followed)
+  if (message?.kind !== 'AppendEntries') return
+  for (const { index, term, label } of entryShapes(request.shapes, 'stored')) {
+    const entry = message.entries[index - message.prevLogIndex - 1]
+    expect([term, label]).toEqual([entry?.term, label && entry && formatEntryLabel(entry.command)])
   }
-  const drawn = new Set(scene.messages.map(({ flight }) => flight.serial))
-  const missing = flights.filter(({ message, lost, serial }) => {
-    const host = world.hosts[message.to - 1]
-    if (message.kind !== 'AppendEntries' || lost !== null || !host?.up || host.paused) return false
-    const isNew = (message.entries.at(-1)?.index ?? 0) > host.server.log.length
-    return isNew && message.term >= host.server.currentTerm && !drawn.has(serial)
-  })
-  if (flights.length <= 40) expect(missing).toEqual([])
+  for (const { index, term } of entryShapes(request.shapes, 'probe'))
+    expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])
+}
+
+/** An outlined place is empty, and a message is bringing its entry. An apply arrow starts at a write that was applied. */
+function checkMarks({ rows, marks }: LogsScene, oracle: LogOracle): void {
+  const findRow = (y: number) => rows.find(({ nameBox }) => y >= nameBox.y && y < nameBox.y + nameBox.height)
+  for (const { index, term, box } of entryShapes(marks, 'expected').filter(({ term }) => term > 0)) {
+    const id = findRow(box.y)?.server.id ?? 0
+    expect(hostOf(oracle, id).server.log.length).toBeLessThan(index)
+    const coming = oracle.world.network.inFlight
+      .all()
+      .flatMap(({ message }) =>
+        message.kind === 'AppendEntries' && message.to === id ? message.entries : [],
+      )
+    expect(coming).toContainEqual(expect.objectContaining({ index, term }))
+  }
+  for (const shape of marks) {
+    if (shape.kind !== 'path' || shape.style !== 'arrow') continue
+    const [x = 0, y = 0] = shape.d.slice(1).split(/[ H]/).map(Number)
+    const row = findRow(y)
+    const entry = row?.cells.findLast(({ box }) => box.x < x)?.entry
+    if (row === undefined || entry === undefined || entry.index === row.server.snapshot?.lastIncludedIndex)
+      continue
+    expect(isKeyValueWrite(entry.command)).toBe(true)
+    expect(entry.index).toBeLessThanOrEqual(hostOf(oracle, row.server.id).server.lastApplied)
+  }
 }
 
 function checkConsistencyCheck({ check }: LogsScene, oracle: LogOracle): void {

@@ -1,25 +1,25 @@
+import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
-import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { estimateLabelWidth } from '../../scene/geometry.ts'
-import { Obstacles } from './clearance.ts'
-import { columnOpacity, columnX, type LogColumns } from './columns.ts'
+import type { LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
+import { buildErasedEntries } from './erased-entries.ts'
 import { buildForgottenCommit, type ForgottenCommit } from './forgotten-commit.ts'
-import { buildClient, buildTitles } from './header.ts'
+import { buildIndexes, buildTitles, type IndexHeading } from './header.ts'
 import { type LogsLayout, layOutLogs } from './layout.ts'
-import { buildMessages, type PlacedMessage } from './messages.ts'
-import type { LogsSceneOptions } from './options.ts'
+import { hasNumbers, type LogsSceneOptions } from './options.ts'
+import { buildRepairRequest, type PlacedRequest } from './requests.ts'
 import {
-  buildErasedEntries,
+  buildExpectedEntries,
   buildIndexMarkers,
+  buildLogTray,
   buildRowNote,
   buildRowShading,
   buildSurvivalNote,
 } from './row-marks.ts'
 import { buildRows, type LogRow } from './rows.ts'
-import { clamp, type Shape, type TextShape, textShape } from './shapes.ts'
+import { fitText, type Shape } from './shapes.ts'
 import { buildCompaction, buildSnapshotTransfer } from './snapshots.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
@@ -32,22 +32,22 @@ export interface LogsScene {
   readonly fontSize: number
   readonly minFontSize: number
   readonly columns: LogColumns
-  /** The heading of each visible column. */
-  readonly indexes: readonly { readonly index: number; readonly label: TextShape }[]
+  readonly indexes: readonly IndexHeading[]
   readonly rows: readonly LogRow[]
   /** The follower whose repair is in focus, if any. */
   readonly followed: number | null
+  /** The request that is on its way to that follower. All other messages are left to the ring. */
+  readonly request: PlacedRequest | null
   readonly tallies: readonly PlacedCopyCount[]
   readonly forgottenCommit: ForgottenCommit | null
   readonly check: ConsistencyCheck | null
   readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
-  readonly messages: readonly PlacedMessage[]
-  /** The titles and the key, which rarely change. */
+  /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
   /** The markers, arrows and notes in and beside the rows. */
   readonly marks: readonly Shape[]
-  /** The client, its commands and its replies. */
-  readonly client: readonly Shape[]
+  /** For how many more milliseconds of viewing time the picture stays the same, unless an event comes first. */
+  readonly steadyMs: number
 }
 
 /**
@@ -56,18 +56,14 @@ export interface LogsScene {
  * window that covers `columns.first` to `columns.last`.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
-  const { reducedMotion = false } = options
   const { frame } = moment
-  const layout = layOutLogs(frame, new SceneTiming(moment, reducedMotion), options)
+  const timing = new SceneTiming(moment, options)
+  const layout = layOutLogs(frame, timing, options)
   const { columns, fontSize, minFontSize } = layout
   const rows = buildRows(layout)
   const tallies = buildTallies(layout)
   const check = buildConsistencyCheck(layout)
-  const erasures = layout.erasures.map((erasure) => ({
-    server: erasure.server,
-    shapes: buildErasedEntries(layout, erasure),
-  }))
-  return {
+  const scene = {
     width: options.width,
     height: options.height,
     fontSize,
@@ -76,16 +72,21 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     indexes: buildIndexes(layout),
     rows,
     followed: layout.repairs[0]?.server ?? null,
+    request: buildRepairRequest(layout),
     tallies,
     forgottenCommit: tallies.length === 0 ? buildForgottenCommit(layout) : null,
     check,
-    erasures,
-    messages: buildMessages(layout, findObstacles({ rows, check, erasures })),
+    erasures: layout.erasures.map((erasure) => ({
+      server: erasure.server,
+      shapes: buildErasedEntries(layout, erasure),
+    })),
     titles: buildTitles(layout, rows),
     marks: [
       ...buildEmptyNote(layout),
       ...frame.servers.flatMap((server) => [
         ...buildRowShading(layout, server.id),
+        ...buildLogTray(layout, server.id),
+        ...buildExpectedEntries(layout, server),
         ...buildRowNote(layout, server, check),
         ...buildSurvivalNote(layout, server),
         ...buildApplyArrow(layout, server),
@@ -94,18 +95,24 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ]),
       ...buildIndexMarkers(layout),
     ],
-    client: buildClient(layout),
   }
+  // This is known only once every part has consulted the timing.
+  return { ...scene, steadyMs: timing.steadyMs }
 }
 
-/** Messages keep off the entries and the words of a consistency check. */
-function findObstacles({ rows, check, erasures }: Pick<LogsScene, 'rows' | 'check' | 'erasures'>): Obstacles {
-  const cells = rows.flatMap((row) => row.cells)
-  const words = (check?.shapes ?? []).flatMap((shape) =>
-    shape.kind === 'label' || (shape.kind === 'entry' && shape.look === 'probe') ? [shape] : [],
-  )
-  const erased = erasures.flatMap(({ shapes }) => shapes.filter((shape) => shape.kind === 'entry'))
-  return new Obstacles([...cells, ...erased, ...words].map(({ box }) => box))
+/** Returns a memoized `buildLogsScene`, which returns the same object for as long as nothing in the picture changes. */
+export function createLogsSceneBuilder(): typeof buildLogsScene {
+  let last: { moment: PlaybackMoment; options: LogsSceneOptions; ageMs: number; scene: LogsScene } | undefined
+  return (moment, options) => {
+    const { frame, transition } = moment
+    const ageMs = moment.ageOf({ event: frame.events - 1, at: frame.at })
+    if (last?.moment.frame === frame && dequal(last.options, options)) {
+      const isLater = ageMs >= last.ageMs && transition >= last.moment.transition
+      if (moment === last.moment || (isLater && ageMs - last.ageMs < last.scene.steadyMs)) return last.scene
+    }
+    last = { moment, options, ageMs, scene: buildLogsScene(moment, options) }
+    return last.scene
+  }
 }
 
 /** Lists a scene's shapes in groups that keep their identity from one moment to the next, bottom first. */
@@ -117,31 +124,8 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
     { key: 'forgotten commit', shapes: scene.forgottenCommit?.shapes ?? [] },
     ...scene.erasures.map(({ server, shapes }) => ({ key: `erasure ${server}`, shapes })),
     { key: 'check', shapes: scene.check?.shapes ?? [] },
-    ...scene.messages.map(({ flight, shapes }) => ({ key: `message ${flight.serial}`, shapes })),
-    { key: 'client', shapes: scene.client },
+    { key: 'request', shapes: scene.request?.shapes ?? [] },
   ]
-}
-
-function buildIndexes({
-  columns,
-  indexY: y,
-  fontSize: preferred,
-  minFontSize,
-}: LogsLayout): LogsScene['indexes'] {
-  const { first, last, pitch, cellWidth } = columns
-  const widthEm = 0.6 * String(displayIndex(last)).length + 0.2
-  const fontSize = Math.max(minFontSize, Math.min(preferred, pitch / widthEm))
-  // Long indexes label only every other column.
-  const step = Math.ceil((widthEm * fontSize) / pitch - 0.001)
-  return Array.from({ length: last - first + 1 }, (_, i) => {
-    const index = first + i
-    const anchor = { x: columnX(columns, index) + cellWidth / 2, y, align: 'center' } as const
-    const opacity = index % step === 0 ? columnOpacity(columns, index) : 0
-    return {
-      index,
-      label: textShape(String(displayIndex(index)), anchor, { fontSize, style: 'note', opacity }),
-    }
-  })
 }
 
 /** Says so while all logs are empty, until a command is on its way. */
@@ -149,13 +133,15 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
   const hasEntries = frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))
   if (options.emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0))
     return []
+  if (!hasNumbers(options)) return []
   const canAppend = frame.end !== null || listLeaders(frame.servers).length > 0
-  const emptyText = canAppend ? options.emptyText : t('No entries yet.')
-  const room = columns.right - columns.left
-  const size = clamp(room / estimateLabelWidth(emptyText, 1), minFontSize, fontSize)
-  const y = ((rows[0]?.y ?? 0) + (rows.at(-1)?.below.y ?? 0)) / 2
-  const fitted = estimateLabelWidth(emptyText, size) <= room + 0.01 ? emptyText : t('No entries yet.')
-  return [
-    textShape(fitted, { x: columns.left + room / 2, y, align: 'center' }, { fontSize: size, style: 'note' }),
-  ]
+  const y = rows[0]?.y ?? 0
+  const area = {
+    x: columns.left,
+    y,
+    width: columns.right - columns.left,
+    height: (rows.at(-1)?.below.y ?? 0) - y,
+  }
+  const texts = [...(canAppend ? [options.emptyText] : []), t('No entries yet.')]
+  return fitText(texts, area, { fontSize, minFontSize, style: 'note' })
 }

@@ -1,4 +1,6 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Subject } from '../../scene/subject.ts'
 
@@ -11,7 +13,10 @@ export interface LogsSceneOptions {
   readonly minFontSize?: number | undefined
   /** The server that the user selected. Its repair is followed in preference to any other. If it leads, its indexes are marked. */
   readonly selected?: number | null
-  /** What the picture is about. Its entries are outlined, and the logs scroll to them if necessary. */
+  /**
+   * What the picture is about. Its entries are outlined, and the logs scroll to them if necessary. If it is exclusive,
+   * it also decides which tally, repair and notes are shown, and its evidence does not time out.
+   */
   readonly subject?: Subject
   /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
   readonly isAtRest?: boolean
@@ -20,12 +25,14 @@ export interface LogsSceneOptions {
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
-  /** Leaves out the note on what no server knows, because a lesson may be asking about it. */
+  /** Leaves out what no server knows yet, because a lesson may be asking about it. */
   readonly hasOpenQuestion?: boolean
   /** What a lesson has not explained yet. */
   readonly omitted?: readonly OmittableDetail[]
   /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
   readonly initialLength?: number
+  /** How long the logs will get, if that is known, as in a lesson. The picture is then sized for that many entries. */
+  readonly plannedLength?: number | undefined
   /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
   readonly scrollOffset?: number | null
   /** What to say while all logs are empty and there is a leader, or the run has ended. */
@@ -38,6 +45,9 @@ export interface LogsSceneOptions {
 export const omits = ({ omitted = [] }: LogsSceneOptions, detail: OmittableDetail): boolean =>
   omitted.includes(detail)
 
+/** Whether terms and indexes are shown. Until a lesson needs them, a log is just a list of commands. */
+export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options, 'terms')
+
 /** How the logs of one run relate to those of the run beside it. */
 export interface LogsComparison {
   /** The entries that the other run does not have. They are outlined in place of the highlights. */
@@ -48,9 +58,25 @@ export interface LogsComparison {
 
 /** Returns the options that follow from a run itself, and so are the same wherever its logs are drawn. */
 export function getRunLogsOptions(run: Run): Pick<LogsSceneOptions, 'initialLength' | 'hasStateMachines'> {
-  const { initial } = run.state.getState().scenario
   return {
-    initialLength: Math.max(0, ...(initial ?? []).map(({ log }) => log.length)),
+    initialLength: measureInitialLength(run.state.getState().scenario),
     hasStateMachines: !run.isRecorded,
   }
+}
+
+/** Returns the length of the longest log at the start of a scenario. */
+export const measureInitialLength = ({ initial }: Scenario): number =>
+  Math.max(0, ...(initial ?? []).map(({ log }) => log.length))
+
+/**
+ * Estimates from its script how long a scenario's logs get, without simulating it. The picture adapts if they get
+ * longer. Returns `undefined` if a steady workload lets them grow without end.
+ */
+export function estimateLogLength(scenario: Scenario): number | undefined {
+  const { script, settings } = scenario
+  if (settings.clientRate > 0) return undefined
+  const count = (kind: Intervention['kind']) => script.filter(({ act }) => act.kind === kind).length
+  // Joint consensus takes two entries (§6), and each new leader may append a no-op (§8).
+  const noOps = settings.noOp ? Math.max(1, count('TimeOut')) : 0
+  return Math.max(1, measureInitialLength(scenario) + count('Command') + 2 * count('ChangeMembers') + noOps)
 }

@@ -6,6 +6,7 @@ import {
   initialDiskState,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
+import { boxesOverlap } from '../../scene/geometry.ts'
 import { buildRunScene, libraryRun, playRun, WATCH_STEP_MS, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 
@@ -124,14 +125,20 @@ test('a follower above its leader gets the request from below, and its erased en
 
 test('with reduced motion, the picture changes only at events and when marks expire', () => {
   const run = libraryRun('figure-7')
-  const read = ({ rows, messages }: LogsScene) => [
-    rows.map(({ nameBox }) => nameBox),
-    messages.map(({ shapes }) => shapes),
-  ]
-  const events = new Set<number>()
-  for (const { frame } of playRun(run, WATCH_STEP_MS)) events.add(frame.events)
-  expect(watchScenes(run, read, { reducedMotion: true }).length).toBeLessThan(events.size)
-  expect(watchScenes(run, read).length).toBeGreaterThan(events.size)
+  const read = ({ rows, request }: LogsScene) => [rows.map(({ nameBox }) => nameBox), request?.shapes]
+  const countChangesBetweenEvents = (reducedMotion: boolean) => {
+    const pictures = new Map<number, Set<string>>()
+    for (const moment of playRun(run, 50)) {
+      const seen = pictures.get(moment.frame.events) ?? new Set()
+      pictures.set(
+        moment.frame.events,
+        seen.add(JSON.stringify(read(buildRunScene(run, moment, { reducedMotion })))),
+      )
+    }
+    return Math.max(...[...pictures.values()].map(({ size }) => size - 1))
+  }
+  expect(countChangesBetweenEvents(true)).toBeLessThanOrEqual(1)
+  expect(countChangesBetweenEvents(false)).toBeGreaterThan(5)
 })
 
 test('a repair keeps every row readable, with its commands', () => {
@@ -149,4 +156,19 @@ test('a repair keeps every row readable, with its commands', () => {
 test('a repair that ended while another had the focus is not shown afterwards', () => {
   const servers = watchScenes(libraryRun('figure-7'), ({ check }) => check?.server ?? null)
   expect(servers).toEqual([7, 5])
+})
+
+test('the two terms that conflict are compared before the entries go, and explain why they went (§5.3)', () => {
+  const read = ({ request, erasures }: LogsScene) => {
+    const shapes = request?.shapes ?? erasures.find(({ server }) => server === 7)?.shapes ?? []
+    const label = shapes.find((shape) => shape.kind === 'text' && shape.style === 'loss')
+    const outline = shapes.find((shape) => shape.kind === 'rect' && shape.style === 'mismatch')
+    if (label?.kind !== 'text' || outline?.kind !== 'rect') return null
+    const inside = shapes.find((shape) => shape.kind === 'entry' && shape.index === 4)
+    return [label.text, inside?.kind === 'entry' && boxesOverlap(inside.box, outline.box)]
+  }
+  expect(watchScenes(libraryRun('figure-7'), read, { width: 1400 }).slice(0, 2)).toEqual([
+    ['term 4 ≠ term 2', true],
+    [expect.stringMatching(/^term 4 ≠ term 2\b.*erased/), true],
+  ])
 })

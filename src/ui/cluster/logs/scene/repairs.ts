@@ -5,6 +5,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { lerp } from '../../scene/geometry.ts'
+import { isSameMessageId } from '../../selectors/messages.ts'
 import { Backlogs, isReconnection } from './backlogs.ts'
 import type { EventTime, SceneTiming } from './timing.ts'
 
@@ -29,12 +30,16 @@ export interface Repair {
 
 type FoundRepair = Omit<Repair, 'focus'>
 
-/** Lists the repairs that are under way or have just ended. The first is the one to follow. */
+/**
+ * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the selected server,
+ * or else the one with the most to do. A step with a subject has only the repairs that it is about.
+ */
 export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
   const backlogs = new Backlogs(frame)
   const steps = groupRepairSteps(frame, timing.facts, backlogs)
   const ranked = frame.servers
     .flatMap((server) => findRepair({ frame, timing, backlogs }, server, steps.get(server.id) ?? []) ?? [])
+    .filter((repair) => !timing.subject.isExclusive || isSubject(frame, timing, repair))
     .map((repair) => ({ repair, rank: repair.server === selected ? Infinity : measureWork(frame, repair) }))
     .sort((a, b) => b.rank - a.rank)
     .map(({ repair }) => repair)
@@ -42,7 +47,7 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
   return ranked.flatMap((repair, i) => {
     const isUnseen = ranked.slice(0, i).some((other) => wasHiddenBy(timing, repair, other))
     const activity = Math.max(
-      isUnseen || repair.end === null ? 0 : timing.opacityOf(repair.end, REPAIR_LIFETIME_MS),
+      isUnseen ? 0 : measureLastStep(timing, repair, REPAIR_LIFETIME_MS),
       ...repair.requests.map((flight) => easeInRequest(timing, flight)),
     )
     const focus = Math.max(0, activity - claimed)
@@ -51,27 +56,64 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
   })
 }
 
-/** The room that a row has been given for a repair. */
-export type RepairRoom = Pick<Repair, 'server' | 'leader' | 'focus'>
+/** Returns the opacity of a repair's last step. A refusal stays in a step about the follower or the refused index. */
+export function measureLastStep(timing: SceneTiming, repair: FoundRepair, lifetimeMs: number): number {
+  const { end, steps } = repair
+  if (end === null) return 0
+  const last = steps.findLast(isStepAtFollower)?.fact
+  if (last?.kind !== 'AppendRefused') return timing.opacityOf(end, lifetimeMs)
+  return timing.evidenceOpacityOf(end, lifetimeMs, repair)
+}
 
-/** Returns the room that is still closing after a repair's request was dropped on its way, if there is any. */
-export function findAbandonedRoom(
+const isStepAtFollower = ({ fact }: FactRecord): boolean => !('follower' in fact)
+
+/** Whether a step is about a repair: its follower, its link, its request, or an entry that it still has to put right. */
+function isSubject(
+  { servers }: Frame,
+  timing: SceneTiming,
+  { server, leader, requests }: FoundRepair,
+): boolean {
+  const { entries, links, messages } = timing.subject
+  const [own, theirs] = [servers[server - 1], servers[leader - 1]] as [ServerViewModel, ServerViewModel]
+  return (
+    timing.isSubject({ server }) ||
+    links.some(({ from, to }) => (from === leader && to === server) || (from === server && to === leader)) ||
+    requests.some(({ name }) => messages.some((id) => isSameMessageId(id, name))) ||
+    entries.some(
+      (entry) =>
+        entry.server === server && termsDiffer(findTerm(own, entry.index), findTerm(theirs, entry.index)),
+    )
+  )
+}
+
+/** Lists the repair, if any, whose request was dropped on its way and whose share of the focus is still fading. */
+export function listDroppedRepairs(
   frame: Frame,
   timing: SceneTiming,
   repairs: readonly Repair[],
-): RepairRoom[] {
-  const unclaimed = 1 - repairs.reduce((total, { focus }) => total + focus, 0)
+): Pick<Repair, 'server' | 'leader' | 'focus'>[] {
   for (const record of timing.facts.toReversed()) {
+    if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
     const remaining = timing.opacityOf(record, 0)
     if (remaining === 0) break
-    if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
     const request = timing.findLostMessage(record)
-    if (request === undefined || !wasRepairRequest(frame, request)) continue
-    const openness = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
-    return [{ server: request.to, leader: request.from, focus: unclaimed * openness * remaining }]
+    if (
+      request === undefined ||
+      !wasRepairRequest(frame, request) ||
+      timing.isLeftOut({ server: request.to })
+    )
+      continue
+    const reached = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
+    return [
+      { server: request.to, leader: request.from, focus: (1 - sumFocus(repairs)) * reached * remaining },
+    ]
   }
   return []
 }
+
+/** How much of the focus the repairs have together, from 0 to 1. */
+export const sumFocus = (repairs: readonly Repair[]): number =>
+  repairs.reduce((total, { focus }) => total + focus, 0)
 
 /** Whether a request would have failed the consistency check, or have erased entries. */
 function wasRepairRequest({ servers }: Frame, { kind, tone, from, to, repairSize }: MessageRecord): boolean {
@@ -85,19 +127,9 @@ function wasRepairRequest({ servers }: Frame, { kind, tone, from, to, repairSize
 
 /** Whether a repair's last step at its follower came while another had the focus. It is then not shown late. */
 function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, other: FoundRepair): boolean {
-  const own = repair.steps.findLast(({ fact }) => !('follower' in fact))
+  const own = repair.steps.findLast(isStepAtFollower)
   const last = other.end
-  return own !== undefined && last !== null && timing.ageOf(last) - timing.ageOf(own) < REPAIR_LIFETIME_MS
-}
-
-/** Returns the fact that reports the first sending of entries in an event. Retransmissions have none. */
-export function findSending(facts: readonly FactRecord[], event: number, to: number) {
-  for (let i = facts.length - 1; i >= 0 && (facts[i] as FactRecord).event >= event; i--) {
-    const record = facts[i] as FactRecord
-    if (record.event === event && record.fact.kind === 'EntriesSent' && record.fact.to === to)
-      return record.fact
-  }
-  return undefined
+  return own !== undefined && last !== null && timing.timeBetween(last, own) < REPAIR_LIFETIME_MS
 }
 
 /** Collects the steps of each follower's repair, and leaves `backlogs` at the present. */
@@ -155,7 +187,11 @@ function findRepair(
   server: ServerViewModel,
   steps: readonly FactRecord[],
 ): FoundRepair | null {
-  const requests = frame.inFlightMessages.filter((flight) => isRepairRequest(frame, backlogs, server, flight))
+  const requests = frame.inFlightMessages.filter(
+    (flight) =>
+      isRepairRequest(frame, backlogs, server, flight) &&
+      (timing.subject.isExclusive || !timing.restsBefore(flight)),
+  )
   const last = steps.at(-1)
   const leader = requests[0]?.message.from ?? (last && leaderOf(last))
   if (leader === undefined || frame.servers[leader - 1] === undefined) return null
@@ -199,10 +235,6 @@ const followsOtherRequest = ({ inFlightMessages }: Frame, request: AppendEntries
       message.to === request.to &&
       message.entries.at(-1)?.index === request.prevLogIndex,
   )
-
-/** Whether a server's log, as it is now, passes a request's consistency check. */
-export const passesCheck = (server: ServerViewModel, { prevLogIndex, prevLogTerm }: AppendEntries): boolean =>
-  prevLogIndex <= server.lastIndex && !termsDiffer(findTerm(server, prevLogIndex), prevLogTerm)
 
 const conflictsWith = (server: ServerViewModel, { prevLogIndex, prevLogTerm, entries }: AppendEntries) =>
   termsDiffer(findTerm(server, prevLogIndex), prevLogTerm) ||

@@ -1,33 +1,37 @@
-// What is drawn beside a row: the entries that left it, the leader's markers, and notes.
+// What is drawn in and around a row: its shading, the leader's markers, and notes.
 
-import { listLeaders } from '#analysis/queries/cluster.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { formatServerName } from '../../../components/format.ts'
-import { type Box, lerp, truncateLabel } from '../../scene/geometry.ts'
-import { columnOpacity, columnX } from './columns.ts'
+import { lerp, truncateLabel } from '../../scene/geometry.ts'
+import { columnOpacity, columnX, isInView } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
-import { type Erasure, PUSH_PHASE } from './erasures.ts'
-import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { omits } from './options.ts'
+import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
+import { hasNumbers, omits } from './options.ts'
+import type { Repair } from './repairs.ts'
+import { outlineOf } from './requests.ts'
 import {
+  anchorsBeside,
+  boxAt,
   centerOf,
   clamp,
-  entryShape,
-  keepInside,
-  lerpBox,
+  expectedShape,
+  type Point,
   rightOf,
   type Shape,
-  type TextShape,
+  textBeside,
   textShape,
 } from './shapes.ts'
 import { buildSnapshotGap } from './snapshots.ts'
 
 /** How long a note says what a crash has spared, in milliseconds of viewing time. */
 const SURVIVAL_LIFETIME_MS = 8000
+/** The height of a marker in ems, at least and at most. */
+const MARKER_EM = { min: 0.45, max: 0.8 } as const
+/** The width of a triangle relative to its height. */
+const TRIANGLE_ASPECT = 1.5
 
-/** Builds the shading that ties a row to the messages and erased entries beside it. */
+/** Builds the shading that ties a row to the request and the erased entries beside it. */
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const { columns, options } = layout
   const { above, below, emphasis } = rowOf(layout, server)
@@ -37,165 +41,113 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   return [{ kind: 'rect', style: 'card', box, opacity: emphasis }]
 }
 
-/** Says for a while that a crashed server keeps its log, and why its entries no longer look committed (Figure 2). */
+/** Builds the tray that holds a log, if there are no numbered columns to show where it is. */
+export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
+  const box = hasNumbers(layout.options)
+    ? null
+    : prefixBox(layout, rowOf(layout, server), layout.columns.last)
+  return box === null ? [] : [{ kind: 'rect', style: 'card', box: outlineOf(layout, box), opacity: 1 }]
+}
+
+/** Outlines the empty places at the end of a log that entries are on their way to. The ring shows the messages. */
+export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
+  const { frame, columns, timing, repairs } = layout
+  const { id, state, currentTerm, lastIndex, lastTerm, unknown } = server
+  if (state !== 'up' || unknown?.includes('log') || repairs[0]?.server === id) return []
+  const places = new Map<number, Shape>()
+  for (const { message, lost, cause, sentAt } of frame.inFlightMessages) {
+    if (message.kind !== 'AppendEntries' || message.to !== id || lost !== null || message.term < currentTerm)
+      continue
+    if (message.prevLogIndex !== lastIndex || message.prevLogTerm !== lastTerm) continue
+    for (const { index, term } of message.entries) {
+      if (places.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index })) continue
+      const opacity = timing.easeAfter({ event: cause, at: sentAt }) * columnOpacity(columns, index)
+      places.set(index, { ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity), term })
+    }
+  }
+  return [...places.values()]
+}
+
+/** Says for a while that a crashed server keeps its log (Figure 2). */
 export function buildSurvivalNote(layout: LogsLayout, { id, state, lastIndex }: ServerViewModel): Shape[] {
   const { timing, columns, fontSize } = layout
-  if (state !== 'down' || lastIndex < columns.first || lastIndex > columns.last) return []
-  const own = timing.facts.filter(({ fact }) => 'server' in fact && fact.server === id)
-  const crash = own.findLast(({ fact }) => fact.kind === 'ServerCrashed')
+  if (state !== 'down' || !isInView(columns, lastIndex) || timing.isLeftOut({ server: id })) return []
+  const crash = timing.facts.findLast(({ fact }) => fact.kind === 'ServerCrashed' && fact.server === id)
   // A trace does not record what is on a disk.
   if (crash?.fact.kind !== 'ServerCrashed' || crash.fact.unwritten === null) return []
-  const lastRun = own.slice(own.findLastIndex(({ fact }) => fact.kind === 'ServerRestarted') + 1)
-  const hadCommitted = lastRun.some(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommitLearned')
-  const opacity = timing.transitionOf(crash) * timing.opacityOf(crash, SURVIVAL_LIFETIME_MS)
+  const opacity =
+    timing.transitionOf(crash) * timing.evidenceOpacityOf(crash, SURVIVAL_LIFETIME_MS, { server: id })
   const cell = cellBox(layout, rowOf(layout, id), lastIndex)
-  const anchor = { x: rightOf(cell) + 0.8 * fontSize, y: centerOf(cell).y, align: 'left' } as const
-  return [
-    ...(hadCommitted && !omits(layout.options, 'commitment')
-      ? [t('still on disk; the server forgets what is committed')]
-      : []),
-    t('still on disk'),
-  ]
-    .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
-    .filter(({ box }) => opacity > 0 && rightOf(box) <= columns.right && box.height <= cell.height)
-    .slice(0, 1)
+  const [, anchor] = anchorsBeside(cell, fontSize)
+  const note = textShape(t('still on disk'), anchor, { fontSize, style: 'note', opacity })
+  const fits = rightOf(note.box) <= (columns.machines?.x ?? columns.right) && fontSize <= cell.height
+  return opacity > 0 && fits ? [note] : []
 }
 
-/** Builds the entries that were pushed out of a log, struck through, with a word on what happened. */
-export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[] {
-  const { columns, timing, fontSize, minFontSize } = layout
-  const { server, leader, entries, record } = erasure
-  const row = rowOf(layout, server)
-  const space = leader !== null && leader > server ? row.above : row.below
-  const height = clamp(
-    Math.max(0.6 * row.height, 2 * minFontSize + 6),
-    0,
-    Math.min(row.height, space.height - 5),
-  )
-  // They stay close to the row that they left.
-  const gap = Math.min(6, (space.height - height) / 2)
-  const band = { y: space === row.above ? row.y - gap - height : space.y + gap, height }
-  const push = timing.transitionOf(record, ...PUSH_PHASE)
-  const visible = entries.filter(({ index }) => index >= columns.first && index <= columns.last)
-  const shapes = visible.flatMap((entry): Shape[] => {
-    const box = lerpBox(cellBox(layout, row, entry.index), cellBox(layout, band, entry.index), push)
-    const opacity = erasure.opacity * columnOpacity(columns, entry.index)
-    const placed = { box, tilt: push * (entry.index % 2 === 0 ? 4 : -4), hasLabel: columns.hasLabels }
-    const erased = entryShape(entry, { ...placed, look: 'erased', opacity })
-    if (push === 1) return [erased]
-    return [
-      erased,
-      entryShape(entry, { ...placed, look: leader === null ? 'unwritten' : 'stored', opacity: 1 - push }),
-    ]
-  })
-  const [first, last] = [visible[0], visible.at(-1)]
-  if (first === undefined || last === undefined || height < 0.8 * fontSize) return shapes
-  const span = {
-    ...cellBox(layout, band, first.index),
-    width: (last.index - first.index + 1) * columns.pitch,
-  }
-  return [...shapes, labelErasure(layout, erasure, span)]
-}
-
-/** Says what happened, beside the box that the entries fill. Between two rows, it has to name the server. */
-function labelErasure({ timing, fontSize, options }: LogsLayout, erasure: Erasure, span: Box): Shape {
-  const server = formatServerName(erasure.server)
-  const isUnwritten = erasure.record.fact.kind === 'ServerCrashed'
-  const texts =
-    erasure.leader === null
-      ? [
-          isUnwritten ? t('lost: not yet on {server}’s disk', { server }) : t('lost by {server}', { server }),
-          t('lost'),
-        ]
-      : [t('erased from {server}', { server }), t('erased')]
-  const { y } = centerOf(span)
-  const style = {
-    fontSize,
-    style: 'loss',
-    opacity: erasure.opacity * timing.transitionOf(erasure.record, 0.7, 1),
-  } as const
-  const labels = texts.flatMap((text) => [
-    textShape(text, { x: span.x - 0.6 * fontSize, y, align: 'right' }, style),
-    textShape(text, { x: rightOf(span) + 0.2 * fontSize, y, align: 'left' }, style),
-  ])
-  const fitting = labels.find(({ box }) => box.x >= 0 && rightOf(box) <= options.width)
-  return fitting ?? keepInside(labels.at(-2) as TextShape, options)
-}
-
-/** Builds the leader's nextIndex for the followed row, and its markers for the other rows if they are wanted. */
+/** Builds the marked leader's nextIndex and matchIndex in every row, or else the nextIndex of a step's repair. */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
-  const { frame, markedLeader, repairs, options } = layout
-  if (omits(options, 'names')) return []
+  const { markedLeader, repairs, options, timing } = layout
   const [followed] = repairs
-  const followedPeer = frame.servers[(followed?.leader ?? 0) - 1]?.peers.find(
-    ({ id }) => id === followed?.server,
-  )
-  const isLeading = listLeaders(frame.servers).some(({ id }) => id === followed?.leader)
-  const peers = markedLeader?.peers ?? []
-  return [
-    ...(followedPeer !== undefined && isLeading ? buildNextIndex(layout, followedPeer) : []),
-    ...peers.flatMap((peer) => buildSmallMarkers(layout, peer)),
-  ]
+  if (omits(options, 'names')) return []
+  if (markedLeader !== undefined) return markedLeader.peers.flatMap((peer) => buildPeerMarkers(layout, peer))
+  return followed !== undefined && timing.subject.isExclusive ? buildLabeledNextIndex(layout, followed) : []
 }
 
 /** Returns the path of a triangle whose tip is at (x, y). It points up if `size` is positive. */
 export const trianglePath = (x: number, y: number, size: number): string =>
-  `M${x} ${y}l${0.75 * size} ${size}h${-1.5 * size}z`
+  `M${x} ${y}l${(TRIANGLE_ASPECT * size) / 2} ${size}h${-TRIANGLE_ASPECT * size}z`
 
-/** Returns the path of a circle around (x, y). */
-export const dotPath = (x: number, y: number, radius: number): string =>
-  `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`
+/** Builds the triangle that marks a nextIndex. It points up if its `height` is positive. */
+export const nextIndexMarker = (
+  { x, y }: Point,
+  height: number,
+  style: 'next' | 'probing' = 'next',
+): Shape => ({
+  kind: 'path',
+  style,
+  d: trianglePath(x, y - height / 2, height),
+  opacity: 1,
+})
 
-/** The opacity of the followed row's labeled marker. It gives way to the erased entries. */
-function nextIndexOpacity({ repairs, erasures, timing }: LogsLayout, server: number): number {
-  const erasure = erasures.find((candidate) => candidate.server === server)
-  const covered = erasure === undefined ? 0 : erasure.opacity * timing.transitionOf(erasure.record, 0, 0.3)
-  return repairs[0]?.server === server ? repairs[0].focus * (1 - covered) : 0
-}
+/** Builds the dot that marks a matchIndex. */
+export const matchIndexMarker = ({ x, y }: Point, height: number): Shape => ({
+  kind: 'path',
+  style: 'matched',
+  d: `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`,
+  opacity: 1,
+})
 
-function buildNextIndex(layout: LogsLayout, { id, nextIndex }: PeerViewModel): Shape[] {
-  const { columns, fontSize, minFontSize, repairs, options } = layout
-  const row = rowOf(layout, id)
-  const index = findNextIndexPosition(layout, id, nextIndex)
-  const opacity = nextIndexOpacity(layout, id) * columnOpacity(columns, index)
-  const isAbove = (repairs[0]?.leader ?? 0) > id
-  const space = isAbove ? row.above : row.below
-  const size = (isAbove ? -0.7 : 0.7) * Math.min(fontSize, 0.6 * space.height)
-  const { x } = centerOf(cellBox(layout, row, index))
-  const y = (isAbove ? row.y : row.y + row.height) + 0.65 * size
-  const marker: Shape = { kind: 'path', style: 'next', d: trianglePath(x, y, size), opacity }
-  if (space.height < 1.4 * minFontSize) return [marker]
-  const labelSize = clamp(0.55 * space.height, minFontSize, fontSize)
-  const leader = formatServerName(repairs[0]?.leader ?? id)
-  const style = { fontSize: labelSize, style: 'note', opacity } as const
-  const label = [t('nextIndex: {leader} sends from here', { leader }), 'nextIndex']
-    .flatMap((text) => [
-      textShape(text, { x: x + 0.7 * fontSize, y: y + size / 2, align: 'left' }, style),
-      textShape(text, { x: x - 0.7 * fontSize, y: y + size / 2, align: 'right' }, style),
-    ])
-    .find(({ box }) => box.x >= 0 && rightOf(box) <= options.width - columns.margin)
-  return label === undefined ? [marker] : [marker, label]
-}
-
-function buildSmallMarkers(layout: LogsLayout, { id, nextIndex, matchIndex, mode }: PeerViewModel): Shape[] {
-  const { columns, frame, fontSize } = layout
-  const row = rowOf(layout, id)
-  const size = clamp(1.6 * row.below.height, 0.45 * fontSize, 0.8 * fontSize)
-  const y = row.y + row.height + 0.5
-  const xOf = (index: number) => centerOf(cellBox(layout, row, index)).x
-  const next = findNextIndexPosition(layout, id, nextIndex)
+/** The marker is on the side of the row away from the lane, and gives way to erased entries. */
+function buildLabeledNextIndex(layout: LogsLayout, { server, leader, focus }: Repair): Shape[] {
+  const { frame, columns, erasures, options, minFontSize: fontSize } = layout
+  const peer = frame.servers[leader - 1]?.peers.find(({ id }) => id === server)
+  if (peer === undefined || erasures.some((erasure) => erasure.server === server)) return []
+  const row = rowOf(layout, server)
+  const space = leader > server ? row.above : row.below
+  const index = findNextIndexPosition(layout, peer)
+  const center = centerOf(cellBox(layout, space, index))
+  const opacity = focus * columnOpacity(columns, index)
+  const height = Math.min(MARKER_EM.max * fontSize, space.height)
+  const place = boxAt({ ...center, align: 'center' }, 0, space.height)
   return [
+    { ...nextIndexMarker(center, leader > server ? -height : height), opacity },
+    ...textBeside(['nextIndex'], place, options, { fontSize, style: 'note', opacity }),
+  ]
+}
+
+function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
+  const { columns, frame, fontSize } = layout
+  const { below } = rowOf(layout, peer.id)
+  // The row's own half of the gap is `below`, and a marker may reach into the other half.
+  const height = clamp(2 * below.height - 2, MARKER_EM.min * fontSize, MARKER_EM.max * fontSize)
+  const centerAt = (index: number) => centerOf(cellBox(layout, { y: below.y + 1, height }, index))
+  const next = findNextIndexPosition(layout, peer)
+  const style = frame.settings.pipeline > 0 && peer.mode === 'probe' ? 'probing' : 'next'
+  return [
+    { ...nextIndexMarker(centerAt(next), height, style), opacity: columnOpacity(columns, next) },
     {
-      kind: 'path',
-      style: frame.settings.pipeline > 0 && mode === 'probe' ? 'probing' : 'next',
-      d: trianglePath(xOf(next), y, size),
-      opacity: (1 - nextIndexOpacity(layout, id)) * columnOpacity(columns, next),
-    },
-    {
-      kind: 'path',
-      style: 'matched',
-      d: dotPath(xOf(matchIndex), y + size / 2, 0.45 * size),
-      opacity: columnOpacity(columns, matchIndex),
+      ...matchIndexMarker(centerAt(peer.matchIndex), height),
+      opacity: columnOpacity(columns, peer.matchIndex),
     },
   ]
 }
@@ -227,8 +179,10 @@ export function buildRowNote(
 }
 
 /** Returns where a follower's nextIndex marker is, as a log index. It glides when a reply moves it. */
-function findNextIndexPosition({ timing, frame }: LogsLayout, server: number, nextIndex: number): number {
-  const change = frame.changes.find((one) => one.name === 'nextIndex' && one.peer === server)
+function findNextIndexPosition({ timing, frame }: LogsLayout, { id, nextIndex }: PeerViewModel): number {
+  const change = frame.changes.find((one) => one.name === 'nextIndex' && one.peer === id)
   const before = typeof change?.before === 'number' ? change.before : nextIndex
-  return lerp(before, nextIndex, timing.transitionOf({ event: frame.events - 1 }))
+  return before === nextIndex
+    ? before
+    : lerp(before, nextIndex, timing.transitionOf({ event: frame.events - 1 }))
 }

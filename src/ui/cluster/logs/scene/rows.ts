@@ -4,17 +4,26 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, PeerViewModel, ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Box } from '../../scene/geometry.ts'
-import { NO_SUBJECT } from '../../scene/subject.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../selectors/storage.ts'
 import { logIndexesInViolation, serversInViolation } from '../../selectors/violations.ts'
 import { isLeaderAppend } from './backlogs.ts'
-import { columnOpacity } from './columns.ts'
+import { columnOpacity, isInView } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
-import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import { lerpBox } from './shapes.ts'
+import { type Band, cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
+import { hasNumbers } from './options.ts'
+import { lerpBand } from './shapes.ts'
 import { FOLD_PHASE, findSnapshotChange, measureSnapshotState } from './snapshots.ts'
 import { buildStateMachine, type StateMachineBox } from './state-machines.ts'
+import type { Phase } from './timing.ts'
+
+/** The parts of a transition in which an entry appears and turns solid. One that slides in turns solid once it is in place. */
+const PHASES = { appear: [0, 0.5], commit: [0, 0.5], lateCommit: [0.7, 1] } as const satisfies Record<
+  string,
+  Phase
+>
+/** The space between a name's button and the first entry, in CSS pixels. */
+const NAME_GAP_PX = 6
 
 /** Why an entry is outlined: the text points to it, the other run lacks it, or it is part of a violation. */
 export type CellOutline = 'highlighted' | 'different' | 'violation' | null
@@ -33,6 +42,7 @@ export interface LogCell {
   /** Whether the server's snapshot also covers the entry. */
   readonly isRetained: boolean
   readonly hasLabel: boolean
+  readonly hasTerm: boolean
   readonly outline: CellOutline
 }
 
@@ -72,7 +82,7 @@ export function buildRows(layout: LogsLayout): LogRow[] {
   const violators = frame.violation === null ? [] : serversInViolation(frame.violation)
   const lastFacts = timing.facts.filter(({ event }) => event === frame.events - 1)
   return frame.servers.map((server) => {
-    const { y, height, presence } = rowOf(layout, server.id)
+    const { y, height, scale } = rowOf(layout, server.id)
     const changes = lastFacts.filter(({ fact }) => 'server' in fact && fact.server === server.id)
     return {
       server,
@@ -81,11 +91,11 @@ export function buildRows(layout: LogsLayout): LogRow[] {
       isSelected: options.selected === server.id,
       isInViolation: violators.includes(server.id),
       peer: layout.markedLeader?.peers.find(({ id }) => id === server.id) ?? null,
-      nameBox: { x: columns.margin, y, width: columns.left - columns.margin - 6, height },
-      opacity: presence,
+      nameBox: { x: columns.start, y, width: columns.left - columns.start - NAME_GAP_PX, height },
+      opacity: scale,
       snapshot: buildSnapshotCell(layout, server, changes),
       cells: server.entries
-        .filter(({ index }) => index >= columns.first && index <= columns.last)
+        .filter(({ index }) => isInView(columns, index))
         .map((entry) => buildCell(layout, server, entry, changes)),
       machine: buildStateMachine(layout, server),
     }
@@ -100,22 +110,26 @@ function buildCell(
   changes: readonly FactRecord[],
 ): LogCell {
   const { index } = entry
-  const row = rowOf(layout, server.id)
   const status = getStatus(server, index)
   const isWritten = index <= getLastIndexOnDisk(server)
   const look = !isWritten ? 'unwritten' : status === 'committed' ? 'committed' : 'stored'
-  const place = cellBox(layout, row, index)
-  const arrival = findArrival(layout, server, index, changes)
+  const addition = changes.find(
+    ({ fact }) =>
+      (fact.kind === 'EntriesAppended' && index >= fact.first) ||
+      (isLeaderAppend(fact) && fact.index === index),
+  )
+  const { band, opacity } = placeArrival(layout, server.id, addition)
   return {
     entry,
-    box: arrival === null ? place : lerpBox(cellBox(layout, arrival.from, index), place, arrival.progress),
-    opacity: columnOpacity(layout.columns, index) * (arrival?.opacity ?? 1),
+    box: cellBox(layout, band, index),
+    opacity: opacity * columnOpacity(layout.columns, index),
     look,
     previous: findPreviousLook(layout, index, changes),
     status,
     isWritten,
     isRetained: isCoveredBySnapshot(server, index),
     hasLabel: layout.columns.hasLabels,
+    hasTerm: hasNumbers(layout.options),
     outline: findOutline(layout, server.id, (other) => other === index),
   }
 }
@@ -126,67 +140,40 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
   return unknown?.includes('commit') ? 'unknown' : 'open'
 }
 
-/** How an entry enters the log during the last event's transition. */
-function findArrival(
+/**
+ * Returns where to draw what a fact adds to a log, and how opaque. What the followed repair brings slides from its lane
+ * into the row. Anything else fades in where it belongs.
+ */
+export function placeArrival(
   layout: LogsLayout,
-  server: ServerViewModel,
-  index: number,
-  changes: readonly FactRecord[],
-) {
-  for (const record of changes) {
-    const { fact } = record
-    if (fact.kind === 'EntriesAppended' && index >= fact.first)
-      return slideFromLane(layout, server.id, record) ?? growInPlace(layout, server.id, record)
-    if (isLeaderAppend(fact) && fact.kind !== 'CommandAppended' && fact.index === index)
-      return {
-        from: rowOf(layout, server.id),
-        progress: 1,
-        opacity: layout.timing.transitionOf(record, 0, 0.6),
-      }
-  }
-  return null
-}
-
-/** An entry that a capsule has brought to its place grows out of it. */
-function growInPlace(layout: LogsLayout, server: number, record: FactRecord) {
-  const { y, height } = rowOf(layout, server)
-  const from = { y: y + height / 4, height: height / 2 }
-  return { from, progress: layout.timing.transitionOf(record, 0, 0.3), opacity: 1 }
-}
-
-/** What a repair brings waits in the lane and then slides into the row. It fades in if the lane is closed. */
-function slideFromLane(layout: LogsLayout, server: number, record: FactRecord) {
-  const repair = layout.repairs.find((candidate) => candidate.server === server)
-  if (repair === undefined || !repair.steps.includes(record)) return null
-  const progress = layout.timing.transitionOf(record, ...PUSH_PHASE)
-  if (repair === layout.repairs[0]) return { from: laneOf(layout, repair), progress, opacity: 1 }
-  const { y, height } = rowOf(layout, server)
-  return {
-    from: { y: y + Math.sign(repair.leader - server) * 0.4 * height, height },
-    progress,
-    opacity: progress,
-  }
+  server: number,
+  record: FactRecord | undefined,
+): { band: Band; opacity: number } {
+  const { timing, repairs } = layout
+  const [followed] = repairs
+  const row = rowOf(layout, server)
+  if (record === undefined) return { band: row, opacity: 1 }
+  const push = timing.transitionOf(record, PUSH_PHASE)
+  if (followed?.server === server && followed.steps.includes(record))
+    return { band: lerpBand(laneOf(layout, followed), row, push), opacity: 1 }
+  const isReplacing = layout.erasures.some((erasure) => erasure.record.event === record.event)
+  return { band: row, opacity: isReplacing ? push : timing.transitionOf(record, PHASES.appear) }
 }
 
 function findPreviousLook({ timing, frame }: LogsLayout, index: number, changes: readonly FactRecord[]) {
   const fading = (look: EntryLook, progress: number) =>
     progress < 1 ? { look, opacity: 1 - progress } : null
-  const isRepair = changes.some(({ fact }) => fact.kind === 'EntriesAppended')
+  const hasAppended = changes.some(({ fact }) => fact.kind === 'EntriesAppended')
   for (const record of changes) {
     const { fact } = record
     if (fact.kind === 'ServerCrashed' && index <= findForgottenCommitIndex(frame, fact.server))
       return fading('committed', timing.transitionOf(record))
-    if (fact.kind === 'CommandAppended' && fact.index === index)
-      return fading('command', timing.transitionOf(record, 0.1, 0.5))
     if (
       (fact.kind === 'Committed' || fact.kind === 'CommitLearned') &&
       index >= fact.first &&
       index <= fact.last
     )
-      return fading(
-        'stored',
-        isRepair ? timing.transitionOf(record, 0.7, 1) : timing.transitionOf(record, 0, 0.5),
-      )
+      return fading('stored', timing.transitionOf(record, hasAppended ? PHASES.lateCommit : PHASES.commit))
   }
   return null
 }
@@ -197,7 +184,7 @@ function findForgottenCommitIndex({ changes }: Frame, id: number): number {
 }
 
 function findOutline(
-  { frame, options }: LogsLayout,
+  { frame, options, timing: { subject } }: LogsLayout,
   id: number,
   covers: (index: number) => boolean,
 ): CellOutline {
@@ -208,7 +195,7 @@ function findOutline(
     logIndexesInViolation(violation).some(covers)
   )
     return 'violation'
-  const { comparison, subject = NO_SUBJECT } = options
+  const { comparison } = options
   if (comparison !== undefined)
     return comparison.differences.some(({ server, index }) => server === id && covers(index))
       ? 'different'
@@ -226,17 +213,16 @@ function buildSnapshotCell(
   const last = snapshot.lastCompactedIndex
   const change = findSnapshotChange(layout, id)
   const record = changes.find((one) => one === change)
-  const arrival = record === undefined ? null : slideFromLane(layout, id, record)
-  const row = rowOf(layout, id)
-  const band =
-    arrival === null
-      ? row
-      : lerpBox(cellBox(layout, arrival.from, 1), cellBox(layout, row, 1), arrival.progress)
+  const { band, opacity } = placeArrival(
+    layout,
+    id,
+    record?.fact.kind === 'SnapshotInstalled' ? record : undefined,
+  )
   // A new snapshot grows over the entries that it replaces.
   const folded = record?.fact.kind === 'SnapshotTaken' ? (record.fact.removed?.length ?? 0) : 0
-  const growth = record === undefined ? 1 : layout.timing.transitionOf(record, ...FOLD_PHASE)
+  const growth = record === undefined ? 1 : layout.timing.transitionOf(record, FOLD_PHASE)
   const box = prefixBox(layout, band, last - folded * (1 - growth))
   const outline = findOutline(layout, id, (index) => index <= last)
   if (box === null) return null
-  return { snapshot, box, opacity: arrival?.opacity ?? 1, outline, ...measureSnapshotState(layout, change) }
+  return { snapshot, box, opacity, outline, ...measureSnapshotState(layout, change) }
 }

@@ -28,8 +28,6 @@ export interface EntryShape extends Placed {
   readonly index: number
   readonly term: number
   readonly label: string
-  /** In degrees, clockwise. */
-  readonly tilt?: number
 }
 
 /** One line of text. Its box is an estimate, so `align` says which edge it keeps to. */
@@ -41,21 +39,12 @@ export interface TextShape extends Placed {
   readonly style: 'title' | 'note' | 'strong' | 'warning' | 'loss' | 'inverse' | 'focus'
 }
 
-/** A few words in a pill, or just a check mark or a cross. */
+/** A few words in a pill, with a check mark or a cross. */
 export interface LabelShape extends Placed {
   readonly kind: 'label'
   readonly text: string
   readonly tone: LabelTone
   readonly fontSize: number
-  readonly term?: number
-}
-
-/** A message in flight. It is a pill, so that it cannot be taken for a cell of a log. */
-export interface CapsuleShape extends Placed {
-  readonly kind: 'capsule'
-  readonly text: string
-  readonly fontSize: number
-  readonly term: number
 }
 
 /** The name at the start of a log. A leader's crown follows its box. */
@@ -78,11 +67,10 @@ interface RectShape extends Placed {
     | 'column'
     | 'card'
     | 'prefix'
-    | 'match'
     | 'mismatch'
     | 'envelope'
-    | 'solid'
     | 'halo'
+    | 'solid'
     | 'state'
     | 'changed'
     | 'stored'
@@ -96,18 +84,7 @@ interface RectShape extends Placed {
 /** A line or a small marker, given as SVG path data. */
 interface PathShape {
   readonly kind: 'path'
-  readonly style:
-    | 'route'
-    | 'guide'
-    | 'arrow'
-    | 'next'
-    | 'probing'
-    | 'matched'
-    | 'tick'
-    | 'figure'
-    | 'tie'
-    | 'pointer'
-    | 'disk'
+  readonly style: 'route' | 'guide' | 'arrow' | 'next' | 'probing' | 'matched' | 'tie' | 'pointer' | 'disk'
   readonly d: string
   readonly opacity: number
   readonly term?: number
@@ -130,15 +107,7 @@ interface TallyShape extends Placed {
 
 /** Any shape of the logs. */
 export type Shape =
-  | EntryShape
-  | CapsuleShape
-  | TextShape
-  | LabelShape
-  | NameShape
-  | RectShape
-  | PathShape
-  | SnapshotShape
-  | TallyShape
+  EntryShape | TextShape | LabelShape | NameShape | RectShape | PathShape | SnapshotShape | TallyShape
 
 /** Returns the text of a log entry, such as `x←3` or `S1–5`. */
 export const formatEntryLabel = (payload: EntryPayload): string =>
@@ -149,17 +118,17 @@ export const formatEntryLabel = (payload: EntryPayload): string =>
 /** Builds the shape of a log entry. */
 export function entryShape(
   { index, term, command }: LogEntry,
-  { hasLabel, ...rest }: Placed & Pick<EntryShape, 'look' | 'tilt'> & { readonly hasLabel: boolean },
+  { hasLabel, ...rest }: Placed & Pick<EntryShape, 'look'> & { readonly hasLabel: boolean },
 ): EntryShape {
   return { kind: 'entry', index, term, label: hasLabel ? formatEntryLabel(command) : '', ...rest }
 }
 
-/** Builds the dotted outline of the place that an entry is heading for. */
-export const expectedShape = (box: Box, index: number, term: number, opacity = 1): EntryShape => ({
+/** Builds the dotted outline of a place in a log that holds no entry. */
+export const expectedShape = (box: Box, index: number, opacity: number): EntryShape => ({
   kind: 'entry',
   look: 'expected',
   index,
-  term,
+  term: 0,
   label: '',
   box,
   opacity,
@@ -192,24 +161,55 @@ export function textShape(
   return { kind: 'text', text, box, align: anchor.align, opacity: 1, ...options }
 }
 
-/** Builds a label. Without text, it is only the mark of its tone. */
+/** Builds a label. */
 export function labelShape(
   text: string,
   anchor: Anchor,
-  options: Pick<LabelShape, 'fontSize' | 'tone' | 'term'> & { readonly opacity?: number },
+  options: Pick<LabelShape, 'fontSize' | 'tone'> & { readonly opacity?: number },
 ): LabelShape {
   const { width, height } = measureLabel({ text, tone: options.tone, fontSize: options.fontSize })
   return { kind: 'label', text, box: boxAt(anchor, width, height), opacity: 1, ...options }
 }
 
-/** Builds a message in flight. */
-export function capsuleShape(
-  text: string,
-  anchor: Anchor,
-  options: Pick<CapsuleShape, 'fontSize' | 'term' | 'opacity'>,
-): CapsuleShape {
-  const { width, height } = measureLabel({ text, tone: 'plain', fontSize: options.fontSize })
-  return { kind: 'capsule', text, box: boxAt(anchor, width, height), ...options }
+type TextStyle = Parameters<typeof textShape>[2]
+
+/** Centers the first of `texts` that fits in an area, at `fontSize` or as little as `minFontSize`. None may fit. */
+export function fitText(
+  texts: readonly string[],
+  area: Box,
+  { minFontSize, ...style }: TextStyle & { readonly minFontSize: number },
+): TextShape[] {
+  const measureSize = (text: string) =>
+    Math.min(style.fontSize, area.height, area.width / estimateLabelWidth(text, 1))
+  const text = texts.find((candidate) => measureSize(candidate) >= minFontSize)
+  if (text === undefined) return []
+  return [textShape(text, { ...centerOf(area), align: 'center' }, { ...style, fontSize: measureSize(text) })]
+}
+
+/** The space between a box and the words beside it, in ems. */
+const BESIDE_GAP_EM = 0.8
+
+/** Returns the anchors for words on the left and on the right of a box. */
+export function anchorsBeside(box: Box, fontSize: number): [left: Anchor, right: Anchor] {
+  const [{ y }, gap] = [centerOf(box), BESIDE_GAP_EM * fontSize]
+  return [
+    { x: box.x - gap, y, align: 'right' },
+    { x: rightOf(box) + gap, y, align: 'left' },
+  ]
+}
+
+/** Places the first of `texts` that fits in the scene, on the left of a box or else on its right. None may fit. */
+export function textBeside(
+  texts: readonly string[],
+  box: Box,
+  scene: Pick<Box, 'width'>,
+  style: TextStyle,
+): TextShape[] {
+  if (box.height < style.fontSize) return []
+  return texts
+    .flatMap((text) => anchorsBeside(box, style.fontSize).map((anchor) => textShape(text, anchor, style)))
+    .filter((shape) => shape.box.x >= 0 && rightOf(shape.box) <= scene.width)
+    .slice(0, 1)
 }
 
 /** Moves a shape as little as possible so that it lies within a scene of the given size. */
@@ -228,6 +228,13 @@ export const rightOf = ({ x, width }: Box): number => x + width
 /** Returns the middle of a box. */
 export const centerOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 
+/** Returns the smallest box that holds one or more boxes. */
+export function enclose(boxes: readonly Box[]): Box {
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
+  return { x, y, width: Math.max(...boxes.map(rightOf)) - x, height: bottom - y }
+}
+
 /** Grows a box by `margin` on every side. */
 export const inflate = ({ x, y, width, height }: Box, margin: number): Box => ({
   x: x - margin,
@@ -236,10 +243,19 @@ export const inflate = ({ x, y, width, height }: Box, margin: number): Box => ({
   height: height + 2 * margin,
 })
 
+/** Returns the horizontal strip that lies `fraction` of the way between two others. */
+export const lerpBand = (
+  from: Pick<Box, 'y' | 'height'>,
+  to: Pick<Box, 'y' | 'height'>,
+  fraction: number,
+) => ({
+  y: lerp(from.y, to.y, fraction),
+  height: lerp(from.height, to.height, fraction),
+})
+
 /** Returns the box that lies `fraction` of the way between two boxes. */
 export const lerpBox = (from: Box, to: Box, fraction: number): Box => ({
   x: lerp(from.x, to.x, fraction),
-  y: lerp(from.y, to.y, fraction),
   width: lerp(from.width, to.width, fraction),
-  height: lerp(from.height, to.height, fraction),
+  ...lerpBand(from, to, fraction),
 })

@@ -3,6 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, estimateLabelWidth } from '../../scene/geometry.ts'
 import { boxAt, centerOf, clamp, type TextShape, textShape } from './shapes.ts'
+import { listStoreAbbreviations } from './state-machines.ts'
 
 /** What a snapshot's block says: which entries it replaces, and the state that they produced (§7). */
 export interface SnapshotFace {
@@ -16,8 +17,12 @@ interface Contents extends Pick<SnapshotViewModel, 'store'> {
 }
 type Size = Pick<Box, 'width' | 'height'>
 
-/** The most keys that a block lists. */
-const MAX_KEYS = 4
+/** Text is sized so that a block measures at least this many ems. */
+const BLOCK_EM = { width: 14, height: 4.2 } as const
+/** The least height of a block with one line of text, and with the state below the title, in ems. */
+const MIN_HEIGHT_EM = { oneLine: 0.9, twoLines: 2.3 } as const
+/** The title's share of the height if the state is below it, and its least share of the width otherwise. */
+const TITLE_SHARE = { height: 0.44, width: 0.4 } as const
 /** The space between a block's edge and its contents, in CSS pixels. */
 const PADDING = 4
 
@@ -27,8 +32,12 @@ export function layOutSnapshotFace(
   { width, height }: Size,
   minFontSize: number,
 ): SnapshotFace {
-  const fontSize = clamp(Math.min(0.24 * height, width / 14), minFontSize, 2 * minFontSize)
-  if (height < 0.9 * fontSize) return { title: null, state: null }
+  const fontSize = clamp(
+    Math.min(height / BLOCK_EM.height, width / BLOCK_EM.width),
+    minFontSize,
+    2 * minFontSize,
+  )
+  if (height < MIN_HEIGHT_EM.oneLine * fontSize) return { title: null, state: null }
   const range = { first: displayIndex(1), index: displayIndex(index) }
   const titles = [
     t('snapshot of entries {first}–{index}', range),
@@ -41,16 +50,25 @@ export function layOutSnapshotFace(
     return text === undefined ? null : textShape(text, anchor, { fontSize, style: 'inverse' })
   }
   const whole = { x: PADDING, y: 0, width: width - 2 * PADDING, height }
-  const titleWidth = Math.max(0.4 * whole.width, estimateLabelWidth(t('snapshot'), fontSize) + PADDING)
+  const titleWidth = Math.max(
+    TITLE_SHARE.width * whole.width,
+    estimateLabelWidth(t('snapshot'), fontSize) + PADDING,
+  )
+  const titleHeight = TITLE_SHARE.height * height
   const [titleArea, stateArea] =
-    height >= 2.3 * fontSize + PADDING
+    height >= MIN_HEIGHT_EM.twoLines * fontSize + PADDING
       ? [
-          { ...whole, y: 1, height: 0.44 * height },
-          { ...whole, y: 0.44 * height, height: 0.56 * height - PADDING },
+          { ...whole, y: 1, height: titleHeight },
+          { ...whole, y: titleHeight, height: height - titleHeight - PADDING },
         ]
       : [
           { ...whole, width: titleWidth },
-          { x: PADDING + titleWidth, y: 2, width: whole.width - titleWidth, height: height - 4 },
+          {
+            x: PADDING + titleWidth,
+            y: PADDING / 2,
+            width: whole.width - titleWidth,
+            height: height - PADDING,
+          },
         ]
   const [title, state] = [placeTitle(titleArea, titles), placeState(store, stateArea, fontSize)]
   return title !== null && state !== null
@@ -60,7 +78,9 @@ export function layOutSnapshotFace(
 
 function placeState(store: Contents['store'], area: Box, fontSize: number): SnapshotFace['state'] {
   if (area.height < fontSize) return null
-  const text = listStateTexts(store).find((one) => estimateLabelWidth(one, fontSize) + PADDING <= area.width)
+  const text = listStoreAbbreviations(store)
+    .map((items) => items.join(', '))
+    .find((one) => estimateLabelWidth(one, fontSize) + PADDING <= area.width)
   if (text === undefined) return null
   const anchor = { ...centerOf(area), align: 'center' } as const
   const width = Math.min(area.width, estimateLabelWidth(text, fontSize) + fontSize)
@@ -68,14 +88,4 @@ function placeState(store: Contents['store'], area: Box, fontSize: number): Snap
     box: boxAt(anchor, width, Math.min(area.height, 2 * fontSize)),
     text: textShape(text, anchor, { fontSize, style: 'strong' }),
   }
-}
-
-/** Returns the ways to write a store on one line, longest first. */
-function listStateTexts(store: Contents['store']): string[] {
-  const pairs = store.slice(0, MAX_KEYS).toSorted(([a], [b]) => (a < b ? -1 : 1))
-  return pairs.flatMap((_, omitted) => {
-    const shown = pairs.slice(0, pairs.length - omitted)
-    const more = shown.length < store.length ? ', …' : ''
-    return [' = ', '='].map((sign) => shown.map((pair) => pair.join(sign)).join(', ') + more)
-  })
 }

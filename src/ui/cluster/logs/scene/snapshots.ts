@@ -4,19 +4,22 @@
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InstallSnapshot } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { type Box, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { type Box, estimateLabelWidth } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import type { Repair } from './repairs.ts'
 import {
+  anchorsBeside,
   centerOf,
   clamp,
   entryShape,
   expectedShape,
+  fitText,
   inflate,
   lerpBox,
   rightOf,
@@ -25,9 +28,18 @@ import {
 } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 import { CHANGE_LIFETIME_MS, machineBox } from './state-machines.ts'
+import type { Phase } from './timing.ts'
 
 /** The part of a transition in which a new snapshot grows over its entries. Its state arrives at the end. */
-export const FOLD_PHASE = [0, 0.7] as const
+export const FOLD_PHASE: Phase = [0, 0.7]
+/** The part of that transition in which the copy of the state appears. */
+const STATE_APPEAR_PHASE: Phase = [0, 0.2]
+/** The parts of its flight in which a snapshot appears over the leader's, and moves to the follower's lane. */
+const COPY_PHASES = { appear: [0, 0.1], move: [0, 0.85] } as const satisfies Record<string, Phase>
+/** The height of the bar that shows the chunks of a transfer that is not followed, in CSS pixels. */
+const THIN_BAR_PX = 3
+/** The distance between two lines of notes, in ems. */
+const LINE_HEIGHT_EM = 1.2
 
 /** Finds the latest fact in which a server took or installed a snapshot. */
 export const findSnapshotChange = ({ timing }: LogsLayout, server: number): FactRecord | undefined =>
@@ -52,7 +64,7 @@ export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerView
   if (record === undefined || timing.transitionOf(record) === 1) return []
   const removed = ('removed' in record.fact && record.fact.removed) || []
   const isTaken = record.fact.kind === 'SnapshotTaken'
-  const progress = timing.transitionOf(record, ...(isTaken ? FOLD_PHASE : PUSH_PHASE))
+  const progress = timing.transitionOf(record, isTaken ? FOLD_PHASE : PUSH_PHASE)
   const entries = removed.map((entry, i) => {
     // The block grows from the left, and each entry folds up as the block reaches it.
     const folded = isTaken ? clamp(progress * removed.length - i, 0, 1) : 0
@@ -64,9 +76,7 @@ export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerView
       hasLabel: columns.hasLabels,
     })
   })
-  return isTaken
-    ? [...entries, ...buildSavedState(layout, id, snapshot, timing.transitionOf(record))]
-    : entries
+  return isTaken ? [...entries, ...buildSavedState(layout, id, snapshot, record)] : entries
 }
 
 /** A copy of the state machine, on its way into the new snapshot. */
@@ -74,32 +84,32 @@ function buildSavedState(
   layout: LogsLayout,
   id: number,
   snapshot: SnapshotViewModel,
-  progress: number,
+  record: FactRecord,
 ): Shape[] {
   const block = prefixBox(layout, rowOf(layout, id), snapshot.lastCompactedIndex)
   const state = block && layOutSnapshotFace(snapshot, block, layout.minFontSize).state
   if (block === null || state === null) return []
   const target = { ...state.box, x: block.x + state.box.x, y: block.y + state.box.y }
-  const box = lerpBox(machineBox(layout, id) ?? target, target, progress)
-  const opacity = smoothstep(progress / 0.15)
+  const box = lerpBox(machineBox(layout, id) ?? target, target, layout.timing.transitionOf(record))
+  const opacity = layout.timing.transitionOf(record, STATE_APPEAR_PHASE)
   const { text, fontSize, style } = state.text
   const label = textShape(text, { ...centerOf(box), align: 'center' }, { fontSize, style, opacity })
   return [{ kind: 'rect', style: 'changed', box, opacity }, ...(label.box.width <= box.width ? [label] : [])]
 }
 
-/** Builds a copy of the leader's snapshot, or one chunk of it, `travel` of the way from its row to the lane. */
+/** Builds a copy of the leader's snapshot, or one chunk of it, on its way from the leader's row to the lane. */
 export function buildSnapshotCopy(
   layout: LogsLayout,
   repair: Repair,
+  flight: InFlightMessage,
   { lastIncludedIndex, lastIncludedTerm: term, offset, bytes, done, snapshot }: InstallSnapshot,
-  travel: number,
 ): Shape[] {
   const [from, to] = [rowOf(layout, repair.leader), laneOf(layout, repair)].map((band) =>
     prefixBox(layout, band, lastIncludedIndex),
   )
   if (!from || !to) return []
-  const whole = lerpBox(from, to, smoothstep(travel))
-  const opacity = smoothstep(travel / 0.1)
+  const whole = lerpBox(from, to, layout.timing.flightOf(flight, COPY_PHASES.move))
+  const opacity = layout.timing.flightOf(flight, COPY_PHASES.appear)
   const isWhole = offset === 0 && done
   const box = isWhole ? whole : sliceBox(whole, offset / snapshot.bytes, (offset + bytes) / snapshot.bytes)
   const halo: Shape = { kind: 'rect', style: 'halo', box: inflate(box, 2), opacity }
@@ -153,7 +163,8 @@ export function buildSnapshotTransfer(
   if (transfer === null) return []
   const { lastIncludedIndex, received, bytes, isChunked, opacity } = transfer
   const row = rowOf(layout, server.id)
-  const band = repair === undefined ? { y: row.y + row.height + 1, height: 3 } : laneOf(layout, repair)
+  const band =
+    repair === undefined ? { y: row.y + row.height + 1, height: THIN_BAR_PX } : laneOf(layout, repair)
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
   const color = source?.snapshot ? { term: source.snapshot.lastIncludedTerm } : {}
@@ -183,15 +194,15 @@ function describeTransfer(
   box: Box,
 ): Shape[] {
   const { fontSize, options } = layout
-  const x = rightOf(box) + 0.8 * fontSize
+  const [, { x }] = anchorsBeside(box, fontSize)
   const fits = (text: string) => x + estimateLabelWidth(text, fontSize) < options.width
   const reason = listReasons(layout, repair).find(fits)
   const progress = isChunked ? [t('{received} of {bytes} bytes', { received, bytes })].find(fits) : undefined
   const lines = [reason, progress]
     .filter((text) => text !== undefined)
-    .slice(0, Math.floor(box.height / fontSize / 1.1))
+    .slice(0, Math.floor(box.height / (LINE_HEIGHT_EM * fontSize)))
   return lines.map((text, i) => {
-    const y = centerOf(box).y + (i - (lines.length - 1) / 2) * 1.3 * fontSize
+    const y = centerOf(box).y + (i - (lines.length - 1) / 2) * LINE_HEIGHT_EM * fontSize
     const style = text === reason ? 'strong' : 'note'
     return textShape(text, { x, y, align: 'left' }, { fontSize, style, opacity })
   })
@@ -219,7 +230,7 @@ function listReasons({ frame }: LogsLayout, repair: Repair): string[] {
 
 /** Outlines the entries that the followed server lacks and that a snapshot is about to stand in for. */
 export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): Shape[] {
-  const { columns, repairs, fontSize } = layout
+  const { columns, repairs, fontSize, minFontSize } = layout
   const [repair] = repairs
   const transfer = repair?.server === server.id ? findTransfer(layout, server, repair) : null
   const prefix = transfer && prefixBox(layout, rowOf(layout, server.id), transfer.lastIncludedIndex)
@@ -231,9 +242,6 @@ export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): S
   const [first, last] = [server.lastIndex + 1, transfer.lastIncludedIndex]
   const values = { first: displayIndex(first), last: displayIndex(last), count: last - first + 1 }
   const text = t('needs {count, plural, one {entry {first}} other {entries {first}–{last}}}', values)
-  const size = clamp((box.width - 6) / estimateLabelWidth(text, 1), layout.minFontSize, fontSize)
-  const anchor = { ...centerOf(box), align: 'center' } as const
-  const label = textShape(text, anchor, { fontSize: size, style: 'note', opacity })
-  const fits = label.box.width <= box.width && size <= box.height
-  return [expectedShape(box, last, 0, opacity), ...(fits ? [label] : [])]
+  const label = fitText([text], inflate(box, -2), { fontSize, minFontSize, style: 'note', opacity })
+  return [expectedShape(box, last, opacity), ...label]
 }

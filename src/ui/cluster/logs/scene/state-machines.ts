@@ -4,21 +4,38 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, estimateLabelWidth, lerp, truncateLabel } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
+import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { centerOf, rightOf, type Shape, type TextShape, textShape } from './shapes.ts'
+import { centerOf, fitText, rightOf, type Shape, type TextShape, textShape } from './shapes.ts'
+import type { Phase } from './timing.ts'
 
 /** How long a state machine stays highlighted after a change, in milliseconds of viewing time. */
 export const CHANGE_LIFETIME_MS = 1800
-/** The part of a transition in which the apply arrow grows. The value changes when it arrives. */
-const APPLY_PHASE = [0.3, 0.75] as const
+/** The parts of a transition in which the apply arrow appears and grows, and the state machine lights up. */
+const PHASES = {
+  appear: [0.3, 0.45],
+  /** After an erasure, the arrow's way is free only at the end. */
+  lateAppear: [0.8, 1],
+  /** The value changes when the arrow arrives. */
+  grow: [0.3, 0.75],
+  highlight: [0.6, 0.85],
+} as const satisfies Record<string, Phase>
+/** The most keys that a state machine or a snapshot lists. */
+const MAX_KEYS = 6
+/** The greatest font size of the values, and the distance between their lines, in ems. */
+const VALUE_EM = { fontSize: 1.15, lineHeight: 1.15 } as const
+const ARROWHEAD_EM = 0.4
+/** The space around the values and at each end of the arrow, in CSS pixels. */
+const PADDING_PX = 4
 
 type Store = ServerViewModel['store']
 
 /** The box at the end of a row that shows the server's key-value store. */
 export interface StateMachineBox {
   readonly box: Box
-  /** All keys and values, or `null` while the server is down. `texts` shows as many as fit. */
+  /** All keys and values, or `null` while the server is down. */
   readonly store: Store | null
+  /** The lines that are drawn. If they leave out a key or a part of a value, they end with an ellipsis. */
   readonly texts: readonly TextShape[]
   /** From 0 to 1. It is 1 just after a change. */
   readonly highlight: number
@@ -27,9 +44,8 @@ export interface StateMachineBox {
 /** Returns the box of a server's state machine, or `null` if the layout leaves them out. */
 export function machineBox(layout: LogsLayout, server: number): Box | null {
   const { machines } = layout.columns
-  const row = rowOf(layout, server)
-  const height = Math.min(row.height, Math.max(0.88 * row.height, 2.6 * layout.minFontSize))
-  return machines && { ...machines, y: row.y + (row.height - height) / 2, height }
+  const { y, height } = rowOf(layout, server)
+  return machines && { ...machines, y, height }
 }
 
 /** Builds a server's state machine, or returns `null` if the layout leaves them out. */
@@ -37,84 +53,84 @@ export function buildStateMachine(layout: LogsLayout, server: ServerViewModel): 
   const { timing } = layout
   const box = machineBox(layout, server.id)
   if (box === null) return null
-  if (server.state === 'down')
-    return { box, store: null, texts: describeLoss(layout, server, box), highlight: 0 }
-  const record = findLastApply(layout, server)
-  const isApplied = record === undefined || timing.transitionOf(record, ...APPLY_PHASE) === 1
+  if (server.state === 'down') return { box, store: null, texts: [], highlight: 0 }
+  const change = findLastChange(layout, server)
+  const isApplied = change === undefined || timing.transitionOf(change.record, PHASES.grow) === 1
   const store = isApplied ? server.store : undoLastChanges(layout, server)
   const highlight =
-    record === undefined
-      ? 0
-      : timing.transitionOf(record, 0.6, 0.85) * timing.opacityOf(record, CHANGE_LIFETIME_MS)
+    change === undefined ? 0 : change.opacity * timing.transitionOf(change.record, PHASES.highlight)
   return { box, store, texts: placeValues(layout, box, sortByLastWrite(store, server)), highlight }
 }
 
-/** Builds the arrow from a log to its state machine, while a change is being applied. */
+/** Builds the arrow from the entry that is being applied to the state machine, unless other entries are in its way. */
 export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Shape[] {
-  const { columns, timing, fontSize } = layout
-  const record = findLastApply(layout, server)
-  if (columns.machines === null || record === undefined || server.state === 'down') return []
-  const row = rowOf(layout, server.id)
-  const growth = timing.transitionOf(record, ...APPLY_PHASE)
+  const { columns, timing, fontSize, minFontSize } = layout
+  const change = findLastChange(layout, server)
+  if (columns.machines === null || change === undefined || server.state === 'down') return []
+  const { record, index } = change
   const hasErased = layout.erasures.some((erasure) => erasure.record.event === record.event)
-  const opacity =
-    Math.min(1, 4 * growth) *
-    timing.opacityOf(record, CHANGE_LIFETIME_MS) *
-    (hasErased ? timing.transitionOf(record, 0.8, 1) : 1) *
-    measureLogEnd(layout, server, record)
-  const start = Math.max(columns.left, rightOf(cellBox(layout, row, server.lastIndex))) + 4
-  const end = columns.machines.x - 4
-  if (opacity === 0 || server.lastIndex < columns.first || end - start < fontSize) return []
-  const { y } = centerOf(cellBox(layout, row, 1))
-  const head = 0.4 * fontSize
+  const appearance = timing.transitionOf(record, hasErased ? PHASES.lateAppear : PHASES.appear)
+  const opacity = change.opacity * appearance * measureClearance(layout, server, change)
+  const cell = cellBox(layout, rowOf(layout, server.id), index)
+  const [start, end] = [rightOf(cell) + PADDING_PX, columns.machines.x - PADDING_PX]
+  if (opacity === 0 || !isInView(columns, index) || end - start < fontSize) return []
+  const growth = timing.transitionOf(record, PHASES.grow)
+  const { y } = centerOf(cell)
+  const head = ARROWHEAD_EM * fontSize
   const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`
   const arrow: Shape = { kind: 'path', style: 'arrow', d, opacity }
-  const anchor = { x: (start + end) / 2, y: y - 0.8 * fontSize, align: 'center' } as const
   const isLoad = record.fact.kind === 'SnapshotInstalled'
-  const label = textShape(isLoad ? t('load its state') : t('apply'), anchor, {
-    fontSize,
-    style: 'note',
-    opacity: opacity * growth,
-  })
-  const fits =
-    (isLoad || server.role === 'leader') &&
-    label.box.width + 2 * head < end - start &&
-    row.height >= 2.2 * fontSize
-  return fits ? [arrow, label] : [arrow]
+  if (!isLoad && server.role !== 'leader') return [arrow]
+  const height = Math.min(fontSize, cell.height / 2 - PADDING_PX)
+  const above = { x: start, y: y - PADDING_PX - height, width: end - start - head, height }
+  const style = { fontSize, minFontSize, style: 'note', opacity: opacity * growth } as const
+  return [arrow, ...fitText([isLoad ? t('load its state') : t('apply')], above, style)]
 }
 
-/**
- * Returns 1 while what `record` applied is the end of the log, and falls to 0 once the log grows. The arrow starts
- * at the end of the log, so it would be misleading behind entries that are still waiting.
- */
-function measureLogEnd(
+/** A change to a state machine. */
+interface StateChange {
+  readonly record: FactRecord
+  /** The index of the last write that was applied, or the last index of the snapshot that was loaded. */
+  readonly index: number
+  /** The opacity of the marks that show it. */
+  readonly opacity: number
+}
+
+function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateChange | undefined {
+  for (const record of timing.facts.toReversed()) {
+    const index = findAppliedIndex(record, server)
+    if (index === undefined) continue
+    const isLeftOut = timing.isLeftOut({ server: server.id, index })
+    return { record, index, opacity: isLeftOut ? 0 : timing.opacityOf(record, CHANGE_LIFETIME_MS) }
+  }
+  return undefined
+}
+
+function findAppliedIndex({ fact }: FactRecord, { id, entries }: ServerViewModel): number | undefined {
+  if (!('server' in fact) || fact.server !== id) return undefined
+  if (fact.kind === 'SnapshotInstalled')
+    return fact.partial === undefined ? fact.lastIncludedIndex : undefined
+  if (fact.kind !== 'Committed' && fact.kind !== 'CommitLearned') return undefined
+  return entries.findLast(
+    ({ index, command }) => index >= fact.first && index <= fact.last && isKeyValueWrite(command),
+  )?.index
+}
+
+/** Returns 1 while nothing follows the applied entry in its log, and falls to 0 once something does. */
+function measureClearance(
   { timing }: LogsLayout,
   { id, lastIndex }: ServerViewModel,
-  record: FactRecord,
+  { record, index }: StateChange,
 ): number {
-  const { fact: change } = record
-  const applied =
-    'lastIncludedIndex' in change ? change.lastIncludedIndex : 'last' in change ? change.last : 0
-  if (applied === lastIndex) return 1
+  if (index === lastIndex) return 1
   const growth = timing.facts.find(
     ({ fact, event }) =>
       event > record.event &&
       (fact.kind === 'EntriesAppended' || isLeaderAppend(fact)) &&
       fact.server === id &&
-      (fact.kind === 'EntriesAppended' ? fact.first : fact.index) === applied + 1,
+      (fact.kind === 'EntriesAppended' ? fact.first : fact.index) === index + 1,
   )
-  return growth === undefined ? 0 : timing.opacityOf(growth, 0)
-}
-
-/** Finds the latest fact in which a server applied a write or loaded a snapshot. */
-function findLastApply({ timing }: LogsLayout, { id, entries }: ServerViewModel): FactRecord | undefined {
-  return timing.facts.findLast(({ fact }) => {
-    if (fact.kind === 'SnapshotInstalled') return fact.server === id && fact.partial === undefined
-    if ((fact.kind !== 'Committed' && fact.kind !== 'CommitLearned') || fact.server !== id) return false
-    return entries.some(
-      ({ index, command }) => index >= fact.first && index <= fact.last && isKeyValueWrite(command),
-    )
-  })
+  return growth === undefined ? 0 : 1 - timing.transitionOf(growth, [0, PHASES.appear[0]])
 }
 
 function undoLastChanges({ frame }: LogsLayout, { id, store }: ServerViewModel): Store {
@@ -136,36 +152,52 @@ function sortByLastWrite(store: Store, { entries, lastApplied }: ServerViewModel
   return store.toSorted(([a], [b]) => (writtenAt.get(b) ?? 0) - (writtenAt.get(a) ?? 0))
 }
 
-function placeValues({ fontSize: preferred, minFontSize }: LogsLayout, box: Box, store: Store): TextShape[] {
-  if (box.height < minFontSize + 2) return []
-  const maxColumns = box.width >= 8 * minFontSize ? 2 : 1
-  const maxLines = box.height >= 2.5 * minFontSize ? 2 : 1
-  const shown = store.slice(0, maxColumns * maxLines).toSorted(([a], [b]) => (a < b ? -1 : 1))
-  const columns = Math.min(maxColumns, shown.length)
-  const lines = Math.ceil(shown.length / maxColumns)
-  const width = (box.width - 6) / columns
-  const texts = shown.map(([key, value]) => `${key} = ${value}`)
-  const widestEm = Math.max(...texts.map((text) => estimateLabelWidth(text, 1)))
-  const fontSize = Math.max(
-    minFontSize,
-    Math.min(1.15 * preferred, box.height / (1.25 * lines), width / widestEm),
-  )
-  return texts.map((text, i) => {
-    const x = box.x + 3 + ((i % columns) + 0.5) * width
-    const y = centerOf(box).y + (Math.floor(i / columns) - (lines - 1) / 2) * 1.15 * fontSize
-    const fitted = estimateLabelWidth(text, fontSize) > width + 0.01 ? text.replace(' = ', '=') : text
-    return textShape(
-      truncateLabel(fitted, fontSize, width),
-      { x, y, align: 'center' },
-      { fontSize, style: 'strong' },
-    )
+/**
+ * Lists the ways to write a store as a list of items, longest first. Each keeps the first keys, in alphabetical order,
+ * and ends with an ellipsis if it leaves any out.
+ */
+export function listStoreAbbreviations(store: Store): string[][] {
+  const longest = Math.min(store.length, MAX_KEYS)
+  return Array.from({ length: longest }, (_, i) => store.slice(0, longest - i)).flatMap((pairs) => {
+    const sorted = pairs.toSorted(([a], [b]) => (a < b ? -1 : 1))
+    const more = pairs.length < store.length ? ['…'] : []
+    return [' = ', '='].map((sign) => [...sorted.map((pair) => pair.join(sign)), ...more])
   })
 }
 
-/** Says that a crash has emptied a state machine, unless it was already empty. */
-function describeLoss({ minFontSize: fontSize }: LogsLayout, server: ServerViewModel, box: Box): TextShape[] {
-  if (!server.hasLostValues) return []
-  const text = [t('values lost'), t('lost')].find((one) => estimateLabelWidth(one, fontSize) < box.width)
-  if (text === undefined || box.height < fontSize + 2) return []
-  return [textShape(text, { ...centerOf(box), align: 'center' }, { fontSize, style: 'note' })]
+/** Writes as much of a store as fits, on as many lines as make it largest. */
+function placeValues({ fontSize: ordinary, minFontSize }: LogsLayout, box: Box, store: Store): TextShape[] {
+  const width = box.width - 2 * PADDING_PX
+  const maxLines = Math.max(1, Math.floor((box.height - 2) / (VALUE_EM.lineHeight * minFontSize)))
+  const measureSize = (lines: readonly string[]) =>
+    Math.min(
+      VALUE_EM.fontSize * ordinary,
+      Math.max(minFontSize, (box.height - PADDING_PX) / (VALUE_EM.lineHeight * lines.length)),
+      ...lines.map((line) => width / estimateLabelWidth(line, 1)),
+    )
+  const place = (lines: readonly string[], fontSize: number) =>
+    lines.map((line, i) => {
+      const { x, y } = centerOf(box)
+      const offset = (i - (lines.length - 1) / 2) * VALUE_EM.lineHeight * fontSize
+      return textShape(line, { x, y: y + offset, align: 'center' }, { fontSize, style: 'strong' })
+    })
+  const abbreviations = listStoreAbbreviations(store)
+  for (const items of abbreviations) {
+    const best = Array.from({ length: Math.min(maxLines, items.length) }, (_, i) =>
+      wrap(items, i + 1),
+    ).reduce((a, b) => (measureSize(b) > measureSize(a) ? b : a))
+    if (measureSize(best) >= minFontSize) return place(best, measureSize(best))
+  }
+  const shortest = abbreviations.at(-1)
+  return shortest === undefined
+    ? []
+    : place([truncateLabel(shortest.join(', '), minFontSize, width)], minFontSize)
+}
+
+/** Distributes items evenly over at most `lineCount` lines. */
+function wrap(items: readonly string[], lineCount: number): string[] {
+  const perLine = Math.ceil(items.length / lineCount)
+  return Array.from({ length: Math.ceil(items.length / perLine) }, (_, i) =>
+    items.slice(i * perLine, (i + 1) * perLine).join(', '),
+  )
 }

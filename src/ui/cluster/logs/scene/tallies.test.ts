@@ -29,8 +29,8 @@ test('a tally fades before it gives way to that of the next entry', () => {
 })
 
 test.for([
-  { scrollOffset: null, pointer: (index: number) => `« #${index}` },
-  { scrollOffset: 0, pointer: (index: number) => `#${index} »` },
+  { scrollOffset: null, pointer: (index: number) => `« Entry ${index}` },
+  { scrollOffset: 0, pointer: (index: number) => `Entry ${index} »` },
 ])(
   'a tally points to an entry that is out of view (scrolled to $scrollOffset)',
   ({ scrollOffset, pointer }) => {
@@ -69,7 +69,7 @@ test('side by side on a phone, each tally follows the name of its entry', () => 
     }
   }
   expect(labels.size).toBeGreaterThan(1)
-  expect([...labels].filter((label) => !/←|#\d/.test(label))).toEqual([])
+  expect([...labels].filter((label) => !/←|Entry \d/.test(label))).toEqual([])
 })
 
 test('a lesson can leave out commitment and the names of Figure 2', () => {

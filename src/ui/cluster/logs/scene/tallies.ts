@@ -9,11 +9,20 @@ import { measureTally } from '../../scene/TallyGlyph.tsx'
 import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
-import { type CopyCount, listCopyCounts, sumFocus } from './copy-counts.ts'
+import { type CopyCount, listCopyCounts } from './copy-counts.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { omits } from './options.ts'
-import { dotPath } from './row-marks.ts'
-import { type Anchor, boxAt, centerOf, clamp, formatEntryLabel, type Shape, textShape } from './shapes.ts'
+import { hasNumbers, omits } from './options.ts'
+import { sumFocus } from './repairs.ts'
+import {
+  type Anchor,
+  boxAt,
+  centerOf,
+  clamp,
+  formatEntryLabel,
+  type Point,
+  type Shape,
+  textShape,
+} from './shapes.ts'
 
 /** A count of copies, and the shapes that show it. */
 export interface PlacedCopyCount extends CopyCount {
@@ -25,14 +34,14 @@ const DETAILS_THAT_NAME_ENTRIES = [0, 2]
 
 /** Builds the tallies of all leaders, side by side. Their labels shorten, and the oldest leaders' go, to fit. */
 export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
-  const { columns, options } = layout
-  if (omits(options, 'commitment')) return []
+  const { columns, options, tallyY } = layout
+  if (tallyY === null || omits(options, 'commitment')) return []
   const counts = listCopyCounts(layout)
   const room = options.width - 2 * columns.margin
   for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
     for (const detail of shown.length > 1 ? DETAILS_THAT_NAME_ENTRIES : [0, 1, 2]) {
       const groups = shown.map((count) => measureGroup(layout, count, detail))
-      if (measureGroups(layout, groups) <= room) return placeGroups(layout, groups)
+      if (measureGroups(layout, groups) <= room) return placeGroups(layout, groups, tallyY)
     }
   return []
 }
@@ -46,16 +55,19 @@ export function nameEntry(
   index: number,
   payload: EntryPayload | undefined,
 ): string {
-  if (payload === undefined || !columns.hasLabels) return `#${displayIndex(index)}`
+  if (payload === undefined || !columns.hasLabels) return nameByIndex(index)
   return payload.kind === 'Configuration'
     ? t('The configuration')
-    : truncateLabel(formatEntryLabel(payload), fontSize, 5 * fontSize)
+    : truncateLabel(formatEntryLabel(payload), fontSize, MAX_NAME_EM * fontSize)
 }
+
+/** Names an entry by its index, at the start of a sentence. */
+export const nameByIndex = (index: number): string => t('Entry {index}', { index: displayIndex(index) })
 
 /** Returns an index with a pointer toward its column if that is scrolled out of view, and otherwise `null`. */
 function pointToHiddenColumn({ columns }: LogsLayout, index: number): string | null {
-  if (index < columns.first) return `« #${displayIndex(index)}`
-  return index > columns.last ? `#${displayIndex(index)} »` : null
+  if (index < columns.first) return `« ${nameByIndex(index)}`
+  return index > columns.last ? `${nameByIndex(index)} »` : null
 }
 
 /** Returns the possible labels of a tally, longest first. Each says where the entry is if it is out of view. */
@@ -68,7 +80,7 @@ function listLabels(
   const payload = servers[leader - 1]?.entries.find((one) => one.index === index)?.command
   const pointer = pointToHiddenColumn(layout, index)
   const entry = pointer ?? nameEntry(layout, index, payload)
-  const short = pointer ?? (payload?.kind === 'Configuration' ? `#${displayIndex(index)}` : entry)
+  const short = pointer ?? (payload?.kind === 'Configuration' ? nameByIndex(index) : entry)
   const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
   if (status === 'held')
     return [
@@ -129,13 +141,19 @@ const GAP_EM = 0.6
 const GROUP_GAP_EM = 1.5
 /** The room that a long label needs, in ems. */
 const LABEL_ROOM_EM = 20
+/** The longest command that a label repeats, in ems. */
+const MAX_NAME_EM = 5
+/** The distance between the dots of a single tally and of each of a pair, in ems. */
+const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
+/** How far the shading of a column reaches above the middle of its index, in ems. */
+const BAND_HEADROOM_EM = 0.7
 
 /** @param detail From 0 for the longest texts to 2 for the shortest. */
 function measureGroup(layout: LogsLayout, count: CopyCount, detail: number): TallyGroup {
   const { fontSize } = layout
   const label = listLabels(layout, count)[detail] ?? ''
   const names = listNames(layout, count)[detail] ?? []
-  const pitch = (count.tallies.length > 1 ? 1 : 1.3) * fontSize
+  const pitch = (count.tallies.length > 1 ? DOT_PITCH_EM.pair : DOT_PITCH_EM.single) * fontSize
   const gap = GAP_EM * fontSize
   const labelWidth = label === '' ? 0 : estimateLabelWidth(label, fontSize) + gap
   const width = count.tallies.reduce(
@@ -146,7 +164,7 @@ function measureGroup(layout: LogsLayout, count: CopyCount, detail: number): Tal
 }
 
 const measureName = (name: string | undefined, fontSize: number): number =>
-  name === undefined ? 0 : estimateLabelWidth(name, fontSize) + 0.3 * fontSize
+  name === undefined ? 0 : estimateLabelWidth(name, fontSize) + (GAP_EM / 2) * fontSize
 
 /** Returns the possible names of a joint configuration's two tallies, longest first. */
 function listNames({ frame }: LogsLayout, { leader }: CopyCount): string[][] {
@@ -160,7 +178,7 @@ function listNames({ frame }: LogsLayout, { leader }: CopyCount): string[][] {
 }
 
 /** Centers each group's tallies under its column, as far as its neighbors and the edges allow. */
-function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedCopyCount[] {
+function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[], y: number): PlacedCopyCount[] {
   const { columns, options, fontSize } = layout
   const end = options.width - columns.margin
   let start = columns.margin
@@ -179,11 +197,7 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
       remaining -= width + GROUP_GAP_EM * fontSize
       return {
         ...count,
-        shapes: [
-          ...buildColumnBand(layout, count),
-          ...buildTicks(layout, count),
-          ...buildGroup(layout, group, x, isLabelFirst),
-        ],
+        shapes: [buildColumnBand(layout, count), ...buildGroup(layout, group, { x, y }, isLabelFirst)],
       }
     })
 }
@@ -191,10 +205,10 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[]): PlacedC
 function buildGroup(
   layout: LogsLayout,
   { count, label, names, labelWidth, pitch }: TallyGroup,
-  left: number,
+  { x: left, y }: Point,
   isLabelFirst: boolean,
 ): Shape[] {
-  const { fontSize, tallyY: y } = layout
+  const { fontSize } = layout
   const { status, opacity } = count
   let x = isLabelFirst ? left + labelWidth : left
   const tallies = count.tallies.flatMap((tally, i): Shape[] => {
@@ -214,37 +228,22 @@ function buildGroup(
   return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
 }
 
-/** Ticks the copies that a tally counts. The leader has not heard of the others yet. */
-function buildTicks(layout: LogsLayout, { leader, index, holders, opacity: own }: CopyCount): Shape[] {
-  const { frame, columns, fontSize } = layout
-  const opacity = own * (1 - sumFocus(layout)) * columnOpacity(columns, index)
-  const termAt = (id: number) => frame.servers[id - 1]?.entries.find((entry) => entry.index === index)?.term
-  const term = termAt(leader)
-  if (term === undefined) return []
-  return holders
-    .filter((id) => termAt(id) === term)
-    .flatMap((id): Shape[] => {
-      const cell = cellBox(layout, rowOf(layout, id), index)
-      const radius = Math.min(0.55 * fontSize, 0.22 * cell.height)
-      const [x, y] = [cell.x + cell.width - 0.5 * radius, cell.y + 0.5 * radius]
-      const d = `M${x - 0.45 * radius} ${y}l${0.32 * radius} ${0.36 * radius}l${0.56 * radius} ${-0.7 * radius}`
-      return [
-        { kind: 'path', style: 'matched', d: dotPath(x, y, radius), opacity },
-        { kind: 'path', style: 'tick', d, opacity },
-      ]
-    })
-}
-
-/** Shades the column that a tally counts, except during a repair. */
+/** Shades the numbered column that a tally counts, except during a repair. */
 export function buildColumnBand(
   layout: LogsLayout,
   { index, opacity }: Pick<CopyCount, 'index' | 'opacity'>,
-): Shape[] {
-  const { columns, indexY, tallyY, fontSize } = layout
-  const calm = 1 - sumFocus(layout)
-  const y = indexY - 0.75 * fontSize
-  const cell = cellBox(layout, { y, height: tallyY - 0.95 * fontSize - y }, index)
-  const margin = Math.min(5, (columns.pitch - columns.cellWidth) / 2)
-  const box = { ...cell, x: cell.x - margin, width: cell.width + 2 * margin }
-  return [{ kind: 'rect', style: 'column', box, opacity: opacity * calm * columnOpacity(columns, index) }]
+): Shape {
+  const { columns, rows, repairs, headingY, fontSize } = layout
+  const isShown = hasNumbers(layout.options)
+  const y = headingY - BAND_HEADROOM_EM * fontSize
+  const bottom = Math.max(...rows.map(({ below }) => below.y + below.height))
+  const cell = cellBox(layout, { y, height: bottom - y }, index)
+  const margin = (columns.pitch - columns.cellWidth) / 2
+  const box = { ...cell, x: cell.x - margin, width: columns.pitch }
+  return {
+    kind: 'rect',
+    style: 'column',
+    box,
+    opacity: Number(isShown) * opacity * (1 - sumFocus(repairs)) * columnOpacity(columns, index),
+  }
 }

@@ -3,53 +3,121 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
+import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import type { LogsSceneOptions } from './options.ts'
 import { clamp } from './shapes.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
-const EASE_MS = 450
+export const EASE_MS = 450
 /** How many of the latest facts the logs look at, which bounds the work for each frame under heavy load. */
 const MAX_RECENT_FACTS = 300
 /** A message's progress is given in millionths of its link. */
 const FULL_PROGRESS = 1_000_000
+/** A message that has come less than this fraction of its way has only just left. */
+const JUST_LEFT = 0.2
 
 /** When something happened: the event's index, and the simulated time in µs. */
 export type EventTime = Pick<FactRecord, 'event' | 'at'>
 
+/** A part of an animation, given by the fractions of the whole at which it starts and ends. */
+export type Phase = readonly [from: number, to: number]
+
+/** What a mark is about: a server, and perhaps its entry at one index. */
+export interface Topic {
+  readonly server: number
+  readonly index?: number
+}
+
 /**
- * Turns a playback moment into the fractions, from 0 to 1, that animate the logs. With reduced motion, every
- * change is complete at once and messages stand still.
+ * Decides when the marks of the logs are visible, by turning a playback moment into fractions from 0 to 1. With reduced
+ * motion or at rest, every change is complete at once, so each fraction is 0 or 1.
  */
 export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
-  readonly isStill: boolean
+  readonly subject: Subject
+  /** For how many more milliseconds of viewing time all fractions returned so far hold, unless an event comes first. */
+  steadyMs = Infinity
   private readonly moment: PlaybackMoment
+  private readonly isAtRest: boolean
+  private readonly isStill: boolean
 
-  constructor(moment: PlaybackMoment, reducedMotion: boolean) {
+  constructor(
+    moment: PlaybackMoment,
+    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject'>,
+  ) {
+    const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
     this.moment = moment
-    this.isStill = reducedMotion
+    this.subject = subject
+    this.isAtRest = isAtRest
+    this.isStill = reducedMotion || isAtRest
     this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)
   }
 
-  ageOf(record: EventTime): number {
-    return this.moment.ageOf(record)
+  /** How far the change that an event made has been shown. It runs during one phase of the transition. */
+  transitionOf({ event }: Pick<EventTime, 'event'>, phase: Phase = [0, 1]): number {
+    const { frame, transition } = this.moment
+    return this.isStill || event !== frame.events - 1 ? 1 : this.ease(transition, phase)
   }
 
-  /** How far the change that an event made has been shown. It runs between two points of the transition. */
-  transitionOf({ event }: Pick<EventTime, 'event'>, from = 0, to = 1): number {
-    const { frame, transition } = this.moment
-    return this.isStill || event !== frame.events - 1 ? 1 : smoothstep((transition - from) / (to - from))
+  /** How far a message has come through one phase of its flight. */
+  flightOf(flight: InFlightMessage, phase: Phase): number {
+    return this.isStill ? 1 : this.ease(measureProgress(flight, this.moment.now), phase)
   }
 
   /** Rises from 0 to 1 shortly after an event, or `delayMs` later. */
   easeAfter(record: EventTime, delayMs = 0): number {
-    const elapsed = this.ageOf(record) - delayMs
-    return this.isStill ? Number(elapsed >= 0) : smoothstep(elapsed / EASE_MS)
+    const elapsed = this.moment.ageOf(record) - delayMs
+    if (elapsed >= 0) return this.isStill ? 1 : this.ease(elapsed, [0, EASE_MS])
+    this.steadyMs = Math.min(this.steadyMs, -elapsed)
+    return 0
+  }
+
+  /** Rises from 0 when a message is sent to 1 by the time it is halfway. */
+  easeDuring(flight: InFlightMessage): number {
+    return Math.max(
+      this.easeAfter({ event: flight.cause, at: flight.sentAt }),
+      this.flightOf(flight, [0, 1 / 2]),
+    )
+  }
+
+  /** How far `easeAfter` had risen for one event when a later one happened. */
+  easeBetween(earlier: EventTime, later: EventTime): number {
+    return smoothstep(this.timeBetween(earlier, later) / EASE_MS)
+  }
+
+  /** Returns the viewing time from one event to another, in milliseconds. */
+  timeBetween(earlier: EventTime, later: EventTime): number {
+    return this.moment.ageOf(earlier) - this.moment.ageOf(later)
   }
 
   /** The opacity of a mark that an event leaves for `lifetimeMs`. */
   opacityOf(record: EventTime, lifetimeMs: number): number {
     return 1 - this.easeAfter(record, lifetimeMs)
+  }
+
+  /** Like `opacityOf`, but in a step about its topic, the mark stays until another leader is elected. */
+  evidenceOpacityOf(record: EventTime, lifetimeMs: number, topic: Topic): number {
+    const isOutdated = () =>
+      this.facts.some(({ event, fact }) => event > record.event && fact.kind === 'BecameLeader')
+    return this.isSubject(topic) && !isOutdated() ? 1 : this.opacityOf(record, lifetimeMs)
+  }
+
+  /** Whether a step is about a topic's server or entry. */
+  isSubject({ server, index }: Topic): boolean {
+    const { isExclusive, servers, entries } = this.subject
+    const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
+    return isExclusive && (isEntry || servers.some((id) => id === server))
+  }
+
+  /** Whether marks about a topic are left out, because a step is about something else. */
+  isLeftOut(topic: Topic): boolean {
+    return this.subject.isExclusive && !this.isSubject(topic)
+  }
+
+  /** Whether playback came to rest before anything of a message was to be seen. It then stays out of the picture. */
+  restsBefore(flight: InFlightMessage): boolean {
+    return this.isAtRest && this.ease(measureProgress(flight, this.moment.now), [0, JUST_LEFT]) < 1
   }
 
   /** Returns when the message that a server sent in an event arrives, or the event's own time if none does. */
@@ -69,30 +137,15 @@ export class SceneTiming {
     )
   }
 
-  /** How far `easeAfter` had risen for one event when a later one happened. */
-  easeBetween(earlier: EventTime, later: EventTime): number {
-    return smoothstep((this.ageOf(earlier) - this.ageOf(later)) / EASE_MS)
+  /** Eases a value that grows with time. Until it has passed its range, the picture is in motion. */
+  private ease(value: number, [from, to]: Phase): number {
+    if (value < to) this.steadyMs = 0
+    return smoothstep((value - from) / (to - from))
   }
+}
 
-  /** How far a message has come. With reduced motion, it rests at `restingProgress`. */
-  progressOf(flight: InFlightMessage, restingProgress: number): number {
-    return this.isStill ? restingProgress : this.progressAt(flight, this.moment.now)
-  }
-
-  /** Falls to 0 as a message nears the place where it is lost. */
-  survivalOf(flight: InFlightMessage): number {
-    if (flight.lost === null || this.isStill) return 1
-    return smoothstep((this.progressAt(flight, flight.at) - this.progressOf(flight, 0)) / 0.1)
-  }
-
-  /** Rises from 0 when a message is sent to 1 well before it arrives. */
-  easeDuring(flight: InFlightMessage): number {
-    const sending = { event: flight.cause, at: flight.sentAt }
-    return Math.max(this.easeAfter(sending), smoothstep(this.progressOf(flight, 1) / 0.5))
-  }
-
-  private progressAt({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
-    const start = legFrom / FULL_PROGRESS
-    return now >= arrivesAt ? 1 : clamp(start + ((1 - start) * (now - legAt)) / (arrivesAt - legAt), 0, 1)
-  }
+/** Returns the fraction of its link that a message has crossed at a simulated time in µs. */
+function measureProgress({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
+  const start = legFrom / FULL_PROGRESS
+  return now >= arrivesAt ? 1 : clamp(start + ((1 - start) * (now - legAt)) / (arrivesAt - legAt), 0, 1)
 }

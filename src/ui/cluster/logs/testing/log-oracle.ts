@@ -19,8 +19,6 @@ export class LogOracle {
   readonly erased = new Map<number, readonly LogEntry[]>()
   /** By server, the AppendEntries requests that have reached it. */
   readonly received = new Map<number, ReceivedRequest[]>()
-  /** By server, how many keys its store had when it was last running. */
-  readonly keysWhenLastUp = new Map<number, number>()
   /** The number of events up to the last erasure, and whose it was. */
   lastErasure: { readonly events: number; readonly server: number } | null = null
 
@@ -33,7 +31,6 @@ export class LogOracle {
     while (world.events < events) {
       const before = world.hosts.map(({ server }) => ({ ...server.log, buffer: entriesOf(server.log) }))
       const flights = world.network.inFlight.all().slice()
-      for (const { id, up, server } of world.hosts) if (up) this.keysWhenLastUp.set(id, server.store.size)
       world.advance()
       const remaining = new Set(world.network.inFlight.all().map(({ serial }) => serial))
       for (const flight of flights) if (!remaining.has(flight.serial)) this.noteArrival(flight, before)

@@ -10,7 +10,7 @@ import { OracleRun, Random } from '../../stage/testing/oracle-run.ts'
 import { randomIntervention, randomSetup } from '../../stage/testing/random-runs.ts'
 import { createEditedScenario } from '../../stage/testing/ring-runs.ts'
 import { buildLogsScene, type LogsScene } from '../scene/logs-scene.ts'
-import type { LogsSceneOptions } from '../scene/options.ts'
+import { type LogsSceneOptions, measureInitialLength } from '../scene/options.ts'
 
 /** A scenario with a name for test titles. */
 export interface NamedRun {
@@ -77,7 +77,7 @@ export function buildRunScene(
   moment: PlaybackMoment,
   options: Partial<LogsSceneOptions> = {},
 ): LogsScene {
-  const initialLength = Math.max(0, ...(scenario.initial ?? []).map(({ log }) => log.length))
+  const initialLength = measureInitialLength(scenario)
   return buildLogsScene(moment, { width: 745, height: 420, initialLength, ...options })
 }
 

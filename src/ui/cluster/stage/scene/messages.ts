@@ -111,7 +111,7 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
     .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
   // While the logs follow one repair, the leader's exchanges with the other followers recede.
   const [repair] = ranked.some(({ rank, labels }) => rank > CLIENT_RANK && labels.length > 1)
-    ? listRepairs(frame, new SceneTiming(moment, options.reducedMotion), options.selected)
+    ? listRepairs(frame, new SceneTiming(moment, { reducedMotion: options.reducedMotion }), options.selected)
     : []
   const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
     repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server

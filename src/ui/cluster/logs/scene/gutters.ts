@@ -1,0 +1,73 @@
+// A gutter is the space that opens beside a row, for a repair's request or for the entries that left the log.
+
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { type Erasure, leavesUpward } from './erasures.ts'
+import { easeInRequest, listDroppedRepairs, type Repair } from './repairs.ts'
+import type { Phase, SceneTiming } from './timing.ts'
+
+/** The gutters that one row needs. */
+export interface Gutters {
+  /** Their heights, in row heights. */
+  readonly above: number
+  readonly below: number
+  /** How much the row is set apart together with them, from 0 to 1. */
+  readonly emphasis: number
+}
+
+/** The height of a fully open gutter, in row heights, by what it holds. */
+const HEIGHTS = { request: 1.1, erased: 0.7, marker: 0.45 } as const
+/** Nothing announces that a crash will lose entries, so their gutter opens in this part of its transition. */
+const LOSS_PHASE: Phase = [0, 0.5]
+
+interface Gutter {
+  readonly server: number
+  readonly isAbove: boolean
+  readonly holds: keyof typeof HEIGHTS
+  /** How far it has opened, from 0 to 1. */
+  readonly open: number
+}
+
+/** Measures the gutters of every row, in the order of the servers. */
+export function measureGutters(
+  frame: Frame,
+  timing: SceneTiming,
+  repairs: readonly Repair[],
+  erasures: readonly Erasure[],
+): Gutters[] {
+  const gutters: Gutter[] = []
+  for (const { server, leader, focus } of [...repairs, ...listDroppedRepairs(frame, timing, repairs)])
+    gutters.push(
+      { server, isAbove: leader < server, holds: 'request', open: focus },
+      { server, isAbove: leader > server, holds: 'marker', open: focus },
+    )
+  // The gutter for erased entries opens while the request that will erase them is on its way.
+  for (const repair of repairs) {
+    const { server, requests } = repair
+    if (frame.servers[server - 1]?.pendingTruncationIndex == null) continue
+    for (const flight of requests)
+      gutters.push({
+        server,
+        isAbove: leavesUpward(repair),
+        holds: 'erased',
+        open: easeInRequest(timing, flight),
+      })
+  }
+  for (const erasure of erasures) {
+    const { server, leader, record, opacity } = erasure
+    const open = leader === null ? opacity * timing.transitionOf(record, LOSS_PHASE) : opacity
+    gutters.push({ server, isAbove: leavesUpward(erasure), holds: 'erased', open })
+  }
+  return frame.servers.map(({ id }) => {
+    const own = gutters.filter(({ server }) => server === id)
+    const measureSide = (side: boolean) =>
+      Math.max(
+        0,
+        ...own.filter(({ isAbove }) => isAbove === side).map(({ holds, open }) => HEIGHTS[holds] * open),
+      )
+    return {
+      above: measureSide(true),
+      below: measureSide(false),
+      emphasis: Math.max(0, ...own.map(({ open }) => open)),
+    }
+  })
+}

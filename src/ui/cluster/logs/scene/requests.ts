@@ -1,0 +1,180 @@
+// The request of the followed repair. It waits in a lane beside the follower's row, in the columns that it concerns (§5.3).
+
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { AppendEntries } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { type Box, lerp } from '../../scene/geometry.ts'
+import { columnOpacity, isInView } from './columns.ts'
+import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
+import type { Repair } from './repairs.ts'
+import {
+  centerOf,
+  clamp,
+  type EntryShape,
+  enclose,
+  entryShape,
+  inflate,
+  type Shape,
+  textBeside,
+} from './shapes.ts'
+import { buildSnapshotCopy } from './snapshots.ts'
+import type { Phase } from './timing.ts'
+
+/** In these parts of a request's flight, a line grows from the leader to the lane, and the request appears there. */
+export const REQUEST_PHASES = { line: [0, 0.25], appear: [0.25, 0.4] } as const satisfies Record<
+  string,
+  Phase
+>
+/** The distance between an outline and the cells inside it: as a fraction of a column, and its limits. */
+const OUTLINE_MARGIN = { ratio: 0.06, minPx: 1.5, maxPx: 4.5 } as const
+
+/** A request in flight, and the shapes that show it. */
+export interface PlacedRequest {
+  readonly flight: InFlightMessage
+  readonly shapes: readonly Shape[]
+}
+
+/** Builds the next request of the followed repair, or returns `null` if none is on its way. */
+export function buildRepairRequest(layout: LogsLayout): PlacedRequest | null {
+  const { timing, repairs } = layout
+  const [repair] = repairs
+  const flight = repair?.requests[0]
+  if (repair === undefined || flight === undefined) return null
+  const { message } = flight
+  if (message.kind === 'InstallSnapshot')
+    return { flight, shapes: buildSnapshotCopy(layout, repair, flight, message) }
+  if (message.kind !== 'AppendEntries') return null
+  // It does not cross the other rows, because its entries could be taken for theirs.
+  const opacity = timing.flightOf(flight, REQUEST_PHASES.appear)
+  const length = timing.flightOf(flight, REQUEST_PHASES.line)
+  const cells = buildRequestCells(layout, message, laneOf(layout, repair), opacity)
+  const shapes = [
+    buildGuide(layout, repair, { index: Math.max(1, message.prevLogIndex), length, opacity: 1 }),
+    ...buildEnvelope(layout, cells, { term: message.term, opacity }),
+    ...cells,
+    ...(buildConflict(layout, repair, cells, opacity) ?? buildQuestion(layout, message, cells, opacity)),
+  ]
+  return { flight, shapes }
+}
+
+/** Builds the visible cells of a request: a dashed probe in column prevLogIndex, and the entries behind it. */
+export function buildRequestCells(
+  layout: LogsLayout,
+  request: AppendEntries,
+  band: Band,
+  opacity: number,
+): EntryShape[] {
+  const { columns } = layout
+  const copies = request.entries.map((entry) =>
+    entryShape(entry, {
+      look: 'stored',
+      box: cellBox(layout, band, entry.index),
+      opacity: opacity * columnOpacity(columns, entry.index),
+      hasLabel: columns.hasLabels,
+    }),
+  )
+  const probe = buildProbe(layout, band, { index: request.prevLogIndex, term: request.prevLogTerm, opacity })
+  return [probe, ...copies].filter(({ index }) => isInView(columns, index))
+}
+
+function buildEnvelope(
+  layout: LogsLayout,
+  cells: readonly EntryShape[],
+  look: { term: number; opacity: number },
+): Shape[] {
+  if (cells.length === 0) return []
+  return [
+    { kind: 'rect', style: 'envelope', box: outlineOf(layout, ...cells.map(({ box }) => box)), ...look },
+  ]
+}
+
+/** Compares the terms of the first entry that a request will replace. Returns `null` if it shows no such entry. */
+function buildConflict(
+  layout: LogsLayout,
+  repair: Repair,
+  cells: readonly EntryShape[],
+  opacity: number,
+): Shape[] | null {
+  const { frame, options, fontSize } = layout
+  const follower = frame.servers[repair.server - 1]
+  const theirs = cells.find(
+    ({ index, look }) => index === follower?.pendingTruncationIndex && look !== 'probe',
+  )
+  const own = follower?.entries.find(({ index }) => index === theirs?.index)
+  if (theirs === undefined || own === undefined || own.term === theirs.term || options.hasOpenQuestion)
+    return null
+  const box = outlineOf(layout, theirs.box, cellBox(layout, rowOf(layout, repair.server), own.index))
+  const request = enclose(cells.map((cell) => cell.box))
+  return [
+    { kind: 'rect', style: 'mismatch', box, opacity },
+    ...textBeside([formatTermConflict(theirs.term, own.term)], request, options, {
+      fontSize,
+      style: 'loss',
+      opacity,
+    }),
+  ]
+}
+
+/** Writes that the leader and a follower have entries from different terms at one index. */
+export const formatTermConflict = (leaderTerm: number, followerTerm: number): string =>
+  t('term {leaderTerm} ≠ term {followerTerm}', {
+    leaderTerm: displayTerm(leaderTerm),
+    followerTerm: displayTerm(followerTerm),
+  })
+
+/** Spells out the probe beside the request, if there is room. */
+function buildQuestion(
+  layout: LogsLayout,
+  request: AppendEntries,
+  cells: readonly EntryShape[],
+  opacity: number,
+): Shape[] {
+  const [probe] = cells
+  if (probe?.look !== 'probe' || probe.term === 0) return []
+  const values = {
+    leader: formatServerName(request.from),
+    index: displayIndex(probe.index),
+    term: displayTerm(probe.term),
+  }
+  const texts = [
+    t('{leader} asks: is your entry {index} from term {term}?', values),
+    t('is your entry {index} from term {term}?', values),
+  ]
+  const style = { fontSize: layout.fontSize, style: 'strong', opacity } as const
+  return textBeside(texts, enclose(cells.map(({ box }) => box)), layout.options, style)
+}
+
+/** Returns the box of an outline around some cells. */
+export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Box {
+  const { ratio, minPx, maxPx } = OUTLINE_MARGIN
+  return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
+}
+
+/** Builds the term that a request expects the follower to have at `index`. */
+export const buildProbe = (
+  layout: LogsLayout,
+  band: Band,
+  { index, term, opacity }: { index: number; term: number; opacity: number },
+): EntryShape => ({
+  kind: 'entry',
+  look: 'probe',
+  index,
+  term,
+  label: term === 0 ? '' : t('term {term}?', { term: displayTerm(term) }),
+  box: cellBox(layout, band, index),
+  opacity: opacity * columnOpacity(layout.columns, index),
+})
+
+/** Builds a dotted line from the leader's entry at `index` toward its copy in the lane. `length` is from 0 to 1. */
+export function buildGuide(
+  layout: LogsLayout,
+  repair: Repair,
+  { index, length, opacity }: { index: number; length: number; opacity: number },
+): Shape {
+  const from = centerOf(cellBox(layout, rowOf(layout, repair.leader), index))
+  const to = centerOf(cellBox(layout, laneOf(layout, repair), index))
+  const d = `M${from.x} ${from.y}V${lerp(from.y, to.y, length)}`
+  return { kind: 'path', style: 'guide', d, opacity: opacity * columnOpacity(layout.columns, index) }
+}
