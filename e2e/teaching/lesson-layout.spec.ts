@@ -74,6 +74,21 @@ test('a lesson and its buttons fit on a phone, where its menu leads to the simul
   await expect(page).toHaveURL(url)
 })
 
+test('on a phone held sideways, the introduction’s tasks, buttons and logs are all in view', async ({
+  newIsolatedPage,
+}) => {
+  const page = await newIsolatedPage({ viewport: { width: 844, height: 390 }, hasTouch: true })
+  for (const step of [1, 4, 15, 18]) {
+    await openLesson(page, 'raft-in-ten-minutes', step)
+    const needed = page.locator(
+      '.question h2, .goal-actions button, .lesson-logs, .lesson-logs button:visible',
+    )
+    expect(await needed.count()).toBeGreaterThan(3)
+    for (const element of await needed.all())
+      await expect(element, `step ${step}`).toBeInViewport({ ratio: 0.98 })
+  }
+})
+
 test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
   for (const [id, at] of [
     ['not-all-at-once', 5],

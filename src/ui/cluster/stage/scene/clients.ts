@@ -149,7 +149,10 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
   if (others.every((operation) => isStranded(operation, frame)))
     return { texts: [t('{count} got no reply', { count })], color: 'refused' }
-  return { texts: [t('{count} earlier: waiting', { count }), t('{count} waiting', { count })] }
+  return {
+    texts: [t('{count} earlier: waiting', { count }), t('{count} waiting', { count })],
+    color: 'warning',
+  }
 }
 
 /** Whether a write waits for a server that has crashed or does not lead, with no message about it on the way. */
