@@ -85,7 +85,6 @@ test('the page runs and presents without any optional API', async ({ page }) => 
     for (const [owner, names] of [
       [Document.prototype, ['fullscreenElement', 'exitFullscreen']],
       [Element.prototype, ['requestFullscreen']],
-      [HTMLCanvasElement.prototype, ['transferControlToOffscreen']],
       [Navigator.prototype, ['clipboard', 'keyboard', 'locks', 'storage', 'userActivation', 'serviceWorker']],
       [window, ['OffscreenCanvas', 'VideoEncoder', 'ClipboardItem', 'indexedDB']],
     ] as const)

@@ -30,7 +30,6 @@ import {
   breakSimulationWorker,
   clearWorkerFaults,
   injectMalformedFrames,
-  injectRenderWorkerError,
   injectSafetyViolation,
 } from '../support/worker-faults.ts'
 
@@ -180,26 +179,6 @@ test.describe('an error on every animation frame', () => {
     await speedUp(page)
     await expect(leaderButton(page)).toBeVisible()
     expect(errors.length).toBeLessThan(4)
-  })
-})
-
-test.describe('a rendering worker failure', () => {
-  test.use({ expectedErrors: /injected fault/ })
-
-  test('falls back to the main thread', async ({ page }) => {
-    await injectRenderWorkerError(page)
-    await openPaused(page)
-    await openTimeline(page)
-    const isPainted = () =>
-      page
-        .locator('.timeline canvas')
-        .first()
-        .evaluate((canvas: HTMLCanvasElement) => {
-          const context = canvas.getContext('2d')
-          return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
-        })
-    // Until the failure is noticed, the canvas belongs to the worker and cannot be read.
-    await expect.poll(() => isPainted().catch(() => false)).toBe(true)
   })
 })
 

@@ -27,11 +27,8 @@ self.postMessage = (reply) => {
   post(reply)
 }`
 
-const RENDER_ERROR_SCRIPT = `
-addEventListener('message', () => { throw new Error('injected fault') })`
-
-async function prependToWorker(page: Page, code: string, file = SIMULATION_WORKER_URL): Promise<void> {
-  await page.route(file, async (route) => {
+async function prependToWorker(page: Page, code: string): Promise<void> {
+  await page.route(SIMULATION_WORKER_URL, async (route) => {
     const response = await route.fetch()
     await route.fulfill({ response, body: `{${code}\n}${await response.text()}` })
   })
@@ -60,9 +57,6 @@ export const injectSafetyViolation = (page: Page, fromMs = 200): Promise<void> =
  */
 export const injectMalformedFrames = (page: Page, fromMs: number, mutation: string): Promise<void> =>
   prependToWorker(page, mutationScript(fromMs, mutation))
-/** Makes the canvas rendering worker throw "injected fault" on every message. */
-export const injectRenderWorkerError = (page: Page): Promise<void> =>
-  prependToWorker(page, RENDER_ERROR_SCRIPT, '**/assets/render-worker-*.js')
 /** Removes the injected faults from simulation workers that start after this call. */
 export const clearWorkerFaults = (page: Page): Promise<void> => page.unroute(SIMULATION_WORKER_URL)
 /** Makes requests for the simulation worker's script fail with a 404. */

@@ -11,9 +11,7 @@ import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { installGlobalErrorHandlers } from '#services/ui-state/errors.ts'
 import { getPreferredLanguage } from '#services/ui-state/language.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
-import { enableWorkerRendering } from '#ui/canvas/render-worker-client.ts'
 import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
-import { startRenderWorker } from '#ui/cluster/render-worker/start-render-worker.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App, preloadLessonPage } from './App.tsx'
@@ -32,7 +30,6 @@ const MAX_RENDER_DELAY_MS = 300
 export async function mountApp(root: Root): Promise<void> {
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
-  enableWorkerRendering(startRenderWorker)
   const run = new Run(FRESH_SCENARIO)
   autoplay(run)
   installGlobalErrorHandlers(run)
@@ -70,7 +67,6 @@ export async function mountEmbed(root: Root): Promise<void> {
   const { EmbedPage } = await import('#features/embed/EmbedPage.tsx')
   document.title = `${t('A Raft cluster')} — Whitewater`
   ignoreKeysDuringComposition()
-  enableWorkerRendering(startRenderWorker)
   root.render(
     <StrictMode>
       <EmbedPage />

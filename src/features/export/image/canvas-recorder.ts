@@ -1,4 +1,4 @@
-import { type Context2D, getSvgPathData } from '#ui/canvas/renderer.ts'
+import { type Context2D, getSvgPathData } from '#ui/cluster/timeline/canvas/context.ts'
 import { formatSvgColorAttributes, formatSvgNumber } from '#ui/images/svg-attributes.ts'
 import { renderTextAsSvg } from '#ui/images/svg-text.ts'
 

@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { Context2D } from '#ui/canvas/renderer.ts'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
+import type { Context2D } from '#ui/cluster/timeline/canvas/context.ts'
 import { drawInterventionMarks, drawTimeAxis } from '#ui/cluster/timeline/canvas/draw-annotations.ts'
 import {
   drawLaneGuides,
@@ -16,7 +16,7 @@ import { ServerStatusHistory, TimelineEventIconIndex } from '#ui/cluster/timelin
 import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
 import { computeTimelineLayout, serverLaneY } from '#ui/cluster/timeline/model/layout.ts'
 import { MessageIntervalIndex } from '#ui/cluster/timeline/model/message-index.ts'
-import { packMessageLines } from '#ui/cluster/timeline/model/message-lines.ts'
+import { listMessageLines } from '#ui/cluster/timeline/model/message-lines.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { formatSvgNumber } from '#ui/images/svg-attributes.ts'
 import { recordCanvasAsSvg } from './canvas-recorder.ts'
@@ -96,7 +96,7 @@ export class TimelineImageRenderer {
       })
     }
     const drawHistory = (context: Context2D) => {
-      drawMessageLines(context, packMessageLines(this.messages, layout, view), layout, palette)
+      drawMessageLines(context, listMessageLines(this.messages, layout, view), layout, palette)
       drawInterventionMarks(
         context,
         layOutInterventionMarks(context, script, view.microsPerPixel, layout, palette),

@@ -5,7 +5,6 @@ import type { NonFatalCheckerFinding } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { useCanvasRemountKey } from '../../canvas/render-worker-client.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
@@ -40,7 +39,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
   return (
     <section className={presenting ? 'timeline compact' : 'timeline'} aria-label={label}>
       <LaneNames height={height} lanes={servers} presenting={presenting} />
-      <Plot key={useCanvasRemountKey()} onHeight={setHeight} onServers={setServers}>
+      <Plot onHeight={setHeight} onServers={setServers}>
         {noteCount > 0 && (
           <ToastErrorBoundary>
             <ViolationMarkers height={height} lanes={servers} presenting={presenting} />

@@ -1,7 +1,7 @@
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
-import type { Context2D } from '../../canvas/renderer.ts'
+import type { Context2D } from './canvas/context.ts'
 import {
   INTERVENTION_LABEL_INSET_PX,
   interventionLabelFont,

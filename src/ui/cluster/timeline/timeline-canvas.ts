@@ -1,28 +1,47 @@
+import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/render-worker-client.ts'
 import { timelineCamera } from './camera.ts'
-import type {
-  HighlightedMessageLine,
-  TimelineRenderCommand,
-  TimelineRenderConfig,
-} from './canvas/timeline-renderer.ts'
-import { TimelineRenderer } from './canvas/timeline-renderer.ts'
-import { ServerStatusHistory, TimelineEventIconIndex } from './model/lane-indexes.ts'
-import type { TimelineViewport } from './model/layout.ts'
-import { isSameTimelineLayout, type TimelineLayout } from './model/layout.ts'
-import { MessageIntervalIndex } from './model/message-index.ts'
-import { computeMessageLine, packMessageLines } from './model/message-lines.ts'
+import { type Context2D, getContext2D } from './canvas/context.ts'
 import {
-  TIMELINE_TILE_OVERHANG_PX,
-  TIMELINE_TILE_WIDTH_PX,
-  TimelineTileRedrawTracker,
-} from './model/tiles.ts'
+  drawInterventionMarks,
+  drawPlayhead,
+  drawTimeAxis,
+  type TimelineInterventionMark,
+} from './canvas/draw-annotations.ts'
+import {
+  drawLaneGuides,
+  drawServerLanes,
+  drawTimelineEventIcons,
+  drawTimelineTermBand,
+} from './canvas/draw-lanes.ts'
+import { drawHighlightedMessageLine, drawMessageLines } from './canvas/draw-messages.ts'
+import type { TimelinePalette } from './canvas/palette.ts'
+import { TileLayer, type TileScale } from './canvas/tile-layer.ts'
+import { ServerStatusHistory, TimelineEventIconIndex } from './model/lane-indexes.ts'
+import {
+  isSameTimelineLayout,
+  type TimelineLayout,
+  type TimelineViewport,
+  timeToViewportX,
+} from './model/layout.ts'
+import { MessageIntervalIndex } from './model/message-index.ts'
+import { listMessageLines, placeMessageLine } from './model/message-lines.ts'
+import { TIMELINE_TILE_OVERHANG_PX } from './model/tiles.ts'
 
 const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
-/** What to draw in one frame. `hovered` and `selected` are message serial numbers, or −1. */
-interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' | 'marks' | 'height'> {
+/** The timeline's appearance. Changing any of it discards all tiles. */
+interface Appearance {
+  /** In CSS pixels. */
+  readonly height: number
+  readonly layout: TimelineLayout
+  readonly palette: TimelinePalette
+  readonly marks: readonly TimelineInterventionMark[]
+}
+
+/** What changes without affecting the tiles. `hovered` and `selected` are message serial numbers, or −1. */
+interface Overlay {
   /** The time (µs) up to which the run has been simulated. */
   readonly simulatedUntil: number
   /** The playhead's position, in CSS pixels from the left edge. */
@@ -31,115 +50,126 @@ interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' |
   readonly selected: number
 }
 
-/**
- * Owns the timeline's canvas on the main thread. Indexes the run's records and sends changed tiles to
- * `TimelineRenderer`.
- */
+type Config = Appearance & TileScale & { readonly width: number }
+
+/** Owns the timeline's canvas. It indexes the run's records, draws them into tiles, and shows the visible ones. */
 export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()
   readonly statuses = new ServerStatusHistory()
   readonly icons = new TimelineEventIconIndex()
   private readonly canvas = document.createElement('canvas')
-  private readonly renderer: CanvasRendererHandle<TimelineRenderCommand>
-  private readonly messageTiles = new TimelineTileRedrawTracker()
-  private readonly laneTiles = new TimelineTileRedrawTracker()
-  private config: TimelineRenderConfig | null = null
-  /**
-   * The time range, playhead position and highlights last sent to the renderer, used to skip redundant draws.
-   */
-  private shown: readonly number[] = []
+  private readonly layers = {
+    messages: new TileLayer(),
+    annotations: new TileLayer(),
+    lanes: new TileLayer(),
+  }
+  private config: Config | null = null
+  /** The overlay and the start time that were last painted, used to skip redundant paints. */
+  private painted: unknown = null
 
   constructor(run: Run, host: HTMLElement) {
     this.run = run
     host.append(this.canvas)
-    this.renderer = attachCanvasRenderer(TimelineRenderer, this.canvas)
   }
 
   dispose(): void {
-    this.renderer.close()
     this.canvas.remove()
   }
 
   /** Indexes new records and invalidates the tiles that they affect. */
   update(): void {
-    this.messages.update(this.run.records, (from, to) => this.messageTiles.invalidate(from, to))
+    const { messages, lanes } = this.layers
+    this.messages.update(this.run.records, (from, to) => messages.invalidate(from, to))
     const changedFrom = this.statuses.update(this.run.records.statusChanges)
-    if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
+    if (changedFrom < Infinity) lanes.invalidate(changedFrom, Infinity, true)
     // Icons are frequent and not urgent, so their redraw is throttled.
     const iconsFrom =
       this.icons.update(this.run.records.facts) - TIMELINE_TILE_OVERHANG_PX * timelineCamera.microsPerPixel
-    if (iconsFrom < Infinity) this.laneTiles.invalidate(iconsFrom, Infinity)
+    if (iconsFrom < Infinity) lanes.invalidate(iconsFrom, Infinity)
   }
 
-  show({ simulatedUntil, playhead, hovered, selected, ...appearance }: DisplayState, time: number): void {
-    const { start, microsPerPixel, width } = timelineCamera
-    const isNew = this.configure({ ...appearance, width, ratio: devicePixelRatio, microsPerPixel })
-    const drew = this.drawTiles(appearance.layout, time)
-    const end = Math.min(simulatedUntil, start + timelineCamera.span)
-    const shown = [start, end, playhead, hovered, selected]
-    if (!isNew && !drew && shown.every((value, i) => value === this.shown[i])) return
-    this.shown = shown
-    const highlights = [
-      ...this.highlight(hovered, HIGHLIGHT_WIDTH_PX.hovered),
-      ...this.highlight(selected, HIGHLIGHT_WIDTH_PX.selected),
-    ]
-    this.renderer.send({ kind: 'show', start, simulatedUntil: end, playhead, highlights })
+  /** Paints what the camera sees, unless it is unchanged. `time` is the wall-clock time in milliseconds. */
+  show(appearance: Appearance, overlay: Overlay, time: number): void {
+    const { start, span, microsPerPixel, width } = timelineCamera
+    this.configure({ ...appearance, width, ratio: devicePixelRatio, microsPerPixel })
+    const hasNewTiles = this.redrawTiles(appearance, time)
+    const shown = { ...overlay, start, simulatedUntil: Math.min(overlay.simulatedUntil, start + span) }
+    if (!hasNewTiles && shallow(shown, this.painted)) return
+    this.painted = shown
+    const context = getContext2D(this.canvas)
+    if (context !== null) this.paint(context, appearance, shown)
   }
 
-  private configure(config: TimelineRenderConfig): boolean {
-    if (this.config !== null && isSameConfig(config, this.config)) return false
+  private configure(config: Config): void {
+    if (this.config !== null && isSameConfig(config, this.config)) return
     this.config = config
-    this.canvas.style.width = `${config.width}px`
-    this.canvas.style.height = `${config.height}px`
-    this.messageTiles.clear(config.microsPerPixel)
-    this.laneTiles.clear(config.microsPerPixel)
-    this.renderer.send({ kind: 'configure', config })
-    return true
+    const { width, height, ratio } = config
+    this.canvas.style.width = `${width}px`
+    this.canvas.style.height = `${height}px`
+    this.canvas.width = Math.round(width * ratio)
+    this.canvas.height = Math.round(height * ratio)
+    getContext2D(this.canvas)?.scale(ratio, ratio)
+    for (const layer of Object.values(this.layers)) layer.reset(config)
   }
 
-  private drawTiles(layout: TimelineLayout, time: number): boolean {
-    const { start, microsPerPixel, width } = timelineCamera
-    const viewOf = (index: number): TimelineViewport => {
-      return {
-        start: index * TIMELINE_TILE_WIDTH_PX * microsPerPixel,
-        microsPerPixel,
-        width: TIMELINE_TILE_WIDTH_PX,
-      }
-    }
-    const messages = this.messageTiles.takeDue(start, width, time)
-    for (const index of messages) {
-      const lines = packMessageLines(this.messages, layout, viewOf(index))
-      this.renderer.send({ kind: 'messages', index, lines }, [lines.buffer])
-    }
-    const lanes = this.laneTiles.takeDue(start, width, time)
-    for (const index of lanes) {
-      const from = viewOf(index).start
-      const to = from + TIMELINE_TILE_WIDTH_PX * microsPerPixel
-      const icons = this.icons.within(
-        from - TIMELINE_TILE_OVERHANG_PX * microsPerPixel,
-        to + TIMELINE_TILE_OVERHANG_PX * microsPerPixel,
-      )
-      const slice = { ...this.statuses.within(from, to, layout.servers), icons }
-      this.renderer.send({ kind: 'lanes', index, slice })
-    }
-    if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
-    return messages.length + lanes.length > 0
+  /** Returns whether any tile was drawn. */
+  private redrawTiles({ layout, palette, marks }: Appearance, time: number): boolean {
+    const { messages, annotations, lanes } = this.layers
+    const drawn = [
+      messages.redraw(timelineCamera, time, (context, view) =>
+        drawMessageLines(context, listMessageLines(this.messages, layout, view), layout, palette),
+      ),
+      annotations.redraw(timelineCamera, time, (context, view) => {
+        drawLaneGuides(context, layout, palette, view)
+        drawInterventionMarks(context, marks, layout, palette, view)
+        drawTimeAxis(context, layout, palette, view)
+      }),
+      lanes.redraw(timelineCamera, time, (context, view) => {
+        const data = this.getLaneData(view, layout.servers)
+        drawServerLanes(context, data, layout, palette, view)
+        drawTimelineTermBand(context, data, layout, palette, view)
+        drawTimelineEventIcons(context, data.icons, layout, palette, view)
+      }),
+    ]
+    if (messages.hasPending || lanes.hasPending) requestRedraw()
+    return drawn.includes(true)
   }
 
-  private highlight(serial: number, width: number): HighlightedMessageLine[] {
-    const record = this.run.records.message(serial)
-    return record === undefined || this.config === null
-      ? []
-      : [{ ...computeMessageLine(record, this.config.layout), width }]
+  private getLaneData({ start, width, microsPerPixel }: TimelineViewport, servers: number) {
+    const end = start + width * microsPerPixel
+    const overhang = TIMELINE_TILE_OVERHANG_PX * microsPerPixel
+    return {
+      ...this.statuses.within(start, end, servers),
+      icons: this.icons.within(start - overhang, end + overhang),
+    }
+  }
+
+  private paint(context: Context2D, { height, layout, palette }: Appearance, overlay: Overlay): void {
+    const { start, width } = timelineCamera
+    context.clearRect(0, 0, width + 1, height + 1)
+    this.layers.messages.copyTo(context, start)
+    for (const kind of ['hovered', 'selected'] as const) {
+      const record = this.run.records.message(overlay[kind])
+      if (record === undefined) continue
+      const line = placeMessageLine(record, layout, timelineCamera)
+      drawHighlightedMessageLine(context, line, palette, HIGHLIGHT_WIDTH_PX[kind])
+    }
+    this.layers.annotations.copyTo(context, start)
+    context.save()
+    context.beginPath()
+    context.rect(
+      0,
+      0,
+      Math.max(0, Math.round(timeToViewportX(timelineCamera, overlay.simulatedUntil))),
+      height,
+    )
+    context.clip()
+    this.layers.lanes.copyTo(context, start)
+    context.restore()
+    drawPlayhead(context, overlay.playhead, width, layout, palette)
   }
 }
 
-const isSameConfig = (a: TimelineRenderConfig, b: TimelineRenderConfig): boolean =>
-  a.width === b.width &&
-  a.height === b.height &&
-  a.ratio === b.ratio &&
-  a.microsPerPixel === b.microsPerPixel &&
-  a.palette === b.palette &&
-  a.marks === b.marks &&
-  isSameTimelineLayout(a.layout, b.layout)
+const isSameConfig = ({ layout: a, ...restOfA }: Config, { layout: b, ...restOfB }: Config): boolean =>
+  isSameTimelineLayout(a, b) && shallow(restOfA, restOfB)

@@ -236,7 +236,8 @@ export class TimelineController {
     const { canvas, palette, layout, height, marks, hovered, selected } = this
     const { start, microsPerPixel, width } = timelineCamera
     canvas.show(
-      { layout, palette, marks, height, simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
+      { layout, palette, marks, height },
+      { simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
       time,
     )
     this.term.update(

@@ -1,7 +1,7 @@
 import { range, tickStep } from 'd3'
-import type { Context2D } from '../../../canvas/renderer.ts'
 import { formatMillisWithoutUnit } from '../../../components/format.ts'
 import { TIMELINE_FONT_SIZE_PX, type TimelineLayout, type TimelineViewport } from '../model/layout.ts'
+import type { Context2D } from './context.ts'
 import type { TimelinePalette } from './palette.ts'
 
 /** A labeled vertical line on the timeline for the interventions at time `at` (µs). */

@@ -1,5 +1,4 @@
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
-import { type Context2D, createSvgExportablePath2D } from '../../../canvas/renderer.ts'
 import {
   findLastIndexAtOrBeforeTime,
   type TimelineEventIcon,
@@ -8,6 +7,7 @@ import {
   type TimelineTermStart,
 } from '../model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
+import { type Context2D, createSvgExportablePath2D } from './context.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
 

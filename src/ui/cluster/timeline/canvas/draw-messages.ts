@@ -1,12 +1,13 @@
-import { group, range } from 'd3'
-import type { Context2D } from '../../../canvas/renderer.ts'
+import { group } from 'd3'
 import type { TimelineLayout } from '../model/layout.ts'
 import {
+  getCandidateIdFromMessageRecord,
+  getMessageLineStyle,
   MESSAGE_LINE_STYLES,
   type MessageLineStyle,
-  PACKED_MESSAGE_LINE_STRIDE,
-  type PackedMessageLines,
+  type PlacedMessageLine,
 } from '../model/message-lines.ts'
+import type { Context2D } from './context.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 
 interface Stroke {
@@ -31,9 +32,6 @@ const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
   refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
 }
 
-/** The offset of each field of a message line in the packed array that is sent to the renderer. */
-const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
-
 const CROSS_RADIUS_PX = 3
 /** The spacing between server lanes below which message lines are drawn thinner. */
 const TIGHT_LANE_GAP_PX = 15
@@ -41,57 +39,48 @@ const TIGHT_LANE_GAP_PX = 15
 /** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
 export function drawMessageLines(
   context: Context2D,
-  lines: PackedMessageLines,
+  lines: readonly PlacedMessageLine[],
   layout: TimelineLayout,
   palette: TimelinePalette,
 ): void {
   const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
   const byStyle = group(
-    range(0, lines.length, PACKED_MESSAGE_LINE_STRIDE),
-    (i) => lines[i + STYLE],
-    (i) => lines[i + CANDIDATE] ?? 0,
+    lines,
+    ({ record }) => getMessageLineStyle(record),
+    ({ record }) => getCandidateIdFromMessageRecord(record),
   )
-  for (const [i, style] of MESSAGE_LINE_STYLES.entries()) {
+  for (const style of MESSAGE_LINE_STYLES) {
     const { color, width, alpha, dash } = STROKES[style]
-    for (const [candidate, offsets] of byStyle.get(i) ?? []) {
+    for (const [candidate, alike] of byStyle.get(style) ?? []) {
       // Votes use their candidate's color, which makes split votes visible.
       context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
-      strokeLines(context, lines, offsets)
+      strokeLines(context, alike)
       context.setLineDash([])
       context.globalAlpha = Math.max(alpha, 0.7)
       context.lineWidth = 1.3
-      strokeCrosses(context, lines, offsets)
+      strokeCrosses(context, alike)
     }
   }
   context.globalAlpha = 1
 }
 
-interface Segment {
-  readonly x1: number
-  readonly y1: number
-  readonly x2: number
-  readonly y2: number
-}
-
-/** Strokes the packed message lines that begin at the array offsets in `starts`. */
-function strokeLines(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
+function strokeLines(context: Context2D, lines: readonly PlacedMessageLine[]): void {
   context.beginPath()
-  for (const i of starts) {
-    context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
-    context.lineTo(lines[i + X2] ?? 0, lines[i + Y2] ?? 0)
+  for (const { x1, y1, x2, y2 } of lines) {
+    context.moveTo(x1, y1)
+    context.lineTo(x2, y2)
   }
   context.stroke()
 }
 
-function strokeCrosses(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
-  const lost = starts.filter((i) => lines[i + LOST] === 1)
+function strokeCrosses(context: Context2D, lines: readonly PlacedMessageLine[]): void {
+  const lost = lines.filter(({ record }) => record.lost)
   if (lost.length === 0) return
   context.beginPath()
-  for (const i of lost) {
-    const [x = 0, y = 0] = [lines[i + X2], lines[i + Y2]]
+  for (const { x2: x, y2: y } of lost) {
     context.moveTo(x - CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
     context.lineTo(x + CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
     context.moveTo(x + CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
@@ -103,7 +92,7 @@ function strokeCrosses(context: Context2D, lines: PackedMessageLines, starts: re
 /** Draws over a hovered or selected message's line in the accent color. */
 export function drawHighlightedMessageLine(
   context: Context2D,
-  line: Segment,
+  line: PlacedMessageLine,
   palette: TimelinePalette,
   width: number,
 ): void {

@@ -1,8 +1,9 @@
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Context2D } from '../../../canvas/renderer.ts'
 import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'
 import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'
+import type { Context2D } from './context.ts'
 import { TIMELINE_FUTURE_DIMMING_OPACITY } from './draw-annotations.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 
@@ -16,8 +17,8 @@ export const termLabelFont = (bandHeight: number, palette: TimelinePalette): str
 /** An upper bound on a term label's width, as a multiple of the height of the band that contains it. */
 const MAX_LABEL_ASPECT_RATIO = 16
 
-const fullLabel = ({ term, displayed }: TimelineTermStart): string =>
-  term === 0 ? t('no term yet') : t('term {term}', { term: displayed })
+const fullLabel = ({ term }: TimelineTermStart): string =>
+  term === 0 ? t('no term yet') : t('term {term}', { term: displayTerm(term) })
 
 /**
  * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
@@ -26,7 +27,7 @@ const fullLabel = ({ term, displayed }: TimelineTermStart): string =>
 export function fitTermLabel(context: Context2D, start: TimelineTermStart, maxWidth: number): string {
   const name = fullLabel(start)
   if (context.measureText(name).width <= maxWidth) return name
-  const number = String(start.displayed)
+  const number = String(displayTerm(start.term))
   return start.term > 0 && context.measureText(number).width <= maxWidth ? number : ''
 }
 

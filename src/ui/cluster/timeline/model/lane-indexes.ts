@@ -1,5 +1,4 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { displayTerm } from '#core/base/numbering.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 
 /** The kinds of events that get an icon on a server's timeline lane. */
@@ -29,8 +28,6 @@ export interface TimelineEventIcon {
 export interface TimelineTermStart {
   readonly at: number
   readonly term: number
-  /** The number on the term's label. The render worker does not know the page's numbering. */
-  readonly displayed: number
 }
 
 /** The data needed to draw the server lanes and the term band for a time range. */
@@ -87,7 +84,7 @@ export class ServerStatusHistory {
     const latest = this.termStarts.at(-1)
     if (latest !== undefined && latest.term >= term) return
     if (latest?.at === at) this.termStarts.pop()
-    this.termStarts.push({ at, term, displayed: displayTerm(term) })
+    this.termStarts.push({ at, term })
   }
 
   private clear(): void {

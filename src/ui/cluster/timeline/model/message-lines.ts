@@ -1,7 +1,7 @@
 import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
-import { serverLaneY, type TimelineLayout, type TimelineViewport } from './layout.ts'
+import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 
 /** The styles of message lines in drawing order, so that the most important end up on top. */
@@ -21,10 +21,14 @@ export const MESSAGE_LINE_STYLES = [
 /** Selects the color, width and dash pattern of a message's line on the timeline. */
 export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
 
-/** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
-export type PackedMessageLines = Float32Array<ArrayBuffer>
-/** How many array elements one line takes up in `PackedMessageLines`. */
-export const PACKED_MESSAGE_LINE_STRIDE = 7
+/** A message's line from (x1, y1) to (x2, y2), in CSS pixels relative to a viewport. */
+export interface PlacedMessageLine {
+  readonly record: MessageRecord
+  readonly x1: number
+  readonly y1: number
+  readonly x2: number
+  readonly y2: number
+}
 
 /** The timeline scale beyond which heartbeats are omitted, because they would merge into a solid block. */
 const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
@@ -57,46 +61,39 @@ export function getCandidateIdFromMessageRecord({ kind, tone, from, to }: Messag
   return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
 }
 
-/** Packs the message lines visible in a viewport into a new array, in CSS pixels relative to that viewport. */
-export function packMessageLines(
+/** Lists the message lines that are visible in a viewport. */
+export function listMessageLines(
   messages: MessageIntervalIndex,
   layout: TimelineLayout,
-  { start, microsPerPixel, width }: TimelineViewport,
-): PackedMessageLines {
-  let end = 0
-  const x = (time: number) => (time - start) / microsPerPixel
+  view: TimelineViewport,
+): PlacedMessageLine[] {
+  const { start, microsPerPixel, width } = view
+  const lines: PlacedMessageLine[] = []
   messages.forEachBetween(
     start - MARGIN_PX * microsPerPixel,
     start + (width + MARGIN_PX) * microsPerPixel,
     (record) => {
       if (record.routine && microsPerPixel > MAX_HEARTBEAT_MICROS_PER_PIXEL) return
-      const { t1, y1, t2, y2 } = computeMessageLine(record, layout)
-      if (end === scratch.length) scratch = doubled(scratch)
-      scratch[end++] = MESSAGE_LINE_STYLES.indexOf(getMessageLineStyle(record))
-      scratch[end++] = x(t1)
-      scratch[end++] = y1
-      scratch[end++] = x(t2)
-      scratch[end++] = y2
-      scratch[end++] = record.lost ? 1 : 0
-      scratch[end++] = getCandidateIdFromMessageRecord(record)
+      lines.push(placeMessageLine(record, layout, view))
     },
   )
-  return scratch.slice(0, end)
+  return lines
 }
 
-/** The working buffer of `packMessageLines`, reused to reduce garbage collection. */
-let scratch: PackedMessageLines = new Float32Array(64 * PACKED_MESSAGE_LINE_STRIDE)
-
-function doubled(lines: PackedMessageLines): PackedMessageLines {
-  const larger = new Float32Array(2 * lines.length)
-  larger.set(lines)
-  return larger
+/** Returns a message's line in a viewport. */
+export function placeMessageLine(
+  record: MessageRecord,
+  layout: TimelineLayout,
+  view: TimelineViewport,
+): PlacedMessageLine {
+  const { t1, y1, t2, y2 } = computeMessageLine(record, layout)
+  return { record, x1: timeToViewportX(view, t1), y1, x2: timeToViewportX(view, t2), y2 }
 }
 
 /**
  * A message's line on the timeline, from (t1, y1) to (t2, y2). Times are in µs, y coordinates in CSS pixels.
  */
-export interface TimelineMessageLine {
+interface TimelineMessageLine {
   readonly t1: number
   readonly y1: number
   readonly t2: number

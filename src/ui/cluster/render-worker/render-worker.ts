@@ -1,3 +1,0 @@
-import { startWorker } from '#engine/worker/start-worker.ts'
-
-startWorker(() => import('./main.ts'))

@@ -1,0 +1,112 @@
+import type { TimelineViewport } from '../model/layout.ts'
+import {
+  getVisibleTimelineTileRange,
+  TIMELINE_TILE_WIDTH_PX,
+  timelineTileOverlapsTimeRange,
+} from '../model/tiles.ts'
+import { type Context2D, getContext2D } from './context.ts'
+
+const MIN_REDRAW_INTERVAL_MS = 80
+/** Tiles retained beyond each edge of the viewport. */
+const OVERSCAN_TILES = 1
+
+interface Tile {
+  readonly canvas: HTMLCanvasElement
+  /** The wall-clock time (ms) of its last drawing. */
+  drawnAt: number
+  isStale: boolean
+}
+
+/** What all tiles share. `height` is in CSS pixels, and `ratio` is the number of device pixels in one. */
+export interface TileScale {
+  readonly height: number
+  readonly ratio: number
+  readonly microsPerPixel: number
+}
+
+/** One layer of the timeline, cached in tiles that each cover a fixed time range. */
+export class TileLayer {
+  private readonly tiles = new Map<number, Tile>()
+  /** Canvases available for reuse. Browsers take seconds to free a discarded one. */
+  private readonly spare: HTMLCanvasElement[] = []
+  private scale: TileScale = { height: 0, ratio: 1, microsPerPixel: 1 }
+  /** Whether a visible tile is out of date because its redraw was postponed. */
+  hasPending = false
+
+  /** Discards all tiles, after a change of zoom or appearance. */
+  reset(scale: TileScale): void {
+    this.scale = scale
+    this.discard(() => true)
+  }
+
+  /** Marks the tiles in a period (µs) for redrawing. The redraw may be delayed unless `immediately` is set. */
+  invalidate(from: number, to: number, immediately = false): void {
+    for (const [index, tile] of this.tiles) {
+      if (!timelineTileOverlapsTimeRange(index, from, to, this.scale.microsPerPixel)) continue
+      tile.isStale = true
+      if (immediately) tile.drawnAt = -Infinity
+    }
+  }
+
+  /**
+   * Calls `draw` for each visible tile that is missing or due at wall-clock `time` (ms), with a blank context and
+   * the tile's own viewport. Returns whether there was any.
+   */
+  redraw(
+    { start, width }: Pick<TimelineViewport, 'start' | 'width'>,
+    time: number,
+    draw: (context: Context2D, view: TimelineViewport) => void,
+  ): boolean {
+    const { microsPerPixel } = this.scale
+    const [first, last] = getVisibleTimelineTileRange(start, width, microsPerPixel)
+    this.discard((index) => index < first - OVERSCAN_TILES || index > last + OVERSCAN_TILES)
+    let hasDrawn = false
+    this.hasPending = false
+    for (let index = first; index <= last; index++) {
+      const tile = this.tiles.get(index)
+      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= MIN_REDRAW_INTERVAL_MS)) {
+        this.hasPending ||= tile.isStale
+        continue
+      }
+      const canvas = tile?.canvas ?? this.spare.pop() ?? document.createElement('canvas')
+      this.tiles.set(index, { canvas, drawnAt: time, isStale: false })
+      const context = this.clear(canvas)
+      const tileStart = index * TIMELINE_TILE_WIDTH_PX * microsPerPixel
+      if (context !== null) draw(context, { start: tileStart, microsPerPixel, width: TIMELINE_TILE_WIDTH_PX })
+      hasDrawn = true
+    }
+    return hasDrawn
+  }
+
+  /** Copies the tiles to a context whose left edge is at `start` (µs), snapped to device pixels to keep lines sharp. */
+  copyTo(context: Context2D, start: number): void {
+    const { ratio, microsPerPixel } = this.scale
+    context.save()
+    context.resetTransform()
+    for (const [index, { canvas }] of this.tiles)
+      context.drawImage(
+        canvas,
+        Math.round((index * TIMELINE_TILE_WIDTH_PX - start / microsPerPixel) * ratio),
+        0,
+      )
+    context.restore()
+  }
+
+  private clear(canvas: HTMLCanvasElement): Context2D | null {
+    const { height, ratio } = this.scale
+    // Assigning a size clears the canvas.
+    canvas.width = Math.ceil(TIMELINE_TILE_WIDTH_PX * ratio)
+    canvas.height = Math.max(1, Math.round(height * ratio))
+    const context = getContext2D(canvas)
+    context?.scale(ratio, ratio)
+    return context
+  }
+
+  private discard(shouldDiscard: (index: number) => boolean): void {
+    for (const [index, { canvas }] of this.tiles) {
+      if (!shouldDiscard(index)) continue
+      this.tiles.delete(index)
+      this.spare.push(canvas)
+    }
+  }
+}
