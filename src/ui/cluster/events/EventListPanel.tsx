@@ -21,6 +21,7 @@ import { tRich } from '../../components/rich-message.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
+import { ServerFilterButton, useServerFilter } from '../panels/ServerFilter.tsx'
 import { getUpcomingEventInfo } from '../upcoming/upcoming-events.ts'
 import {
   buildEventListSlice,
@@ -37,29 +38,34 @@ import './event-list.css'
 const PREVIEW_ROW_COUNT = 3
 /** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40
+
+type Importance = EventListFilter['importance']
+
 /** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
-  const [filter, setFilter] = useState<EventListFilter>('all')
+  const [importance, setImportance] = useState<Importance>('all')
+  const server = useServerFilter()
   if (frame === null) return <p className="panel events-loading">{t('Starting the cluster…')}</p>
   return (
     <div className="events">
-      <EventList frame={frame} filter={filter} />
+      <EventList frame={frame} filter={{ importance, server }} />
       <fieldset className="events-filter">
         <legend className="visually-hidden">{t('Event filter')}</legend>
+        <ServerFilterButton />
         <FilterButton
           filter="notable"
           label={tInContext('event filter', 'Key')}
           title={t('Show only key events')}
-          current={filter}
-          onSelect={setFilter}
+          current={importance}
+          onSelect={setImportance}
         />
         <FilterButton
           filter="all"
           label={t('All')}
           title={t('Show all events, including minor ones')}
-          current={filter}
-          onSelect={setFilter}
+          current={importance}
+          onSelect={setImportance}
         />
       </fieldset>
     </div>
@@ -67,11 +73,11 @@ export function EventListPanel() {
 }
 
 interface FilterButtonProps {
-  readonly filter: EventListFilter
+  readonly filter: Importance
   readonly label: string
   readonly title: string
-  readonly current: EventListFilter
-  readonly onSelect: (filter: EventListFilter) => void
+  readonly current: Importance
+  readonly onSelect: (filter: Importance) => void
 }
 
 function FilterButton({ filter, label, title, current, onSelect }: FilterButtonProps) {
@@ -112,13 +118,14 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     pastRows,
   )
   const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.isTruncated
-  if (list.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
+  const hasAllServers = filter.server === null
+  if (list.rows.length === 0 && !isLoading && hasAllServers) return <EmptyState frame={frame} />
   return (
     <ScrollingRows
       list={list}
       frame={frame}
       playing={playing}
-      atFrontier={atFrontier}
+      hasPreview={atFrontier && hasAllServers}
       setPinnedAt={setPinnedAt}
     />
   )
@@ -128,12 +135,13 @@ interface ScrollingRowsProps {
   readonly list: EventListSlice
   readonly frame: Frame
   readonly playing: boolean
-  readonly atFrontier: boolean
+  /** Whether scheduled events follow the last row. */
+  readonly hasPreview: boolean
   readonly setPinnedAt: Dispatch<SetStateAction<number | null>>
 }
 
 /** The past and future rows, as two lists in one scroll container. */
-function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
+function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { evicted } = run.records
   const { rows, first, hasEarlier, hasGap, isTruncated } = list
@@ -196,12 +204,12 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
           <ol
             className="events-list"
             aria-label={t('Later events')}
-            hidden={pastEnd === rows.length && !atFrontier}
+            hidden={pastEnd === rows.length && !hasPreview}
           >
             {rows
               .slice(pastEnd, playing && !isScrolledAway ? pastEnd + inView.ahead : undefined)
               .map(renderRow)}
-            {atFrontier && <UpcomingPreview frame={frame} />}
+            {hasPreview && <UpcomingPreview frame={frame} />}
           </ol>
         </div>
       </div>

@@ -5,7 +5,7 @@ import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { buildEventListSlice, findServerLeadershipTermAtEvent } from './rows.ts'
+import { buildEventListSlice, type EventListFilter, findServerLeadershipTermAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({
   kind: 'ServerCrashed',
@@ -31,6 +31,9 @@ const quiet: Fact = {
   upTo: 0 as never,
 }
 
+const ALL = { importance: 'all', server: null } as const
+const NOTABLE = { importance: 'notable', server: null } as const
+
 const record = (event: number, fact: Fact): FactRecord => ({
   event,
   at: event as Micros,
@@ -49,7 +52,7 @@ const at = (events: number, own: readonly Fact[] = []) => {
 }
 
 test('lists past rows, the current event, then recorded future rows', () => {
-  const { rows, hasEarlier, isTruncated } = buildEventListSlice(facts, 100, at(100), 'all', false, null)
+  const { rows, hasEarlier, isTruncated } = buildEventListSlice(facts, 100, at(100), ALL, false, null)
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
   expect(rows[39]?.event).toBe(99)
@@ -57,13 +60,13 @@ test('lists past rows, the current event, then recorded future rows', () => {
 })
 
 test('the key events filter keeps only notable facts', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100), 'notable', false, null)
+  const { rows } = buildEventListSlice(facts, 100, at(100), NOTABLE, false, null)
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
 test('expanding the current event adds its routine facts without duplicates', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), 'notable', true, null)
+  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), NOTABLE, true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
@@ -74,12 +77,19 @@ test('a current event without facts still gets a row', () => {
     ...at(100),
     lastEvent: { ...at(100).lastEvent, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
-  const now = buildEventListSlice(facts, 100, idle, 'notable', true, null).rows.filter(
+  const now = buildEventListSlice(facts, 100, idle, NOTABLE, true, null).rows.filter(
     ({ tense }) => tense === 'now',
   )
   expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([
     [99, `${sourceText('sentNoCommandStatement', { client: 'C2' })} ${sourceText('tooManyWaiting')}`],
   ])
+})
+
+test('narrowed to a server, lists its facts before and after the current event', () => {
+  const list = (filter: EventListFilter) => buildEventListSlice(facts, 35, at(35), filter, false, null).rows
+  const events = list({ ...ALL, server: serverId(1) }).map(({ event }) => event)
+  expect(events).toEqual([0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 110])
+  expect(list({ ...NOTABLE, server: serverId(2) })).toEqual([])
 })
 
 test('shows a gap instead of older rows while the preceding facts are loading', () => {
@@ -88,7 +98,7 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
     known,
     50,
     at(300, [moved(2), quiet]),
-    'all',
+    ALL,
     true,
     null,
     true,
@@ -98,7 +108,7 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
     [299, 'now'],
   ])
   expect({ hasEarlier, hasGap, isTruncated }).toEqual({ hasEarlier: true, hasGap: true, isTruncated: false })
-  const held = buildEventListSlice(known, 50, at(300), 'all', true, 20, true)
+  const held = buildEventListSlice(known, 50, at(300), ALL, true, 20, true)
   expect([held.rows.length, held.rows.at(-1)?.event, held.hasGap, held.isTruncated]).toEqual([
     30,
     49,
@@ -108,9 +118,9 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
 })
 
 test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
-  const near = buildEventListSlice(facts, 100, at(100), 'all', false, 30)
+  const near = buildEventListSlice(facts, 100, at(100), ALL, false, 30)
   expect([near.rows[0]?.event, near.first, near.isTruncated]).toEqual([30, 30, false])
-  const far = buildEventListSlice(facts, 300, at(300), 'all', true, 0)
+  const far = buildEventListSlice(facts, 300, at(300), ALL, true, 0)
   expect([far.rows[0]?.event, far.hasEarlier, far.isTruncated]).toEqual([0, false, true])
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
@@ -150,7 +160,7 @@ test.for([
   setServerNames(names)
   onTestFinished(() => setServerNames([]))
   const records = [1, 2, 3].map((server, i) => record(i, crashed(server)))
-  const { rows } = buildEventListSlice(records, 2, at(2, [crashed(2)]), 'all', true, null)
+  const { rows } = buildEventListSlice(records, 2, at(2, [crashed(2)]), ALL, true, null)
   expect(rows.map(({ server, sentence }) => [server, sentence.subject])).toEqual(
     names.map((name, i) => [i + 1, name]),
   )

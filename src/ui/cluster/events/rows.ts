@@ -10,8 +10,13 @@ import type { FactRecord, ServerStatusChange } from '#core/simulation/history/re
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
-/** Whether the event list shows only notable events or minor ones too. */
-export type EventListFilter = 'notable' | 'all'
+/** Which facts the event list shows. */
+export interface EventListFilter {
+  /** Whether only notable facts, or minor ones too. */
+  readonly importance: 'notable' | 'all'
+  /** The server that they must be about, or `null` for any subject. */
+  readonly server: ServerId | null
+}
 
 /** One row of the event list. An event with several facts has several rows. */
 export interface EventListRow {
@@ -79,7 +84,8 @@ export function buildEventListSlice(
 ): EventListSlice {
   const currentEvent = frame.events - 1
   const passesFilter = ({ fact }: FactRecord): boolean =>
-    filter === 'all' || describeFactCached(fact).importance === 'notable'
+    (filter.server === null || getFactServer(fact) === filter.server) &&
+    (filter.importance === 'all' || describeFactCached(fact).importance === 'notable')
   const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
   const past: EventListRow[] = []
   let first = end

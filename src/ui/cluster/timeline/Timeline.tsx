@@ -10,6 +10,7 @@ import { formatServerName } from '../../components/format.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { ServerFilterButton } from '../panels/ServerFilter.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
@@ -49,6 +50,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
       </Plot>
       <div className="timeline-controls">
         <FollowButton />
+        <ServerFilterButton />
         {!presenting && <ZoomButtons />}
       </div>
     </section>

@@ -1,5 +1,5 @@
 import { formatMessageTitle } from '#content/narration/messages.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
@@ -12,7 +12,7 @@ import type {
 } from './model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport } from './model/layout.ts'
 import type { MessageIntervalIndex } from './model/message-index.ts'
-import { computeMessageLine, distanceToMessageLine } from './model/message-lines.ts'
+import { computeMessageLine, distanceToMessageLine, passesServerFilter } from './model/message-lines.ts'
 
 const ICON_MESSAGES: Readonly<Record<TimelineEventIconKind, string>> = {
   snapshot: msg('{server} has a new snapshot'),
@@ -107,7 +107,7 @@ const LINE_HIT_RADIUS_PX = 5
 
 /**
  * Returns the serial number of the message whose line is nearest to (`time`, `y`), or −1 if none is close.
- * Prefers other messages to heartbeats and their replies.
+ * Prefers other messages to heartbeats and their replies. With `server`, it considers only those from or to it.
  */
 export function findMessageLineAt(
   messages: MessageIntervalIndex,
@@ -115,11 +115,13 @@ export function findMessageLineAt(
   time: number,
   y: number,
   microsPerPixel: number,
+  server: ServerId | null = null,
 ): number {
   let best = -1
   let minDistance = LINE_HIT_RADIUS_PX
   const reach = LINE_HIT_RADIUS_PX * microsPerPixel
   messages.forEachBetween(time - reach, time + reach, (record) => {
+    if (!passesServerFilter(record, server)) return
     const distance =
       distanceToMessageLine(computeMessageLine(record, layout), time, y, microsPerPixel) +
       (record.routine ? 1 : 0)

@@ -1,4 +1,5 @@
 import { shallow } from 'zustand/shallow'
+import type { ServerId } from '#core/base/ids.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
@@ -38,6 +39,8 @@ interface Appearance {
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
   readonly marks: readonly TimelineInterventionMark[]
+  /** The server whose messages are drawn, or `null` for all. */
+  readonly server: ServerId | null
 }
 
 /** What changes without affecting the tiles. `hovered` and `selected` are message serial numbers, or −1. */
@@ -114,11 +117,11 @@ export class TimelineCanvas {
   }
 
   /** Returns whether any tile was drawn. */
-  private redrawTiles({ layout, palette, marks }: Appearance, time: number): boolean {
+  private redrawTiles({ layout, palette, marks, server }: Appearance, time: number): boolean {
     const { messages, annotations, lanes } = this.layers
     const drawn = [
       messages.redraw(timelineCamera, time, (context, view) =>
-        drawMessageLines(context, listMessageLines(this.messages, layout, view), layout, palette),
+        drawMessageLines(context, listMessageLines(this.messages, layout, view, server), layout, palette),
       ),
       annotations.redraw(timelineCamera, time, (context, view) => {
         drawLaneGuides(context, layout, palette, view)

@@ -5,6 +5,7 @@ import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from '#service
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
+import { getServerFilter } from '../panels/ServerFilter.tsx'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { timelineCamera } from './camera.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
@@ -167,6 +168,7 @@ export class TimelineController {
       timelineCamera.timeAt(x),
       y,
       timelineCamera.microsPerPixel,
+      getServerFilter(this.run.state.getState()),
     )
   }
 
@@ -236,7 +238,7 @@ export class TimelineController {
     const { canvas, palette, layout, height, marks, hovered, selected } = this
     const { start, microsPerPixel, width } = timelineCamera
     canvas.show(
-      { layout, palette, marks, height },
+      { layout, palette, marks, height, server: getServerFilter(this.run.state.getState()) },
       { simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
       time,
     )

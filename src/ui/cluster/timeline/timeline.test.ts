@@ -17,6 +17,7 @@ import {
   distanceToMessageLine,
   getCandidateIdFromMessageRecord,
   getMessageLineStyle,
+  listMessageLines,
 } from './model/message-lines.ts'
 import {
   getVisibleTimelineTileRange,
@@ -473,6 +474,22 @@ describe('message lines', () => {
     const y = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
     expect(findMessageLineAt(index, layout, 13_000, y, 500)).toBe(8000)
     expect(findMessageLineAt(index, layout, 40_000, y, 500)).toBe(-1)
+  })
+
+  test('narrowed to a server, draws and picks only the messages from or to it', () => {
+    const index = new MessageIntervalIndex()
+    const [s2, s3] = [serverId(2), serverId(3)]
+    const sent = [
+      message(0, 10_000),
+      message(1, 10_000, { to: s3 }),
+      message(2, 10_000, { from: s3, to: s2 }),
+    ]
+    index.update(records(sent), () => undefined)
+    const lines = listMessageLines(index, layout, { start: 0, microsPerPixel: 100, width: 200 }, s3)
+    expect(lines.map(({ record }) => record.serial)).toEqual([1, 2])
+    const pickAtS2 = (server: ServerId) =>
+      findMessageLineAt(index, layout, 10_000, serverLaneY(layout, 2), 100, server)
+    expect([pickAtS2(serverId(1)), pickAtS2(s3), pickAtS2(serverId(4))]).toEqual([0, 2, -1])
   })
 })
 

@@ -1,4 +1,4 @@
-import { isServer } from '#core/base/ids.ts'
+import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
@@ -61,11 +61,16 @@ export function getCandidateIdFromMessageRecord({ kind, tone, from, to }: Messag
   return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
 }
 
-/** Lists the message lines that are visible in a viewport. */
+/** Whether a message is drawn while the timeline is narrowed to `server`. With `null`, every message is. */
+export const passesServerFilter = ({ from, to }: MessageRecord, server: ServerId | null): boolean =>
+  server === null || from === server || to === server
+
+/** Lists the message lines that are visible in a viewport, optionally only those from or to one server. */
 export function listMessageLines(
   messages: MessageIntervalIndex,
   layout: TimelineLayout,
   view: TimelineViewport,
+  server: ServerId | null = null,
 ): PlacedMessageLine[] {
   const { start, microsPerPixel, width } = view
   const lines: PlacedMessageLine[] = []
@@ -74,7 +79,7 @@ export function listMessageLines(
     start + (width + MARGIN_PX) * microsPerPixel,
     (record) => {
       if (record.routine && microsPerPixel > MAX_HEARTBEAT_MICROS_PER_PIXEL) return
-      lines.push(placeMessageLine(record, layout, view))
+      if (passesServerFilter(record, server)) lines.push(placeMessageLine(record, layout, view))
     },
   )
   return lines
