@@ -49,6 +49,50 @@ for (const [servers, height] of [
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height)
   })
 
+test('with the timeline at 1366×650, entries keep their commands and all variables stay in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openApp(page, await busyCluster(5))
+  await openDebugger(page)
+  await openTimeline(page)
+  await expect(logGrid(page).locator('.logs-cell text').filter({ hasText: '←' }).first()).toBeVisible()
+  const variables = page.getByRole('tabpanel', { name: 'Variables' }).getByRole('row', { name: /^S5/ })
+  await expect(variables).toBeInViewport({ ratio: 0.99 })
+})
+
+for (const [width, height] of [
+  [390, 844],
+  [844, 390],
+] as const)
+  test(`at ${width}×${height}, the cluster and the playback bar stay in view beside the debugger`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height })
+    await openApp(page, await busyCluster(5))
+    await openDebugger(page)
+    for (const section of [sidePanel(page), page.getByRole('region', { name: 'Logs' })]) {
+      await section.scrollIntoViewIfNeeded()
+      for (const part of [...allServers(page, 5), playbackControls(page), section])
+        await expect(part).toBeInViewport({ ratio: 0.99 })
+    }
+  })
+
+test('a long caption is not cut off beside the debugger', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openApp(page, await busyCluster(3))
+  await openDebugger(page)
+  const hiddenPx = await page.locator('.live-caption-text').evaluate((caption) => {
+    // As much as fits without the debugger.
+    caption.replaceChildren(
+      Object.assign(document.createElement('p'), { textContent: 'S3 cannot hear S1. '.repeat(14) }),
+      document.createElement('p'),
+    )
+    return caption.scrollHeight - caption.clientHeight
+  })
+  expect(hiddenPx).toBe(0)
+})
+
 test('every entry of Figure 7 is visible on a laptop', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await openPaused(page, libraryScenarioWithoutTour('figure-7'), 1)

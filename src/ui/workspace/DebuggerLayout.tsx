@@ -1,9 +1,11 @@
 // The entry point of the debugger's code, which the workbench downloads when the debugger is first opened.
 
-import { useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { setDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { scrollToRequestedPanel } from '../cluster/panels/show-panel.ts'
+import { smoothScrollIntoView } from '../components/dom.ts'
+import { useMediaQuery } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { SidePanel, type SidePanelTabs } from './SidePanel.tsx'
 import { type PaneDefinition, SplitPane } from './SplitPane.tsx'
@@ -46,6 +48,8 @@ interface Props {
 export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
   const run = useRun()
   const { stage, logs, actions, caption, playback, timeline } = parts
+  // A short window has no room for the logs, the variables and the timeline above each other.
+  const hasVariablesAside = useMediaQuery('(max-height: 820px)') && Boolean(timeline)
   const center = (
     <div className="workbench-center">
       <SplitPane
@@ -61,7 +65,7 @@ export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
         <div className="state-pane">
           {logs}
           {actions}
-          <StateTabs />
+          {!hasVariablesAside && <StateTabs />}
         </div>
       </SplitPane>
       {caption}
@@ -79,18 +83,41 @@ export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
         </SplitPane>
       }
     >
-      <SidePanel tabs={sideTabs} />
+      <div className="side-pane">
+        <SidePanel tabs={sideTabs} />
+        {hasVariablesAside && logs && <StateTabs />}
+      </div>
     </SplitPane>
   )
 }
 
-/** The debugger on a small screen, where it follows the first screen in one column. */
-export function DebuggerSections({ sideTabs = SIMULATION_TABS }: Pick<Props, 'sideTabs'>) {
+/** The layout of a small screen with the debugger open. The ring and the playback bar stay while the rest scrolls. */
+export function DebuggerColumn({
+  parts,
+  sideTabs = SIMULATION_TABS,
+  note,
+}: Props & { readonly note: ReactNode }) {
+  const hasTimeline = Boolean(parts.timeline)
+  // Its button stays in view, so the timeline can open out of sight.
+  useEffect(() => {
+    if (hasTimeline) smoothScrollIntoView(document.querySelector('.workbench-timeline'), 'nearest')
+  }, [hasTimeline])
   useEffect(scrollToRequestedPanel, [])
   return (
-    <>
-      <StateTabs />
-      <SidePanel tabs={sideTabs} />
-    </>
+    <main className="debugger-column">
+      <div className="debugger-pinned">
+        {parts.stage}
+        {parts.playback}
+      </div>
+      <div className="debugger-sections">
+        {note}
+        {parts.logs}
+        {parts.actions}
+        {parts.caption}
+        {parts.timeline}
+        <StateTabs />
+        <SidePanel tabs={sideTabs} />
+      </div>
+    </main>
   )
 }

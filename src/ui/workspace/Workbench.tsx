@@ -46,7 +46,7 @@ interface Props {
   readonly sideTabs?: SidePanelTabs
   /** A dismissible prompt, shown beside the caption or, on a small screen, below the playback bar. */
   readonly prompt?: ReactNode
-  /** Replaces the default layout, except while something on a large screen needs the side of the window. */
+  /** Replaces the default layout, except with the debugger, or while something needs the side of a large screen. */
   readonly layout?: WorkbenchLayout | undefined
 }
 
@@ -67,7 +67,7 @@ export function Workbench(props: Props) {
   const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
   const hasSideDialog = useUiState(({ dialog }) => isSideDialog(dialog))
   const hasCauses = useStore(getCauseListStore(run), ({ list }) => list !== null)
-  const layout = isSmallScreen || !(hasDebugger || hasSideDialog || hasCauses) ? props.layout : undefined
+  const layout = hasDebugger || (!isSmallScreen && (hasSideDialog || hasCauses)) ? undefined : props.layout
   const { hasLogs, hasTimeline } = useOpenPanes(hasDebugger, layout?.bindings)
   const { debuggerModule, isRestoring } = useDebuggerModule(hasDebugger)
   const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
@@ -104,14 +104,15 @@ export function Workbench(props: Props) {
       >
         {header}
         {!isSmallScreen && <div>{props.note}</div>}
-        {isSmallScreen ? (
+        {isSmallScreen && debuggerModule ? (
+          <debuggerModule.DebuggerColumn parts={parts} sideTabs={sideTabs} note={props.note} />
+        ) : isSmallScreen ? (
           <main className="workbench-column">
             <div className="workbench-above-fold">
               {props.note}
               {layout ? layout.render(parts) : <FirstScreen parts={parts} prompt={prompt} />}
             </div>
             {parts.timeline}
-            {debuggerModule && <debuggerModule.DebuggerSections sideTabs={sideTabs} />}
           </main>
         ) : (
           <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
