@@ -12,8 +12,14 @@ import { findCaptionFact } from '../caption/caption-subject.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import { getOutcomeSubject, getStepSubject, NO_SUBJECT, type Subject, toSubject } from './subject.ts'
 
-/** Holds the server whose name the user is pointing at in a step's text. It replaces any other subject. */
+/** Holds the server whose name the user is pointing at in a step's text. */
 export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
+
+/** Returns that server as a subject, or `null`. Only the ring follows it, since the rows of the logs would move. */
+export function usePointedSubject(): Subject | null {
+  const { server } = useStore(pointedServerStore)
+  return useMemo(() => (server === null ? null : toSubject(highlightServers(server))), [server])
+}
 
 /**
  * Returns what the picture of the current run is about: the subject of the current tour step, or else the event at
@@ -31,9 +37,7 @@ export function useSubject(): Subject {
     return found?.event === frame.events - 1 ? found : null
   })
   const deciding = useDecidingRule()
-  const { server } = useStore(pointedServerStore)
   return useMemo(() => {
-    if (server !== null) return toSubject(highlightServers(server))
     if (isAtStep && step !== undefined) {
       if (phase === 'ready') return getStepSubject(step, evidence)
       return phase === 'reached' || phase === 'shown' ? getOutcomeSubject(step) : NO_SUBJECT
@@ -42,7 +46,7 @@ export function useSubject(): Subject {
       ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
       ...(deciding === null ? [] : listRuleEntries(deciding)),
     ])
-  }, [server, isAtStep, step, evidence, phase, record, deciding])
+  }, [isAtStep, step, evidence, phase, record, deciding])
 }
 
 /** Whether playback has come to rest at a tour step, or in an attempt at its goal. */

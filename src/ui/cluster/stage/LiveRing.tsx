@@ -18,7 +18,7 @@ import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
 import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
-import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
+import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
@@ -49,7 +49,8 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const moment = usePlaybackMoment()
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
-  const ownSubject = useSubject()
+  const runSubject = useSubject()
+  const ownSubject = usePointedSubject() ?? runSubject
   // Side-by-side stages have no caption, so nothing is highlighted.
   const subject = sideBySide === null ? ownSubject : NO_SUBJECT
   const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)

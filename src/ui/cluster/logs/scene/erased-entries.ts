@@ -60,9 +60,7 @@ function buildConflictOutline(
   const cells = [erased, placeArrival(layout, server, record).band].map((band) =>
     cellBox(layout, band, fact.first),
   )
-  const fade =
-    timing.evidenceOpacityOf(record, REPAIR_LIFETIME_MS, { server, index: fact.first }) *
-    columnOpacity(columns, fact.first)
+  const fade = timing.opacityOf(record, REPAIR_LIFETIME_MS) * columnOpacity(columns, fact.first)
   return [{ kind: 'rect', style: 'mismatch', box: outlineOf(layout, ...cells), opacity: opacity * fade }]
 }
 

@@ -20,8 +20,8 @@ import {
 } from './shapes.ts'
 
 const TITLE_EM = 1.1
-/** The legend's font size in ems, and in its own ems the size of a marker and the gaps after a symbol and a label. */
-const LEGEND = { fontSize: 0.9, marker: 0.6, symbolGap: 0.2, labelGap: 0.7 } as const
+/** In ems: the legend's greatest font size, the pane that it needs, a marker, and the gaps after a symbol and a label. */
+const LEGEND = { maxFontSize: 0.9, paneWidth: 40, marker: 0.6, symbolGap: 0.2, labelGap: 0.7 } as const
 /** The least space between two indexes. */
 const INDEX_GAP_EM = 0.2
 
@@ -85,25 +85,34 @@ function buildHeadings(layout: LogsLayout): TextShape[] {
   return [...logHeading, ...place(names, machines.x, machines.width)]
 }
 
-/** A label of the legend, and how to build its symbol around a point, if it has one. */
-type LegendItem = readonly [label: string, buildSymbol?: (center: Point) => Shape]
+/** A label of the legend, and how to build its symbol around a point. */
+type LegendItem = readonly [label: string, buildSymbol: (center: Point) => Shape]
 
 function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: Point): Shape[] {
   const { frame, columns, options } = layout
   if (omits(options, 'commitment') || frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
-  const size = Math.max(layout.minFontSize, LEGEND.fontSize * layout.fontSize)
+  const size = clamp(
+    options.width / LEGEND.paneWidth,
+    layout.minFontSize,
+    LEGEND.maxFontSize * layout.fontSize,
+  )
   let x = left
+  const style = { fontSize: size, style: 'note' } as const
   const placeItem = ([text, buildSymbol]: LegendItem): Shape[] => {
-    const symbol = buildSymbol === undefined ? [] : [buildSymbol({ x: x + size / 2, y })]
-    x += buildSymbol === undefined ? LEGEND.labelGap * size : size + LEGEND.symbolGap * size
-    const label = textShape(text, { x, y, align: 'left' }, { fontSize: size, style: 'note' })
+    const symbol = buildSymbol({ x: x + size / 2, y })
+    const label = textShape(text, { x: x + size + LEGEND.symbolGap * size, y, align: 'left' }, style)
     x = rightOf(label.box) + LEGEND.labelGap * size
-    return [...symbol, label]
+    return [symbol, label]
   }
-  return listLegendGroups(layout, rows, size).flatMap((group) => {
+  const end = options.width - columns.margin / 2
+  const items = listLegendGroups(layout, rows, size).flatMap((group) => {
     const shapes = group.flatMap(placeItem)
-    return x <= options.width - columns.margin / 2 ? shapes : []
+    return x <= end ? shapes : []
   })
+  const notes = hasNumbers(options) ? [t('number and color: term'), t('number: term')] : []
+  const anchor = { x: x + LEGEND.labelGap * size, y, align: 'left' } as const
+  const note = notes.map((text) => textShape(text, anchor, style)).find(({ box }) => rightOf(box) <= end)
+  return note === undefined ? items : [...items, note]
 }
 
 /** Lists the legend's items, the most important first. Half a group would mislead, so it is shown whole or not at all. */
@@ -132,6 +141,5 @@ function listLegendGroups(layout: LogsLayout, rows: readonly LogRow[], size: num
   ])
   if (rows.some(({ cells }) => cells.some(({ isWritten }) => !isWritten)))
     groups.push([[t('not on disk yet'), swatch('unwritten')]])
-  if (hasNumbers(layout.options)) groups.push([[t('number and color: term')]])
   return groups
 }
