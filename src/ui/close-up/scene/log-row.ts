@@ -6,6 +6,7 @@ import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLog } from '../../cluster/logs/describe-log.ts'
 import type { Band } from '../../cluster/logs/scene/layout.ts'
+import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
 import {
   centerOf,
   entryShape,
@@ -17,7 +18,6 @@ import {
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
-import { getLastIndexOnDisk } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
 import { type CloseUpScene, MARGIN_EM, rectShape } from './scene.ts'
 
@@ -76,7 +76,7 @@ export function buildLog(
   band: Band,
   { targets, hasLabels = true }: { targets: readonly HighlightTarget[]; hasLabels?: boolean },
 ): Shape[] {
-  const { id, snapshot, commitIndex } = server
+  const { id, snapshot } = server
   const shapes: Shape[] = []
   if (snapshot !== null && snapshot.lastCompactedIndex >= grid.first) {
     const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
@@ -87,8 +87,7 @@ export function buildLog(
     const { index } = entry
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
-    const look =
-      index > getLastIndexOnDisk(server) ? 'unwritten' : index <= commitIndex ? 'committed' : 'stored'
+    const look = getEntryLook(server, index)
     shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 2.5)))

@@ -53,8 +53,6 @@ export interface StaticLogsOptions {
   readonly maxHeight?: number | undefined
   /** The default is 12. */
   readonly minFontSize?: number | undefined
-  /** Sizes the cells as if there were at least this many columns. */
-  readonly minColumns?: number | undefined
   /** The smallest width and height of a cell. The default is a little more than WCAG 2.2 asks of a target. */
   readonly minCellSize?: number | undefined
 }
@@ -101,7 +99,7 @@ export function buildStaticLogsScene(
   logs: readonly StaticLog[],
   options: StaticLogsOptions,
 ): StaticLogsScene {
-  const { width, maxHeight = Infinity, minFontSize = 12, minColumns = 1, minCellSize = 28 } = options
+  const { width, maxHeight = Infinity, minFontSize = 12, minCellSize = 28 } = options
   const fontSize = clamp(width / WIDTH_EM, minFontSize + 2, MAX_FONT_SIZE_PX)
   const nameFontSize = NAME_EM.fontSize * fontSize
   const noteFontSize = Math.max(minFontSize, 0.75 * fontSize)
@@ -123,7 +121,7 @@ export function buildStaticLogsScene(
   const gap = CELL_GAP_EM * fontSize
   const texts = [`${indexes.at(-1) ?? ''}`, ...entries.flatMap(({ term, label = '' }) => [`${term}?`, label])]
   const minWidth = Math.max(minCellSize, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
-  const pitch = choosePitch(width - left - MARGIN_PX + gap, Math.max(minColumns, indexes.length), {
+  const pitch = choosePitch(width - left - MARGIN_PX + gap, indexes.length, {
     min: minWidth + gap,
     max: (hasLabels ? MAX_CELL_PX.labeledWidth : MAX_CELL_PX.width) * scale + gap,
   })

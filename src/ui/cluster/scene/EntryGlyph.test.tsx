@@ -33,3 +33,12 @@ test.for(SIZES)(
     }
   },
 )
+
+test('a term that is too long for its cell leaves an ellipsis', () => {
+  const { container } = render(
+    <svg aria-hidden="true">
+      <EntryGlyph look="stored" term={12345} label="" minFontSize={10} width={21} height={21} />
+    </svg>,
+  )
+  expect(container.textContent).toBe('…')
+})

@@ -101,17 +101,12 @@ function EntryText(props: Props) {
   )
 }
 
-function CenteredText({
-  text,
-  width,
-  height,
-  minFontSize,
-  margin = 2,
-}: Props & { readonly text: string; readonly margin?: number }) {
-  const size = Math.min(
-    Math.max(minFontSize, 0.42 * height),
-    (width - 2 * margin) / estimateLabelWidth(text, 1),
-  )
+/** Draws one line of text in the middle of an entry, or an ellipsis if it is too wide to be read. */
+function CenteredText(props: Props & { readonly text: string; readonly margin?: number }) {
+  const { width, height, minFontSize, margin = 2 } = props
+  const fittingSize = (text: string) => (width - 2 * margin) / estimateLabelWidth(text, 1)
+  const text = fittingSize(props.text) >= minFontSize ? props.text : '…'
+  const size = Math.min(Math.max(minFontSize, 0.42 * height), fittingSize(text))
   if (size < minFontSize || 0.9 * size > height) return null
   return (
     <text className="entry-only" x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>

@@ -112,7 +112,6 @@ function buildCell(
   const { index } = entry
   const status = getStatus(server, index)
   const isWritten = index <= getLastIndexOnDisk(server)
-  const look = !isWritten ? 'unwritten' : status === 'committed' ? 'committed' : 'stored'
   const addition = changes.find(
     ({ fact }) =>
       (fact.kind === 'EntriesAppended' && index >= fact.first) ||
@@ -123,7 +122,7 @@ function buildCell(
     entry,
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
-    look,
+    look: getEntryLook(server, index),
     previous: findPreviousLook(layout, index, changes),
     status,
     isWritten,
@@ -132,6 +131,12 @@ function buildCell(
     hasTerm: hasNumbers(layout.options),
     outline: findOutline(layout, server.id, (other) => other === index),
   }
+}
+
+/** Returns how an entry of a server's log is drawn: hollow until it is on disk, and solid once known to be committed. */
+export function getEntryLook(server: ServerViewModel, index: number): EntryLook {
+  if (index > getLastIndexOnDisk(server)) return 'unwritten'
+  return index <= server.commitIndex ? 'committed' : 'stored'
 }
 
 function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewModel, index: number) {
