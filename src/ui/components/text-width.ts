@@ -10,6 +10,3 @@ export function estimateTextWidthEm(text: string, letterWidthEm: number): number
   const fullWidth = characters.filter((character) => FULL_WIDTH.test(character)).length
   return fullWidth + letterWidthEm * (characters.length - fullWidth)
 }
-
-/** Returns the width of `text` in columns, where a Latin letter takes one and a Chinese character takes two. */
-export const countTextColumns = (text: string): number => 2 * estimateTextWidthEm(text, 0.5)
