@@ -189,7 +189,9 @@ function chooseOffset({ repairs, options, timing }: Inputs, head: number, visibl
   let offset = head
   for (const { focus, index } of repairs) offset -= focus * (head - clamp(index - context, 0, head))
   const indexes = timing.subject.entries.map(({ index }) => index)
-  if (indexes.length === 0) return offset
+  // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.
+  const isPartlyShown = indexes.some((index) => index > offset && index <= offset + visible)
+  if (indexes.length === 0 || (isPartlyShown && !timing.subject.isExclusive)) return offset
   // If they do not all fit, the first ones are shown.
   return Math.min(Math.max(offset, Math.max(...indexes) - Math.ceil(visible)), Math.min(...indexes) - 1)
 }

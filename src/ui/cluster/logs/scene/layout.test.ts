@@ -81,27 +81,37 @@ describe('between two frames, no entry jumps or vanishes', () => {
     'long-absent',
     'long-absent-snapshot',
   ]
-  test.for(splitByTestSize(ids, ids.length).map(libraryRun))('$name', { tags: 'sized' }, (run) => {
-    const problems: string[] = []
-    let before: ReturnType<typeof locateEntries> = new Map()
-    for (const moment of playRun(run, 25)) {
-      const scene = buildRunScene(run, moment)
-      const after = locateEntries(scene)
-      for (const [name, { box, index, server, opacity }] of before) {
-        const next = after.get(name)?.box
-        const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
-        const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
-        if (
-          next === undefined
-            ? opacity > 0.2 && !isCompacted && !isAtEdge
-            : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
-        )
-          problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.events}`)
+  const cases = [
+    ...ids.map((name) => ({ name, plan: 'no plan', options: {} })),
+    { name: 'minority-leader', plan: 'a plan that it outgrows', options: { plannedLength: 1 } },
+    { name: 'long-absent', plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
+  ]
+  test.for(splitByTestSize(cases, cases.length))(
+    '$name with $plan',
+    { tags: 'sized' },
+    ({ name: id, options }) => {
+      const run = libraryRun(id)
+      const problems: string[] = []
+      let before: ReturnType<typeof locateEntries> = new Map()
+      for (const moment of playRun(run, 25)) {
+        const scene = buildRunScene(run, moment, options)
+        const after = locateEntries(scene)
+        for (const [name, { box, index, server, opacity }] of before) {
+          const next = after.get(name)?.box
+          const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
+          const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
+          if (
+            next === undefined
+              ? opacity > 0.2 && !isCompacted && !isAtEdge
+              : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
+          )
+            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.events}`)
+        }
+        before = after
       }
-      before = after
-    }
-    expect(problems.slice(0, 5)).toEqual([])
-  })
+      expect(problems.slice(0, 5)).toEqual([])
+    },
+  )
 })
 
 /** Finds each server's entries, whether they are in its log or have been erased from it. */
