@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { type Assignment, decodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { getAssignmentVariant } from '#features/homework/data/variant.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
@@ -53,16 +53,16 @@ async function answerLesson(page: Page, link: string, isCorrect: boolean): Promi
 async function answerPractice(page: Page, link: string, student: string, verdicts: readonly boolean[]) {
   const assignment = (await decodeAssignmentLink(link.split('/').at(-1) ?? '')) as Assignment
   await button(page, PRACTICE_KIND_LABELS.vote)
-    .filter({ hasText: /^Practice/ })
+    .filter({ hasText: /^Exercise/ })
     .click()
   for (const [i, { kind, seed }] of getAssignmentVariant(assignment, student).practice.entries()) {
     const isGranted = generatePracticeQuestion(kind, seed).solution[0] === 1
-    if (i > 0) await button(page, 'Next question').click()
-    await expect(page.getByText(`Question ${i + 1} of 2`)).toBeVisible()
-    await button(page, isGranted === verdicts[i] ? 'Grant the vote' : 'Refuse').click()
+    if (i > 0) await button(page, 'Next exercise').click()
+    await expect(page.getByText(`${i + 1} / 2`)).toBeVisible()
+    await button(page, isGranted === verdicts[i] ? 'Grant the vote' : 'Refuse the vote').click()
     await button(page, 'Check answer').click()
   }
-  await button(page, 'Back to the assignment').click()
+  await button(page, 'Back to the assignment').last().click()
 }
 
 async function solveChallenge(page: Page): Promise<void> {

@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test'
+import { getFirstErasedIndex } from '#analysis/decisions/answers.ts'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
-import type { AppendQuestion } from '#analysis/practice/question.ts'
-import { explainPracticeSolution } from '#content/practice/question-text.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { clickLastTourStep, expectPaused, openApp, reloadApp, tourBar } from '../support/app.ts'
+import { explainDecision } from '#content/decisions/explanation.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { openApp, reloadApp } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
-const button = (page: Page, name: string) => page.getByRole('main').getByRole('button', { name, exact: true })
-const verdict = (page: Page) => page.getByRole('heading', { level: 3 })
+const button = (page: Page, name: string) => page.getByRole('main').getByRole('button', { name })
+const step = (page: Page) => page.getByRole('region', { name: 'Current step' })
 
 function findSeed(kind: PracticeKind, situation: string): number {
   let seed = 0
@@ -16,47 +16,39 @@ function findSeed(kind: PracticeKind, situation: string): number {
   return seed
 }
 
-test('a wrong answer is explained, can be watched, and is still there afterward', async ({ page }) => {
+test('a wrong answer is explained, and is still there after a visit to the simulator', async ({ page }) => {
   const seed = findSeed('vote', 'longerButOlder')
-  const { outcome } = explainPracticeSolution(generatePracticeQuestion('vote', seed))
+  const { decision } = generatePracticeQuestion('vote', seed)
   await openApp(page, `#/learn/practice/vote/${seed}`)
   await button(page, 'Grant the vote').press('Enter')
   await button(page, 'Check answer').press('Enter')
-  await expect(verdict(page)).toHaveText('Not quite')
-  await expect(verdict(page)).toBeFocused()
-  await expect(page.getByRole('main')).toContainText(sourceText('practiceVoteRule'))
+  await expect(step(page)).toContainText('Incorrect.')
+  await expect(step(page)).toContainText(decision ? explainDecision(decision) : 'a decision')
+  await expect(page.getByRole('region', { name: 'Your decision' })).toContainText('last term')
   await expectNoAxeViolations(page, 'an answered practice question')
 
-  await button(page, 'Watch it').click()
-  await expect(tourBar(page)).toContainText(sourcePattern('voteRequestArriving'))
-  await expectPaused(page)
-  await expect(tourBar(page)).not.toContainText(outcome)
-  await clickLastTourStep(page)
-  await expect(tourBar(page)).toContainText(outcome)
-  await page.getByText('Back to the question').click()
-  await expect(verdict(page)).toHaveText('Not quite')
+  await page.getByRole('button', { name: 'Open in simulator' }).click()
+  await page.getByText('Back to the exercise').click()
+  await expect(step(page)).toContainText('Incorrect.')
   await expect(page.getByText('0 of 1 correct')).toBeVisible()
 
-  await button(page, 'Next question').press('Enter')
-  await expect(page.getByRole('heading', { level: 2 })).toBeFocused()
-  await expect(verdict(page)).toHaveCount(0)
+  await button(page, 'Next exercise').press('Enter')
   await expect(page).not.toHaveURL(new RegExp(`/vote/${seed}$`))
+  await expect(button(page, 'Show answer')).toBeVisible()
 })
 
-test('a log is edited on a phone, and reloads lose neither the draft nor the score', async ({ page }) => {
+test('entries are erased on a phone, and a reload loses neither the answer nor the score', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 })
   const seed = findSeed('append', 'conflict')
-  const { cluster, follower, request } = generatePracticeQuestion('append', seed) as AppendQuestion
+  const [answer = 0] = generatePracticeQuestion('append', seed).solution
   await openApp(page, `#/learn/practice/append/${seed}`)
-  await button(page, 'Success').click()
-  for (const _ of cluster[follower - 1]?.log.slice(request.prevLogIndex) ?? [])
-    await button(page, 'Delete last entry').click()
-  await reloadApp(page)
-  for (const term of request.entries) await button(page, `Append term ${term}`).click()
+  await button(page, `index ${getFirstErasedIndex(answer)},`).click()
   await expectNoAxeViolations(page, 'an open practice question')
   await button(page, 'Check answer').click()
   await reloadApp(page)
-  await expect(verdict(page)).toHaveText('Correct')
+  await expect(step(page)).toContainText(sourceText('answerCorrect'))
   await expect(page.getByText('1 of 1 correct')).toBeVisible()
-  expect(await page.locator('.learn').evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0)
+  expect(await page.locator('.decision').evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0)
 })

@@ -15,6 +15,7 @@ import {
   listLessonSteps,
   toShownText,
 } from '#content/lessons/testing/lesson-text.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
 import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
@@ -262,21 +263,21 @@ describe('exercises', () => {
     await expectText(() => screen.getByRole('link', { name: /^Elect S4/ }), 'Solved')
   })
 
-  test('the palette opens Practice, where each topic puts its question in the URL', {
+  test('the palette opens the exercises, where each topic puts its question in the URL', {
     tags: 'slow',
   }, async () => {
     await renderApp('#/lectures')
-    await runCommand('Practice')
-    await waitFor(() => expect(location.hash).toMatch(/^#\/learn\/practice\/mix\/\d+$/))
-    for (const [i, kind] of PRACTICE_KINDS.entries()) {
-      const topics = within(screen.getByRole('group', { name: 'Topic' })).getAllByRole('button')
-      await click(topics[i + 1] ?? expect.unreachable())
-      expect(location.hash).toMatch(new RegExp(`^#/learn/practice/${kind}/\\d+$`))
+    await runCommand('Exercises')
+    for (const kind of PRACTICE_KINDS) {
+      await clickLink(new RegExp(`^${PRACTICE_KIND_LABELS[kind]}`))
+      await waitFor(() => expect(location.hash).toMatch(new RegExp(`^#/learn/practice/${kind}/\\d+$`)))
+      await clickButton('All exercises')
     }
     await renderApp('#/learn/practice/winners/1')
-    for (const id of generatePracticeQuestion('winners', 1).solution) await clickButton(`S${id}`)
-    await clickButton('Check answer')
-    expect(screen.getByRole('heading', { level: 3 }).textContent.trim()).toBe('Correct')
+    for (const id of generatePracticeQuestion('winners', 1).solution) await clickButton(`S${id}`, step())
+    await clickButton('Check answer', step())
+    await expectText(step, sourceText('answerCorrect'))
+    await screen.findByText('1 of 1 correct')
   })
 
   test('an assigned lesson cannot be presented or printed, which would show its solutions', async () => {

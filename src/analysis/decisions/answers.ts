@@ -8,6 +8,8 @@ export type DecisionAnswer = number
 export const VOTE_ANSWERS = { refuse: 0, grant: 1 } as const
 /** The answers to an AppendEntries that erase nothing. See also `acceptAndErase`. */
 export const APPEND_ANSWERS = { reject: 0, accept: 1 } as const
+/** A wrong answer to an AppendEntries that none of the others describes. Only converted answers have it. */
+export const OTHER_LOG_ANSWER = -1
 /** What a candidate or leader can do with a reply. */
 export const REPLY_ANSWERS = { ignore: 0, use: 1, stepDown: 2 } as const
 /** What a follower that installs a snapshot can do with the entries after it. */

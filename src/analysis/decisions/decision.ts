@@ -7,8 +7,14 @@ import { type BugId, type BugSettings, NO_BUGS, type ServerFact } from '#core/bu
 import { stepServerWithBugs } from '#core/bugs/step-with-bugs.ts'
 import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
 import { InvariantViolationError } from '#core/raft/model/effects.ts'
+import type { Log } from '#core/raft/model/log.ts'
 import type { Message, PeerMessage } from '#core/raft/model/messages.ts'
-import { type RuleEvaluation, type RuleId, toRuleEvaluation } from '#core/raft/model/rules.ts'
+import {
+  type RuleEvaluation,
+  type RuleId,
+  type RuleValues,
+  toRuleEvaluation,
+} from '#core/raft/model/rules.ts'
 import { copyServer, currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { RaftSettings } from '#core/raft/model/settings.ts'
 import type { DecisionKind } from '#core/scenario/tour-step.ts'
@@ -26,6 +32,8 @@ export interface Delivery {
   /** The receiver, before it handles the message. */
   readonly server: Server
   readonly message: PeerMessage
+  /** The sender's log, if it is known. It is only drawn, since the receiver cannot see it. */
+  readonly senderLog?: Log
   readonly settings: RaftSettings & BugSettings
   /** The time on the receiver's clock. */
   readonly now: Micros
@@ -35,6 +43,8 @@ export interface Delivery {
 export interface Decision extends Delivery {
   readonly kind: DecisionKind
   readonly answer: DecisionAnswer
+  /** The receiver, after it has handled the message. */
+  readonly after: Server
   /** The rules that the core evaluated, in order. */
   readonly evaluations: readonly RuleEvaluation[]
 }
@@ -47,7 +57,8 @@ export function decide(kind: DecisionKind, delivery: Delivery): Decision | null 
   const outcome = handleMessage(delivery, NO_BUGS)
   const { isPosed, readAnswer } = DECISIONS[kind]
   if (outcome === null || !isPosed(delivery, outcome)) return null
-  return { ...delivery, kind, answer: readAnswer(outcome), evaluations: outcome.evaluations }
+  const { after, evaluations } = outcome
+  return { ...delivery, kind, answer: readAnswer(outcome), after, evaluations }
 }
 
 /** Finds a rule whose breaking makes the core give a wrong answer to the same message, or returns `null`. */
@@ -73,6 +84,16 @@ export const findEvaluation = <Id extends RuleId>(
   id: Id,
 ): RuleEvaluation<Id> | undefined =>
   evaluations.find(({ rule }) => rule === id) as RuleEvaluation<Id> | undefined
+
+/**
+ * Returns the values of a rule that the core evaluates for every decision that gets this far.
+ * @throws Error if the core stopped at an earlier rule.
+ */
+export function getRuleValues<Id extends RuleId>(decision: Decision, rule: Id): RuleValues[Id] {
+  const evaluation = findEvaluation(decision, rule)
+  if (evaluation === undefined) throw new Error(`the core did not evaluate ${rule}`)
+  return evaluation.values
+}
 
 interface Outcome {
   readonly after: Server
@@ -112,7 +133,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       delivery.message.kind === 'AppendEntries'
         ? delivery.message.leaderCommit !== delivery.server.commitIndex &&
           findFirstErasedIndex(outcome) === undefined
-        : acknowledgesUncommittedEntries(delivery),
+        : acknowledgesNewEntries(delivery),
     readAnswer: ({ after }) => after.commitIndex,
     mistakes: [
       'commitOldTerms',
@@ -159,14 +180,17 @@ const findFirstErasedIndex = (outcome: Outcome) =>
 const isIgnored = ({ facts }: Outcome): boolean =>
   facts.some(({ kind }) => kind === 'VoteReplyIgnored' || kind === 'AppendReplyIgnored')
 
-/** Whether a voter reports new entries to a leader that needs one plain majority, and whose own copies count. */
-function acknowledgesUncommittedEntries({ server, message }: Delivery): boolean {
+/**
+ * Whether a voter reports new entries to a leader that has something left to commit, needs one plain majority, and
+ * whose own copies count.
+ */
+function acknowledgesNewEntries({ server, message }: Delivery): boolean {
   if (message.kind !== 'AppendEntriesReply' || !message.success || server.role !== 'leader') return false
   const { voters, next } = currentConfiguration(server)
-  const known = Math.max(server.commitIndex, findPeer(server, message.from)?.matchIndex ?? 0)
   return (
     message.term <= server.currentTerm &&
-    message.lastVouchedIndex > known &&
+    message.lastVouchedIndex > (findPeer(server, message.from)?.matchIndex ?? 0) &&
+    Math.max(server.log.length, message.lastVouchedIndex) > server.commitIndex &&
     server.durableIndex === server.log.length &&
     next === null &&
     voters.includes(server.id) &&

@@ -20,6 +20,8 @@ export interface DecisionQuery {
   readonly decision: DecisionKind
   /** The server that sends the message, or `null` for any. */
   readonly sender: ServerId | null
+  /** Where the decision is expected, if a question has already been built for it. */
+  readonly until?: DecisionQuestion['until']
 }
 
 /** A decision, and where it is in its run. */
@@ -64,7 +66,7 @@ export function findNextDecision(
       if (id !== query.server) return NO_REPORTER
       const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
       const decision = flight && decideOnArrival(world, flight, query)
-      if (decision) {
+      if (decision && (!confirmsOnlyCommittedEntries(decision) || world.now === query.until?.at)) {
         const before = chooseStop(flight, earliest, position())
         found = { ...decision, messageId: flight.name, before, until: position() }
       }
@@ -80,16 +82,26 @@ export function findNextDecision(
   return found
 }
 
-function decideOnArrival(world: World, { message }: InFlightMessage, query: DecisionQuery): Decision | null {
+/** Decides as the queried server would if the message arrived now. Returns `null` if it does not match the query. */
+export function decideOnArrival(
+  world: World,
+  { message }: InFlightMessage,
+  query: DecisionQuery,
+): Decision | null {
   if (!isServer(message.from) || message.from !== (query.sender ?? message.from)) return null
   const { server, clock } = world.hostOf(query.server) as Host
   return decide(query.decision, {
     server: copyServer(server),
     message: message as PeerMessage,
+    senderLog: copyServer((world.hostOf(message.from) as Host).server).log,
     settings: world.settings,
     now: simulationTimeToHostClock(clock, world.now),
   })
 }
+
+/** Such a reply can commit nothing, so an author who asks for the next commit decision does not mean it. */
+const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): boolean =>
+  kind === 'commit' && message.kind === 'AppendEntriesReply' && message.lastVouchedIndex <= server.commitIndex
 
 function chooseStop(
   { sentAt }: InFlightMessage,

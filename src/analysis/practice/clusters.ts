@@ -4,7 +4,7 @@ import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import { predictElectionsFromLogs } from '../logs/board.ts'
 import { runRandomRaftModel } from '../logs/random-model.ts'
-import { getPracticeServer, type PracticeCluster, type PracticeServer } from './question.ts'
+import { getPracticeServer, type PracticeCluster, type PracticeServer } from './cases.ts'
 
 /** A sequence of random choices that depends only on a seed and a stream number. */
 export class RandomChoices {

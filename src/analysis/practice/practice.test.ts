@@ -1,22 +1,18 @@
 import { describe, expect, test } from 'vitest'
+import { APPEND_ANSWERS, acceptAndErase } from '../decisions/answers.ts'
+import { type Decision, getRuleValues } from '../decisions/decision.ts'
 import { getLogEnd } from '../logs/board.ts'
 import {
   generatePracticeQuestion,
-  isPracticeAnswerCorrect,
   PRACTICE_GENERATOR_VERSION,
   PRACTICE_KINDS,
-  type PracticeAnswer,
   type PracticeKind,
   type PracticeQuestion,
 } from './practice.ts'
-import { getPracticeServer } from './question.ts'
-
-type QuestionOf<Kind> = Extract<PracticeQuestion, { kind: Kind }>
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed)
 const QUESTIONS = PRACTICE_KINDS.flatMap((kind) => SEEDS.map((seed) => generatePracticeQuestion(kind, seed)))
-const questionsOf = <Kind extends PracticeKind>(kind: Kind) =>
-  QUESTIONS.filter((question): question is QuestionOf<Kind> => question.kind === kind)
+const questionsOf = (kind: PracticeKind) => QUESTIONS.filter((question) => question.kind === kind)
 
 const summarizeQuestions = () =>
   PRACTICE_KINDS.flatMap((kind) =>
@@ -34,10 +30,10 @@ test('a seed yields the same question until PRACTICE_GENERATOR_VERSION changes',
       "vote 1 alreadyVoted: 11 11 11 11 113 → 0",
       "vote 2 shorterButNewer: 1122 113 11 → 1",
       "vote 4294967295 repeatedRequest: 11 1166 116 → 1",
-      "append 0 heartbeat: 11333 1133 1133 → 1,1,1,3,3,3",
-      "append 1 termMismatch: 13 1 124 1 13 → 0,1,3",
-      "append 2 staleDuplicate: 155 1 155 → 1,1,5,5",
-      "append 4294967295 staleDuplicate: 11344 1133 11 11333 11344 → 1,1,1,3,4,4",
+      "append 0 heartbeat: 11333 1133 1133 → 1",
+      "append 1 termMismatch: 13 1 124 1 13 → 0",
+      "append 2 staleDuplicate: 155 1 155 → 1",
+      "append 4294967295 staleDuplicate: 11344 1133 11 11333 11344 → 1",
       "commit 0 olderTerm: 1144445 114444 1144445 114444 114444 → 2",
       "commit 1 withOlderEntries: 1677 167 1677 1 16 → 3",
       "commit 2 wholeLog: 1334 133 1334 1334 133 → 4",
@@ -62,49 +58,48 @@ describe.each([
     expect(new Set(groups).size).toBe(groupCount)
     for (const group of new Set(groups))
       expect(groups.filter((other) => other === group).length).toBeGreaterThan(5)
-    expect(new Set(questionsOf(kind).map((question) => JSON.stringify(question))).size).toBeGreaterThan(280)
+    expect(
+      new Set(
+        questionsOf(kind).map((question) => JSON.stringify([question.setup, question.decision?.message])),
+      ).size,
+    ).toBeGreaterThan(280)
   })
 })
 
 describe('a blind strategy does little better than a guess', () => {
-  function scoreOf<Kind extends PracticeKind>(
-    kind: Kind,
-    guess: (question: QuestionOf<Kind>) => PracticeAnswer,
-  ) {
-    return (
-      questionsOf(kind).filter((question) => isPracticeAnswerCorrect(question, guess(question))).length /
-      SEEDS.length
-    )
-  }
+  const scoreOf = (kind: PracticeKind, guess: (question: PracticeQuestion) => readonly number[]) =>
+    questionsOf(kind).filter((question) => `${guess(question)}` === `${question.solution}`).length /
+    SEEDS.length
+  const scoreDecisions = (kind: PracticeKind, guess: (decision: Decision) => number) =>
+    scoreOf(kind, ({ decision }) => [guess(decision ?? expect.unreachable())])
 
   test('between granting and refusing a vote', () => {
-    const compare = (field: 'index' | 'term') => (question: QuestionOf<'vote'>) => {
-      const end = (role: 'candidate' | 'voter') =>
-        getLogEnd(getPracticeServer(question.cluster, question[role]).log)
-      return [Number(end('candidate')[field] >= end('voter')[field])]
-    }
+    const compare =
+      (field: 'index' | 'term') =>
+      ({ cluster, decision }: PracticeQuestion) => {
+        const end = (role: 'from' | 'to') => getLogEnd(cluster[(decision?.message[role] ?? 0) - 1]?.log ?? [])
+        return [Number(end('from')[field] >= end('to')[field])]
+      }
     for (const guess of [() => [0], () => [1], compare('index')])
       expect(scoreOf('vote', guess)).toBeLessThan(0.6)
     expect(scoreOf('vote', compare('term'))).toBeLessThan(0.7)
   })
 
   test('among rejecting, keeping and overwriting a log', () => {
-    const logOf = ({ cluster, follower }: QuestionOf<'append'>) => getPracticeServer(cluster, follower).log
-    expect(scoreOf('append', (question) => [0, ...logOf(question)])).toBeLessThan(0.42)
-    expect(scoreOf('append', (question) => [1, ...logOf(question)])).toBeLessThan(0.42)
-    const overwrite = (question: QuestionOf<'append'>) => [
-      1,
-      ...logOf(question).slice(0, question.request.prevLogIndex),
-      ...question.request.entries,
-    ]
-    expect(scoreOf('append', overwrite)).toBeLessThan(0.42)
+    expect(scoreDecisions('append', () => APPEND_ANSWERS.reject)).toBeLessThan(0.42)
+    // Four of the nine situations erase nothing, and one of those appends.
+    expect(scoreDecisions('append', () => APPEND_ANSWERS.accept)).toBeLessThan(0.5)
+    const overwrite = ({ server, message }: Decision) =>
+      message.kind === 'AppendEntries' && server.log.length > message.prevLogIndex
+        ? acceptAndErase(message.prevLogIndex + 1)
+        : APPEND_ANSWERS.accept
+    expect(scoreDecisions('append', overwrite)).toBeLessThan(0.42)
   })
 
   test('between the old commitIndex and the median matchIndex, one of which is always right', () => {
-    expect(scoreOf('commit', ({ commitIndex }) => [commitIndex])).toBeLessThan(0.62)
-    const median = ({ matchIndex }: QuestionOf<'commit'>) =>
-      matchIndex.toSorted((a, b) => a - b).slice(matchIndex.length >> 1, (matchIndex.length >> 1) + 1)
-    expect(scoreOf('commit', median)).toBeLessThan(0.62)
+    expect(scoreDecisions('commit', ({ server }) => server.commitIndex)).toBeLessThan(0.62)
+    const median = (decision: Decision) => getRuleValues(decision, 'leader.commit').index
+    expect(scoreDecisions('commit', median)).toBeLessThan(0.62)
   })
 
   const RULES: Readonly<Record<string, (value: number, all: readonly number[]) => boolean>> = {
@@ -141,31 +136,5 @@ describe('a blind strategy does little better than a guess', () => {
       }
     expect(scoreOf('winners', guess(Math.max, true))).toBeLessThan(0.3)
     expect(scoreOf('winners', guess(Math.min, false))).toBeLessThan(0.3)
-  })
-})
-
-describe('isPracticeAnswerCorrect', () => {
-  test.each(PRACTICE_KINDS)('accepts the solution of kind %s and rejects malformed answers', (kind) => {
-    const question = generatePracticeQuestion(kind, 1)
-    const { solution } = question
-    expect(isPracticeAnswerCorrect(question, [...solution])).toBe(true)
-    const malformed = [
-      null,
-      undefined,
-      1,
-      '1',
-      {},
-      [],
-      solution.map(String),
-      [...solution, 1],
-      solution.map(() => NaN),
-    ]
-    for (const answer of malformed) expect(isPracticeAnswerCorrect(question, answer)).toBe(false)
-  })
-
-  test('accepts winners in any order, but not one winner twice', () => {
-    const question = questionsOf('winners').find(({ solution }) => solution.length === 2) as PracticeQuestion
-    expect(isPracticeAnswerCorrect(question, question.solution.toReversed())).toBe(true)
-    expect(isPracticeAnswerCorrect(question, [question.solution[0], question.solution[0]])).toBe(false)
   })
 })

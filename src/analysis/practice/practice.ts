@@ -1,19 +1,14 @@
+import type { PracticeCase, PracticeCluster } from './cases.ts'
 import { generateCluster, RandomChoices } from './clusters.ts'
 import {
-  tryVoteQuestion,
-  tryWinnersQuestion,
+  listWinners,
+  tryVoteCase,
+  tryWinnersCase,
   VOTE_SITUATIONS,
   WINNERS_SITUATIONS,
-} from './election-questions.ts'
-import type { PracticeAnswer, PracticeCluster, PracticeQuestion } from './question.ts'
-import {
-  APPEND_SITUATIONS,
-  COMMIT_SITUATIONS,
-  tryAppendQuestion,
-  tryCommitQuestion,
-} from './replication-questions.ts'
-
-export type { PracticeAnswer, PracticeQuestion }
+} from './election-cases.ts'
+import { type PracticeReplay, replayPracticeCase } from './replay.ts'
+import { APPEND_SITUATIONS, COMMIT_SITUATIONS, tryAppendCase, tryCommitCase } from './replication-cases.ts'
 
 /** The kinds of practice question. URLs and result files contain these IDs, so never change them. */
 export const PRACTICE_KINDS = ['vote', 'append', 'commit', 'winners'] as const
@@ -27,6 +22,14 @@ export type PracticeKind = (typeof PRACTICE_KINDS)[number]
  */
 export const PRACTICE_GENERATOR_VERSION = 2
 
+/** A generated question: a "be the server" decision, or "who can win?". */
+export interface PracticeQuestion
+  extends PracticeReplay,
+    Pick<PracticeCase, 'kind' | 'situation' | 'cluster'> {
+  /** The right answer, in the form that lessons use: one `DecisionAnswer`, or the IDs of the servers that can win. */
+  readonly solution: readonly number[]
+}
+
 /** How many continuations of one random cluster are tried before the next cluster is generated. */
 const ATTEMPTS_PER_CLUSTER = 4
 
@@ -36,36 +39,38 @@ const ATTEMPTS_PER_CLUSTER = 4
  * @param seed An unsigned 32-bit integer.
  */
 export function generatePracticeQuestion(kind: PracticeKind, seed: number): PracticeQuestion {
+  const drawn = drawCase(kind, seed)
+  const { situation, cluster } = drawn
+  const replay = replayPracticeCase(drawn)
+  const solution = replay.decision === null ? listWinners(cluster) : [replay.decision.answer]
+  return { kind, situation, cluster, ...replay, solution }
+}
+
+function drawCase(kind: PracticeKind, seed: number): PracticeCase {
   const random = new RandomChoices(seed, PRACTICE_KINDS.indexOf(kind))
   // The situation and size are chosen first, so that rare situations are asked as often as common ones.
   const search = <Situation>(
     situations: readonly Situation[],
-    attempt: (random: RandomChoices, cluster: PracticeCluster, wanted: Situation) => PracticeQuestion | null,
-  ): PracticeQuestion => {
+    attempt: (random: RandomChoices, cluster: PracticeCluster, wanted: Situation) => PracticeCase | null,
+  ): PracticeCase => {
     const [situation, size] = [random.pick(situations), random.pick([3, 5])]
     for (;;) {
       const cluster = generateCluster(random, size)
       if (cluster.every(({ log }) => log.at(-1) === 1)) continue
       for (let i = 0; i < ATTEMPTS_PER_CLUSTER; i++) {
-        const question = attempt(random, cluster, situation)
-        if (question !== null) return question
+        const drawn = attempt(random, cluster, situation)
+        if (drawn !== null) return drawn
       }
     }
   }
   switch (kind) {
     case 'vote':
-      return search(VOTE_SITUATIONS, tryVoteQuestion)
+      return search(VOTE_SITUATIONS, tryVoteCase)
     case 'append':
-      return search(APPEND_SITUATIONS, tryAppendQuestion)
+      return search(APPEND_SITUATIONS, tryAppendCase)
     case 'commit':
-      return search(COMMIT_SITUATIONS, tryCommitQuestion)
+      return search(COMMIT_SITUATIONS, tryCommitCase)
     case 'winners':
-      return search(WINNERS_SITUATIONS, tryWinnersQuestion)
+      return search(WINNERS_SITUATIONS, tryWinnersCase)
   }
-}
-
-/** Whether `answer` solves the question. Accepts any value, such as one read from a file, and never throws. */
-export function isPracticeAnswerCorrect({ kind, solution }: PracticeQuestion, answer: unknown): boolean {
-  if (!Array.isArray(answer) || answer.length !== solution.length) return false
-  return solution.every((value, i) => (kind === 'winners' ? answer.includes(value) : answer[i] === value))
 }

@@ -1,26 +1,44 @@
+import { assert } from '#core/base/assert.ts'
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
+import type { DecisionKind, DecisionQuestion } from '#core/scenario/tour-step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { InitialServerState, MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
+import type { InitialServerState, SimulationConfig } from '#core/simulation/model/script.ts'
 import { buildInitialCommand } from '#core/simulation/model/script-builders.ts'
+import type { Decision } from '../decisions/decision.ts'
+import { decideOnArrival } from '../decisions/next-decision.ts'
 import { ScriptedCluster } from '../logs/scripted-cluster.ts'
-import { listServerIds, withServer } from './clusters.ts'
 import {
-  type AppendQuestion,
-  type CommitQuestion,
+  type AppendCase,
+  type CommitCase,
   getPracticeServer,
+  type PracticeCase,
   type PracticeCluster,
-  type VoteQuestion,
-} from './question.ts'
+  type VoteCase,
+} from './cases.ts'
+import { listServerIds, withServer } from './clusters.ts'
 
-/** A simulated run in which the event of a practice question happens. */
+/** A simulated run that leads up to a practice question. */
 export interface PracticeReplay {
   readonly setup: SimulationConfig
-  /** A time at which the cluster is as the question shows it, and the deciding messages are in flight. */
-  readonly before: Micros
-  /** The time at which the outcome is decided. */
-  readonly after: Micros
-  readonly messages: readonly MessageId[]
+  /** A time at which the cluster is as the case describes it, and the message in question is in flight. */
+  readonly at: Micros
+  /** What the core does with that message. It is `null` if the question is who can win. */
+  readonly decision: (Decision & Pick<DecisionQuestion, 'until'>) | null
+}
+
+/** Builds the run of a case, and lets the core decide. */
+export function replayPracticeCase(drawn: PracticeCase): PracticeReplay {
+  switch (drawn.kind) {
+    case 'vote':
+      return replayVoteCase(drawn)
+    case 'append':
+      return replayAppendCase(drawn)
+    case 'commit':
+      return replayCommitCase(drawn)
+    case 'winners':
+      return replayCrashes(drawn.cluster)
+  }
 }
 
 /** How long before a message's arrival a replay pauses. Every message takes 10 ms. */
@@ -51,15 +69,24 @@ function waitForMessage(
   return find() as InFlightMessage
 }
 
-const decidedBy = ({ setup }: ScriptedCluster, { arrivesAt, name }: InFlightMessage): PracticeReplay => ({
-  setup,
-  before: micros(arrivesAt - PAUSE_MICROS),
-  after: arrivesAt,
-  messages: [name],
-})
+/** Runs until a message has arrived, and returns the decision that it called for. */
+function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKind): PracticeReplay {
+  const { world, setup } = run
+  const { arrivesAt, message } = flight
+  run.runUntil(() => world.nextAt() === arrivesAt)
+  const decision = decideOnArrival(world, flight, {
+    server: message.to as ServerId,
+    decision: kind,
+    sender: null,
+  })
+  assert(decision !== null, 'the message of a practice question calls for a decision')
+  run.runUntil(() => !world.network.inFlight.all().some(({ serial }) => serial === flight.serial))
+  const until = { at: arrivesAt, skip: world.eventsNow }
+  return { setup, at: micros(arrivesAt - PAUSE_MICROS), decision: { ...decision, until } }
+}
 
 /** Builds a run in which the question's voter receives the RequestVote. */
-export function replayVoteQuestion({ cluster, candidate, voter, situation }: VoteQuestion): PracticeReplay {
+function replayVoteCase({ cluster, candidate, voter, situation }: VoteCase): PracticeReplay {
   const isRepeated = situation === 'repeatedRequest'
   const currentTerm = term(getPracticeServer(cluster, candidate).currentTerm - 1)
   let start = withServer(cluster, candidate, { currentTerm })
@@ -71,35 +98,30 @@ export function replayVoteQuestion({ cluster, candidate, voter, situation }: Vot
     run.intervene({ kind: 'Drop', message: waitForMessage(run, voter, candidate).name })
     run.intervene({ kind: 'Retry', server: candidate, peer: voter })
   }
-  return decidedBy(run, waitForMessage(run, candidate, voter))
+  return deliver(run, waitForMessage(run, candidate, voter), 'vote')
 }
 
 /** Builds a run in which the leader probes backward until it sends the question's request. */
-export function replayAppendQuestion(question: AppendQuestion): PracticeReplay {
-  const { start, leader, follower, request, situation } = question
-  const maxEntries = Math.max(1, request.entries.length)
+function replayAppendCase(question: AppendCase): PracticeReplay {
+  const { start, leader, follower, prevLogIndex, entryCount, situation } = question
+  const maxEntries = Math.max(1, entryCount)
   const run = new ScriptedCluster(start.length, { initial: toInitialState(start), backUp: 'one', maxEntries })
   run.connectNow([leader, follower])
   const isAsked = (message: Message) =>
-    message.kind === 'AppendEntries' && message.prevLogIndex === request.prevLogIndex
+    message.kind === 'AppendEntries' && message.prevLogIndex === prevLogIndex
   const { name } = waitForMessage(run, leader, follower, isAsked)
   if (situation === 'olderTerm') run.intervene({ kind: 'TimeOut', server: follower })
   if (situation === 'staleDuplicate') {
-    const requests = Math.ceil((run.server(leader).log.length - request.prevLogIndex) / maxEntries)
+    const requests = Math.ceil((run.server(leader).log.length - prevLogIndex) / maxEntries)
     run.intervene({ kind: 'Duplicate', message: name })
     run.intervene({ kind: 'Delay', message: { ...name, copy: 1 }, by: millis(requests * ROUND_TRIP_MS) })
     run.runUntil(() => run.isEqualUpTo(run.server(leader).log.length, leader, follower))
   }
-  return decidedBy(run, waitForMessage(run, leader, follower, isAsked))
+  return deliver(run, waitForMessage(run, leader, follower, isAsked), 'append')
 }
 
 /** Builds a run in which the leader replicates to one follower at a time, up to the question's matchIndex. */
-export function replayCommitQuestion({
-  start,
-  leader,
-  follower,
-  matchIndex,
-}: CommitQuestion): PracticeReplay {
+function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): PracticeReplay {
   const initial = toInitialState(start)
   const run = new ScriptedCluster(start.length, { initial, backUp: 'one', maxEntries: 1 })
   const replicateTo = (id: ServerId) => {
@@ -119,19 +141,13 @@ export function replayCommitQuestion({
     const { arrivesAt } = replicateTo(id)
     run.runUntil(() => run.now >= arrivesAt)
   }
-  return decidedBy(run, replicateTo(follower))
+  return deliver(run, replicateTo(follower), 'commit')
 }
 
-/** Builds a run in which `candidate`, which must be up, starts an election and receives every reply. */
-export function replayElection(cluster: PracticeCluster, candidate: ServerId): PracticeReplay {
+/** Builds a run in which nothing happens, except that the servers that are down crash. */
+function replayCrashes(cluster: PracticeCluster): PracticeReplay {
   const run = new ScriptedCluster(cluster.length, { initial: toInitialState(cluster) })
   for (const server of listServerIds(cluster))
     if (!getPracticeServer(cluster, server).up) run.intervene({ kind: 'Crash', server })
-  run.intervene({ kind: 'TimeOut', server: candidate })
-  return {
-    setup: run.setup,
-    before: micros(run.now + PAUSE_MICROS),
-    after: micros(run.now + millis(ROUND_TRIP_MS)),
-    messages: run.world.network.inFlight.all().map(({ name }) => name),
-  }
+  return { setup: run.setup, at: micros(run.now + PAUSE_MICROS), decision: null }
 }

@@ -3,8 +3,8 @@
 
 import { serverId, type Term, term } from '#core/base/ids.ts'
 import { commonPrefixLength, getLogEnd, isLogEndUpToDate } from '../logs/board.ts'
+import type { PracticeCluster } from './cases.ts'
 import type { RandomChoices } from './clusters.ts'
-import type { PracticeCluster } from './question.ts'
 
 type Logs = readonly (readonly Term[])[]
 

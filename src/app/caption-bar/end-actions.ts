@@ -43,5 +43,5 @@ const BACK_LABELS: Partial<Record<Route['kind'], string>> = {
   assignment: t('Back to the assignment'),
   board: t('Back to the logs'),
   experiments: t('Back to the experiment'),
-  practice: t('Back to the question'),
+  practice: t('Back to the exercise'),
 }

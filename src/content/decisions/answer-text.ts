@@ -2,6 +2,7 @@ import {
   APPEND_ANSWERS,
   type DecisionAnswer,
   getFirstErasedIndex,
+  OTHER_LOG_ANSWER,
   REPLY_ANSWERS,
   SNAPSHOT_ANSWERS,
   VOTE_ANSWERS,
@@ -24,6 +25,7 @@ export function formatDecisionAnswer(kind: DecisionKind, answer: DecisionAnswer)
     case 'vote':
       return answer === VOTE_ANSWERS.grant ? t('Grant the vote') : t('Refuse the vote')
     case 'append': {
+      if (answer === OTHER_LOG_ANSWER) return t('A different log')
       const index = getFirstErasedIndex(answer)
       if (index !== null) return t('Accept, and erase from index {index}', { index })
       return answer === APPEND_ANSWERS.accept

@@ -1,9 +1,8 @@
-import { type Decision, findEvaluation } from '#analysis/decisions/decision.ts'
+import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
-import type { RuleId } from '#core/raft/model/rules.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
 /** Explains why the core's answer is right, from the rules that it reported. The server is addressed as "you". */
@@ -24,18 +23,11 @@ export function explainDecision(decision: Decision): string {
   }
 }
 
-/** Returns the values of a rule that the core evaluates for every decision that gets this far. */
-function getValues<Id extends RuleId>(decision: Decision, rule: Id) {
-  const evaluation = findEvaluation(decision, rule)
-  if (evaluation === undefined) throw new Error(`the core did not evaluate ${rule}`)
-  return evaluation.values
-}
-
 function explainOlderRequest(
   decision: Decision,
   rule: 'requestVote.term' | 'appendEntries.term',
 ): string | null {
-  const { term, currentTerm } = getValues(decision, rule)
+  const { term, currentTerm } = getRuleValues(decision, rule)
   if (term >= currentTerm) return null
   return t('The request is from term {term}, but you are already in term {currentTerm}.', {
     term,
@@ -44,14 +36,14 @@ function explainOlderRequest(
 }
 
 function explainVote(decision: Decision): string {
-  const { term, candidateId, rival } = getValues(decision, 'requestVote.votedFor')
+  const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   const candidate = formatNodeName(candidateId)
   if (rival !== null)
     return t('Your one vote in term {term} has already gone to {server}.', {
       term,
       server: formatNodeName(rival),
     })
-  const { own, candidate: other } = getValues(decision, 'requestVote.upToDate')
+  const { own, candidate: other } = getRuleValues(decision, 'requestVote.upToDate')
   const compared = { candidate, term: other.term, ownTerm: own.term, index: other.index, ownIndex: own.index }
   if (other.index === 0 && own.index > 0)
     return t('{candidate}’s log is empty, so yours is more up-to-date.', compared)
@@ -79,7 +71,7 @@ function explainVote(decision: Decision): string {
 function explainRejection(decision: Decision): string | null {
   const older = explainOlderRequest(decision, 'appendEntries.term')
   if (older !== null) return older
-  const { prevLogIndex, prevLogTerm, ownTerm, lastIndex } = getValues(decision, 'appendEntries.prevLog')
+  const { prevLogIndex, prevLogTerm, ownTerm, lastIndex } = getRuleValues(decision, 'appendEntries.prevLog')
   if (prevLogIndex > lastIndex)
     return t('The request continues from index {prevLogIndex}, where you have no entry, so you reject it.', {
       prevLogIndex,
@@ -92,7 +84,7 @@ function explainRejection(decision: Decision): string | null {
 }
 
 function explainAppend(decision: Decision): string {
-  const { erased } = getValues(decision, 'appendEntries.truncate')
+  const { erased } = getRuleValues(decision, 'appendEntries.truncate')
   const passes = t('The request lines up with your log.')
   const conflict =
     erased === null
@@ -105,7 +97,7 @@ function explainAppend(decision: Decision): string {
 }
 
 function explainFollowerCommit(decision: Decision): string {
-  const { leaderCommit, lastNewIndex, commitIndex } = getValues(decision, 'appendEntries.commit')
+  const { leaderCommit, lastNewIndex, commitIndex } = getRuleValues(decision, 'appendEntries.commit')
   if (leaderCommit < commitIndex)
     return t('leaderCommit is lower than your commitIndex, and commitIndex never moves back.')
   return leaderCommit > lastNewIndex
@@ -133,7 +125,7 @@ function explainOlderReply(decision: Decision): string | null {
 }
 
 function explainLeaderCommit(decision: Decision): string {
-  const { index, commitIndex, holders } = getValues(decision, 'leader.commit')
+  const { index, commitIndex, holders } = getRuleValues(decision, 'leader.commit')
   if (index <= commitIndex)
     return t('Even counting yourself, you do not know of a majority that stores entry {index}.', {
       index: commitIndex + 1,
@@ -153,7 +145,7 @@ function explainLeaderCommit(decision: Decision): string {
 }
 
 function explainReply(decision: Decision): string {
-  const { term, currentTerm } = getValues(decision, 'server.higherTerm')
+  const { term, currentTerm } = getRuleValues(decision, 'server.higherTerm')
   if (term > currentTerm)
     return t(
       'The reply has term {term}, which is higher than your {currentTerm}. You adopt it and become a follower.',
@@ -169,7 +161,7 @@ function explainReply(decision: Decision): string {
 }
 
 function explainSnapshot(decision: Decision): string {
-  const { lastIncluded, ownTerm } = getValues(decision, 'installSnapshot.keepLog')
+  const { lastIncluded, ownTerm } = getRuleValues(decision, 'installSnapshot.keepLog')
   return ownTerm === lastIncluded.term
     ? t(
         'Your entry at index {index} is from term {term}, like the snapshot’s last. The snapshot replaces only the entries up to there.',

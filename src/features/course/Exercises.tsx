@@ -1,35 +1,42 @@
 import { Check } from 'lucide-react'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
-import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, PRACTICE_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
-import { PRACTICE_TOPICS } from './practice-session.ts'
+import { PRACTICE_TOPICS, type PracticeTopic } from './practice-session.ts'
 import './exercises.css'
 
+const TOPIC_DESCRIPTIONS: Readonly<Record<PracticeTopic, string>> = {
+  mix: t('A mix of the other four.'),
+  vote: t('Grant or refuse a vote.'),
+  append: t('Accept or reject new entries.'),
+  commit: t('Decide how far to commit.'),
+  winners: t('Find out who can win.'),
+}
+
 /**
- * Lists every kind of exercise: practice questions, log puzzles and challenges.
+ * Lists every exercise: generated questions, log puzzles and challenges.
  * @param done The IDs of what the user has solved.
  */
 export function Exercises({ done }: { done: readonly string[] }) {
   return (
     <div className="exercises">
-      <section aria-label={t('Practice questions')}>
-        <h2>{t('Practice questions')}</h2>
-        <p className="learn-about">{t('Apply one rule to a cluster. There is always a new question.')}</p>
-        <ul className="exercise-links">
+      <section aria-label={t('Apply a rule')}>
+        <h2>{t('Apply a rule')}</h2>
+        <p className="learn-about">{t('Decide in a server’s place. There is always a new question.')}</p>
+        <div className="learn-cards exercise-topics">
           {PRACTICE_TOPICS.map((topic) => (
-            <li key={topic}>
-              <a href={`${PRACTICE_URL_FRAGMENT}/${topic}`}>
-                {topic === 'mix' ? t('All topics') : PRACTICE_KIND_LABELS[topic]}
-              </a>
-            </li>
+            <a key={topic} className="learn-card" href={`${PRACTICE_URL_FRAGMENT}/${topic}`}>
+              <b>{topic === 'mix' ? t('All topics') : PRACTICE_KIND_LABELS[topic]}</b>
+              <span>{TOPIC_DESCRIPTIONS[topic]}</span>
+            </a>
           ))}
-        </ul>
+        </div>
       </section>
       <Puzzles done={done} />
-      <section className="exercise-challenges" aria-label={t('Challenges')}>
-        <h2>{t('Challenges')}</h2>
+      <section aria-label={t('Steer a cluster')}>
+        <h2>{t('Steer a cluster')}</h2>
         <p className="learn-about">
           {t('Act on a live cluster until it reaches the goal. Any way of getting there counts.')}
         </p>
@@ -40,7 +47,7 @@ export function Exercises({ done }: { done: readonly string[] }) {
               <span>{question.text}</span>
               <span className="learn-footer">
                 {done.includes(id) && <Check aria-hidden="true" />}{' '}
-                {done.includes(id) ? t('Solved') : t('Start challenge')}
+                {done.includes(id) ? t('Solved') : t('Start exercise')}
               </span>
             </a>
           ))}
@@ -53,15 +60,15 @@ export function Exercises({ done }: { done: readonly string[] }) {
 function Puzzles({ done }: { done: readonly string[] }) {
   const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
   return (
-    <section aria-label={t('Puzzles')}>
+    <section aria-label={t('Read the logs')}>
       <h2>
-        {t('Puzzles')}{' '}
+        {t('Read the logs')}{' '}
         {solved.length > 0 && (
           <span>{t('{count} of {total} solved', { count: solved.length, total: LOG_PUZZLES.length })}</span>
         )}
       </h2>
       <p className="learn-about">
-        {t('What can you deduce from the logs? The puzzles get harder as you go.')}
+        {t('What can you deduce from the logs? The exercises get harder as you go.')}
       </p>
       <ol className="exercise-links">
         {LOG_PUZZLES.map((logs, i) => {
@@ -72,7 +79,7 @@ function Puzzles({ done }: { done: readonly string[] }) {
               <a
                 href={puzzleUrlFragment(logs)}
                 aria-label={
-                  isSolved ? t('Puzzle {number}, solved', { number }) : t('Puzzle {number}', { number })
+                  isSolved ? t('Exercise {number}, solved', { number }) : t('Exercise {number}', { number })
                 }
                 data-solved={isSolved || undefined}
               >

@@ -15,6 +15,7 @@ import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   COURSE_URL_FRAGMENT,
+  EXERCISES_URL_FRAGMENT,
   lessonEditorUrlFragment,
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
@@ -47,9 +48,9 @@ function useEncodedLesson(id: string): Lesson | string | undefined {
   return found
 }
 
-const CHALLENGES_ACTION = {
-  label: t('Try a challenge'),
-  onSelect: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
+const EXERCISES_ACTION = {
+  label: t('Try an exercise'),
+  onSelect: () => navigate(EXERCISES_URL_FRAGMENT),
 }
 
 function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
@@ -93,7 +94,7 @@ function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; no
         isEncodedLesson(lesson.id)
           ? null
           : next === undefined
-            ? CHALLENGES_ACTION
+            ? EXERCISES_ACTION
             : {
                 label: isOutage ? t('Next outage') : t('Next lesson'),
                 onSelect: () => navigate(lessonUrlFragment(next.id)),

@@ -18,7 +18,7 @@ test('an answer comes back with its question, and another question keeps only th
   savePracticeSession(answered)
   expect(open('vote', 7)).toEqual(answered)
   expect(open(null, null)).toEqual(answered)
-  const unanswered = { draft: null, isSubmitted: false, answered: 1, correct: 1 }
+  const unanswered = { answer: null, answered: 1, correct: 1 }
   expect(open('vote', 8)).toEqual({ topic: 'vote', seed: 8, ...unanswered })
   expect(open('commit', null)).toEqual({ topic: 'commit', seed: 99, ...unanswered })
 })
@@ -29,7 +29,7 @@ test.each([
   '{"topic":"mix","seed":99,"version":1,"draft":["x"],"isSubmitted":true,"correct":3}',
 ])('an invalid URL and the damaged session %s start a new mix', (text) => {
   safeLocalStorage.set('whitewater.practice', text)
-  const fresh = { topic: 'mix', seed: 99, draft: null, isSubmitted: false, answered: 0, correct: 0 }
+  const fresh = { topic: 'mix', seed: 99, answer: null, answered: 0, correct: 0 }
   expect(open('unknown', 2 ** 32)).toEqual(fresh)
 })
 
@@ -39,4 +39,25 @@ test('a tab that was opened earlier adds to the tally of the others', () => {
   for (const session of [later, earlier])
     savePracticeSession(withSubmittedAnswer(withSavedTally(session), getSessionQuestion(session).solution))
   expect(open(null, null)).toMatchObject({ seed: 7, answered: 2, correct: 2 })
+})
+
+test('a session from commit 7795d103 keeps its tally, and its answer is still right', () => {
+  safeLocalStorage.set(
+    'whitewater.practice',
+    '{"topic":"mix","seed":5,"draft":[1,1,1,2],"isSubmitted":true,"answered":7,"correct":5,"version":2}',
+  )
+  const session = open(null, null)
+  expect(session).toEqual({
+    topic: 'mix',
+    seed: 5,
+    answer: getSessionQuestion(session).solution,
+    answered: 7,
+    correct: 5,
+  })
+})
+
+test('asking for the solution closes the question, and leaves the tally alone', () => {
+  safeLocalStorage.set('whitewater.practice', '{}')
+  savePracticeSession(withSubmittedAnswer(open('vote', 7), []))
+  expect(open('vote', 7)).toMatchObject({ answer: [], answered: 0, correct: 0 })
 })

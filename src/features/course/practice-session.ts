@@ -1,12 +1,12 @@
 import {
   generatePracticeQuestion,
-  isPracticeAnswerCorrect,
   PRACTICE_GENERATOR_VERSION,
   PRACTICE_KINDS,
-  type PracticeAnswer,
   type PracticeKind,
   type PracticeQuestion,
 } from '#analysis/practice/practice.ts'
+import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
+import { isCorrectAnswer } from '#services/lessons/grading.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
@@ -20,9 +20,8 @@ export type PracticeTopic = (typeof PRACTICE_TOPICS)[number]
 export interface PracticeSession {
   readonly topic: PracticeTopic
   readonly seed: number
-  /** What the user has chosen so far, or `null` if nothing. */
-  readonly draft: PracticeAnswer | null
-  readonly isSubmitted: boolean
+  /** The first answer, or `null` while the question is open. It is empty if the user asked for the solution. */
+  readonly answer: readonly number[] | null
   readonly answered: number
   readonly correct: number
 }
@@ -34,6 +33,8 @@ const MAX_ANSWER_LENGTH = 32
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
 const isSeed = (value: unknown): value is number => isCount(value) && value <= MAX_SEED
+const isAnswer = (value: unknown): value is readonly number[] =>
+  Array.isArray(value) && value.length <= MAX_ANSWER_LENGTH && value.every(Number.isInteger)
 const findTopic = (name: unknown) => PRACTICE_TOPICS.find((topic) => topic === name)
 
 /** Returns a session's question. In a mix, the seed also determines the kind. */
@@ -46,36 +47,27 @@ export const getSessionQuestion = ({
     seed,
   )
 
-/** Moves on to an unanswered question, and keeps the tally. */
-export const withQuestion = (
-  session: PracticeSession,
-  topic: PracticeTopic,
-  seed: number,
-): PracticeSession => ({
-  ...session,
-  topic,
-  seed,
-  draft: null,
-  isSubmitted: false,
-})
-
 /** Takes the tally from storage, where another tab may have added to it. Call it before changing a session. */
 export const withSavedTally = (session: PracticeSession): PracticeSession => ({ ...session, ...readTally() })
 
-/** Submits an answer to the current question, and counts it in the tally. */
-export const withSubmittedAnswer = (session: PracticeSession, answer: PracticeAnswer): PracticeSession => ({
+/** Submits an answer to the current question, and counts it in the tally unless it is empty. */
+export const withSubmittedAnswer = (
+  session: PracticeSession,
+  answer: readonly number[],
+): PracticeSession => ({
   ...session,
-  draft: answer,
-  isSubmitted: true,
-  answered: session.answered + 1,
-  correct: session.correct + Number(isPracticeAnswerCorrect(getSessionQuestion(session), answer)),
+  answer,
+  answered: session.answered + Number(answer.length > 0),
+  correct: session.correct + Number(isCorrectAnswer(answer, getSessionQuestion(session).solution)),
 })
 
 /** Saves the session, so that it survives a reload or a visit to the simulator. */
 export const savePracticeSession = (session: PracticeSession): void =>
   void safeLocalStorage.set(KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
 
-function readStorage(): Partial<Record<keyof PracticeSession | 'version', unknown>> {
+function readStorage(): Partial<
+  Record<keyof PracticeSession | 'version' | 'draft' | 'isSubmitted', unknown>
+> {
   try {
     return { ...JSON.parse(safeLocalStorage.get(KEY) ?? '{}') }
   } catch {
@@ -100,12 +92,11 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
   const savedSeed = saved.topic === topic && isSeed(saved.seed) ? saved.seed : null
   const seed = isSeed(route.seed) ? route.seed : (savedSeed ?? newSeed)
   const isSameQuestion = seed === savedSeed && saved.version === PRACTICE_GENERATOR_VERSION
-  const isAnswer =
-    Array.isArray(saved.draft) &&
-    saved.draft.length <= MAX_ANSWER_LENGTH &&
-    saved.draft.every(Number.isInteger)
-  const draft = isSameQuestion && isAnswer ? (saved.draft as PracticeAnswer) : null
-  return { topic, seed, draft, isSubmitted: draft !== null && saved.isSubmitted === true, ...readTally() }
+  const session = { topic, seed, answer: null, ...readTally() }
+  if (!isSameQuestion) return session
+  if (isAnswer(saved.answer)) return { ...session, answer: saved.answer }
+  if (saved.isSubmitted !== true || !isAnswer(saved.draft)) return session
+  return { ...session, answer: upgradePracticeAnswer(getSessionQuestion(session), saved.draft) }
 }
 
 /** Whether the topic and seed that a route names, if any, exist. If not, `openPracticeSession` picks others. */

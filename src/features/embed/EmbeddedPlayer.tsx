@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-rea
 import { type ReactNode, useLayoutEffect } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
-import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -55,7 +55,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         {options.hasLogs && !hasDebugger && (
           <div className="embed-logs">
             <PanelErrorBoundary name={t('The log view')}>
-              <LogMatrix />
+              <LogsOrDecision />
             </PanelErrorBoundary>
           </div>
         )}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
 import { CloseUp } from '#ui/close-up/CloseUp.tsx'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
-import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { LiveRing } from '#ui/cluster/stage/LiveRing.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
 
@@ -39,7 +39,7 @@ export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
         <div>
           {hasLogs && (
             <div inert>
-              <LogMatrix />
+              <LogsOrDecision />
             </div>
           )}
           {children}

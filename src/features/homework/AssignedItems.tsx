@@ -1,17 +1,15 @@
 import { type ComponentProps, useCallback, useMemo } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { clampStepNumber, describeMissingStep } from '#services/sharing/link-notices.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
+import { PracticeQuestionPage } from '#ui/exercise/PracticeQuestionPage.tsx'
+import { placeInSeries } from '#ui/exercise/series.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
-import { PracticeQuestionView } from '#ui/practice/PracticeQuestionView.tsx'
-import { ChallengePage } from '#ui/tour/ChallengePage.tsx'
 import { TourPage } from '#ui/tour/TourPage.tsx'
 import type { Assignment } from './data/assignment.ts'
 import type { Submission } from './data/result-file.ts'
@@ -24,7 +22,10 @@ interface Props {
   readonly onAnswer: (questionId: string, answer: readonly number[]) => void
 }
 
-const BACK_LABEL = t('Back to the assignment')
+const getHome = ({ source }: Props['route']) => ({
+  label: t('Back to the assignment'),
+  fragment: assignmentUrlFragment(source),
+})
 
 /** Plays a lesson with the student's own answers and order of options. */
 export function AssignedLesson({
@@ -40,14 +41,14 @@ export function AssignedLesson({
     (step: number) => replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step)),
     [source, lesson],
   )
-  const overview = assignmentUrlFragment(source)
+  const home = getHome(route)
   return (
     <TourPage
       parts={parts}
       initialStep={stepNumber}
       onStepChange={onStepChange}
-      home={{ label: BACK_LABEL, fragment: overview }}
-      endAction={{ label: BACK_LABEL, onSelect: () => navigate(overview) }}
+      home={home}
+      endAction={{ label: home.label, onSelect: () => navigate(home.fragment) }}
       answers={submission.answers}
       onAnswer={onAnswer}
       shuffleSeed={getAssignmentVariant(assignment, submission.student).shuffleSeed}
@@ -61,15 +62,7 @@ export function AssignedChallenge({
   ...props
 }: Pick<Props, 'route'> &
   Pick<ComponentProps<typeof ChallengePage>, 'challenge' | 'attemptName' | 'onSolved'>) {
-  const overview = assignmentUrlFragment(route.source)
-  return (
-    <ChallengePage
-      {...props}
-      hidesSolution
-      home={{ label: BACK_LABEL, fragment: overview }}
-      endAction={{ label: BACK_LABEL, onSelect: () => navigate(overview) }}
-    />
-  )
+  return <ChallengePage {...props} series={{ home: getHome(route), isAssigned: true }} />
 }
 
 /** Shows one of the student's practice questions of a kind. The route's step number selects it. */
@@ -87,38 +80,13 @@ export function AssignedPractice({
   useNotice(describeMissingStep(route.stepNumber, slots.length))
   const { id, seed } = slots[number - 1] as PracticeSlot
   const question = useMemo(() => generatePracticeQuestion(kind, seed), [kind, seed])
-  const answer = submission.answers[id] ?? null
-  const goTo = (step: number) => navigate(assignmentUrlFragment(route.source, kind, step))
-  const forward = answer === null ? 'plain' : 'primary'
+  const fragments = slots.map((_, i) => assignmentUrlFragment(route.source, kind, i + 1))
   return (
-    <CourseLayout title={assignment.title}>
-      <p className="learn-about">
-        {t('{topic} · Question {number} of {total}', {
-          topic: PRACTICE_KIND_LABELS[kind],
-          number,
-          total: slots.length,
-        })}
-      </p>
-      <PracticeQuestionView
-        key={id}
-        question={question}
-        answer={answer}
-        onSubmit={(submitted) => onAnswer(id, submitted)}
-      />
-      <div className="homework homework-actions">
-        {number > 1 && <Button onClick={() => goTo(number - 1)}>{t('Previous question')}</Button>}
-        {number < slots.length && (
-          <Button variant={forward} onClick={() => goTo(number + 1)}>
-            {t('Next question')}
-          </Button>
-        )}
-        <Button
-          variant={number === slots.length ? forward : 'quiet'}
-          onClick={() => navigate(assignmentUrlFragment(route.source))}
-        >
-          {BACK_LABEL}
-        </Button>
-      </div>
-    </CourseLayout>
+    <PracticeQuestionPage
+      question={question}
+      answer={submission.answers[id] ?? null}
+      onAnswer={(answer) => onAnswer(id, answer)}
+      series={{ ...placeInSeries(fragments, number - 1, getHome(route)), isAssigned: true }}
+    />
   )
 }

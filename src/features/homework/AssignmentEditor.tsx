@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_FRAGMENT_LENGTH } from '#core/scenario/encoding/url-fragment.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
@@ -71,7 +71,7 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
     <CourseLayout title={t('Assign homework')}>
       <p className="learn-about">
         {t(
-          'Choose lessons, practice questions, and challenges, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
+          'Choose lessons and exercises, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
         )}
       </p>
       <div className="homework homework-editor">
@@ -100,7 +100,7 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
             onChange={(lessons) => edit({ lessons })}
           />
           <fieldset>
-            <legend>{t('Practice questions')}</legend>
+            <legend>{t('Exercises: apply a rule')}</legend>
             {PRACTICE_KINDS.map((kind) => (
               <label key={kind} className="homework-choice">
                 <select
@@ -117,7 +117,7 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
             ))}
           </fieldset>
           <Checklist
-            legend={t('Challenges')}
+            legend={t('Exercises: steer a cluster')}
             choices={CHALLENGE_CHOICES}
             chosen={draft.challenges}
             onChange={(challenges) => edit({ challenges })}

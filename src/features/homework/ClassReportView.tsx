@@ -78,9 +78,7 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
               <tr key={id}>
                 <th scope="row">
                   {text}{' '}
-                  <small>
-                    {item.kind === 'practice' ? t('All practice questions of this kind') : item.title}
-                  </small>
+                  <small>{item.kind === 'practice' ? t('All exercises on this topic') : item.title}</small>
                 </th>
                 <td className="homework-number">
                   {t('{count} of {total}', { count: wrong + unanswered, total: asked })}

@@ -8,7 +8,7 @@ export function RemovedChallengesNotice({ assignment }: { assignment: Assignment
   return (
     <p className="homework-notice" role="note">
       {t(
-        /* id: challengesRemoved */ '{count, plural, one {# challenge in this assignment has} other {# challenges in this assignment have}} been removed from Whitewater. Scores and totals count only the remaining items. Result files still include any saved solutions.',
+        /* id: challengesRemoved */ '{count, plural, one {# exercise in this assignment has} other {# exercises in this assignment have}} been removed from Whitewater. Scores and totals count only the remaining items. Result files still include any saved solutions.',
         { count },
       )}
     </p>

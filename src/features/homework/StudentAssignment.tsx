@@ -145,8 +145,8 @@ function StudentWork({
 
 const ITEM_KIND_LABELS = {
   lesson: t('Lesson'),
-  practice: t('Practice'),
-  challenge: t('Challenge'),
+  practice: t('Exercise'),
+  challenge: t('Exercise'),
   program: t('Programming'),
 }
 

@@ -1,13 +1,15 @@
 // @vitest-environment jsdom
+import { readFileSync } from 'node:fs'
 import { render, screen } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
-import { gradeFile } from './data/grading.ts'
+import { gradeFile, gradeSubmission } from './data/grading.ts'
+import { parseResultFile, type Submission, serializeResultFile } from './data/result-file.ts'
 import { HomeworkRoute } from './HomeworkRoute.tsx'
-import { loadDraft } from './storage.ts'
+import { loadDraft, loadSubmission } from './storage.ts'
 
 vi.mock('#ui/course/CourseLayout.tsx', () => ({
   CourseLayout: ({ children }: { children: ReactNode }) => children,
@@ -34,6 +36,27 @@ test('an existing link and result file keep their grade', async () => {
     '{"whitewaterResult":1,"title":"Week 1","student":"张 三","score":6,"assignment":"kjdpx8","questions":"1pb74fg","answers":{"commit-1-v2":[1],"commit-2-v2":[1],"winners-1-v2":[1,3,5],"winners-2-v2":[3],"winners-3-v2":[1,3,4],"winners-4-v2":[3,4,5]},"scripts":{}}'
   const graded = await gradeFile(assignment, { name: 'a.json', size: text.length, text: async () => text })
   expect(graded).toMatchObject({ grade: { score: 6, total: 6 } })
+})
+
+test('practice answers from commit 7795d103 get the same marks from storage, from a file and when saved again', async () => {
+  const earlier: { link: string; storage: Record<string, string>; resultFile: string; marks: string } =
+    JSON.parse(readFileSync(`${import.meta.dirname}/data/testing/earlier-practice-homework.json`, 'utf8'))
+  const assignment = await decodeAssignmentLink(earlier.link)
+  if (typeof assignment === 'string') throw new Error(assignment)
+  const read = (text: string) => {
+    const parsed = parseResultFile(assignment, text)
+    return typeof parsed === 'string' ? expect.unreachable(parsed) : parsed.submission
+  }
+  const mark = (submission: Submission) =>
+    gradeSubmission(assignment, submission)
+      .items.flatMap(({ marks }) => marks)
+      .map(({ isAnswered, isCorrect }) => (isCorrect ? '✓' : isAnswered ? '✗' : '-'))
+      .join('')
+  for (const [key, value] of Object.entries(earlier.storage)) localStorage.setItem(key, value)
+  const stored = loadSubmission(assignment, 'Ada')
+  expect(mark(stored)).toBe(earlier.marks)
+  expect(read(earlier.resultFile)).toEqual(stored)
+  expect(read(serializeResultFile(assignment, stored, 0))).toEqual(stored)
 })
 
 test('a link from the first generator is refused, and its saved answers can be downloaded', async () => {

@@ -20,7 +20,13 @@ import {
 import { type GradedSubmission, gradeSubmission } from './data/grading.ts'
 import { type MergedSubmission, mergeSubmissions } from './data/merge.ts'
 import { getPassedStage, isSubmittedProgram, type SubmittedProgram } from './data/program.ts'
-import { isAnswer, isChallengeScript, listQuestionIds, type Submission } from './data/result-file.ts'
+import {
+  isAnswer,
+  isAnswerEntry,
+  isChallengeScript,
+  readAnswers,
+  type Submission,
+} from './data/result-file.ts'
 import { normalizeStudentName } from './data/variant.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
@@ -94,10 +100,7 @@ export const getAnswerKey = (assignment: Assignment, student: string, id: string
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: string): Submission {
   const read = (id: string) => readJson(getAnswerKey(assignment, student, id))
-  const answers = listQuestionIds(assignment).flatMap((id) => {
-    const answer = read(id)
-    return isAnswer(answer) ? [[id, answer] as const] : []
-  })
+  const answers = readAnswers(assignment, student, (id) => read(id) ?? undefined).filter(isAnswerEntry)
   const scripts = assignment.challenges.flatMap((challenge) => {
     const script = read(challenge.id)
     return isChallengeScript(challenge, script) ? [[challenge.id, script] as const] : []

@@ -30,6 +30,8 @@ interface Props {
   readonly onSelect?: ((cell: LogBoardCell) => void) | undefined
   /** Without it, entries can be selected but not edited. */
   readonly onChange?: LogBoardChangeHandler
+  /** The height that the logs should fit, in CSS pixels. */
+  readonly maxHeight?: number | undefined
 }
 
 /** With the rim of its button, a cell is a touch target of 44 pixels. Present mode zooms the text to 20 pixels. */
@@ -50,6 +52,7 @@ export function EditableLogGrid(props: Props) {
     <div className="board-log-grid" ref={grid}>
       <StaticLogs
         {...SIZES}
+        maxHeight={props.maxHeight}
         logs={onChange === undefined ? logs : logs.map((log, row) => withControls(log, row, props))}
         getEntryButton={(entry, row) => getEntryButton(entry, row, props)}
         getNameButton={(row) => getNameButton(row, props)}

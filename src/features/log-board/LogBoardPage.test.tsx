@@ -104,7 +104,7 @@ test('choosing a leader fills in a term that suits the logs', async () => {
 test('a puzzle corrects the guess that its logs cannot occur', async () => {
   open('ask/112.111.1')
   await userEvent.click(screen.getByText('No, it cannot'))
-  await userEvent.click(screen.getByText('Check answers'))
+  await userEvent.click(screen.getByText('Check answer'))
   expect(screen.getByLabelText('Reasons').textContent).toContain(sourceText('puzzleReachable'))
 })
 

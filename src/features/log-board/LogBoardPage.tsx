@@ -139,7 +139,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             </Button>
             <Button onClick={() => void share()}>{t('Copy link')}</Button>
             <a className="button" href={puzzleUrlFragment(encodeClusterLogsForUrl(board))}>
-              {t('Open as puzzle')}
+              {t('Open as an exercise')}
             </a>
             <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
               {t('Export image')}
@@ -181,7 +181,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
                 ))}
               </ul>
               <p className="board-hint">
-                <a href={EXERCISES_URL_FRAGMENT}>{t('Puzzles and other exercises')}</a>
+                <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
               </p>
             </section>
           </div>

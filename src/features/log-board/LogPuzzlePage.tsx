@@ -1,4 +1,4 @@
-import { Check } from 'lucide-react'
+import { Check, RotateCcw, X } from 'lucide-react'
 import { useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { getLogBoardNumbering, getServerLabel, toShownIndex } from '#analysis/logs/board.ts'
@@ -7,15 +7,12 @@ import { type ServerId, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
-import {
-  EXERCISES_URL_FRAGMENT,
-  LOG_BOARD_URL_FRAGMENT,
-  puzzleUrlFragment,
-} from '#services/routing/routes.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { LOG_BOARD_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
-import { usePageTitle } from '#ui/hooks/browser.ts'
-import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
+import { StaticExercisePage } from '#ui/exercise/StaticExercisePage.tsx'
+import { EXERCISES_HOME, placeInSeries } from '#ui/exercise/series.tsx'
 import { useOpenScenarioWithAutoplay } from '#ui/tour/use-open-in-simulator.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
@@ -36,31 +33,19 @@ import {
 } from './puzzles.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
-/**
- * Quiz page about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers.
- */
+const TITLE = t('Read the logs')
+/** The room for the legend and the note below the logs. */
+const LEGEND_HEIGHT_PX = 80
+
+/** An exercise about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers. */
 export function LogPuzzlePage({ logs }: { logs: string }) {
-  const number = LOG_PUZZLES.indexOf(logs) + 1
-  const title =
-    number === 0 ? t('Puzzle') : t('Puzzle {number} of {total}', { number, total: LOG_PUZZLES.length })
   const decoded = decodeClusterLogsFromUrl(logs)
-  useFocusRecovery()
-  usePageTitle(title)
-  return (
-    <CourseLayout title={title}>
-      {decoded.ok ? (
-        <Questions logs={logs} board={decoded.board} number={number} />
-      ) : (
-        <p>{decoded.sentence}</p>
-      )}
-      <p className="board-hint">
-        <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
-      </p>
-    </CourseLayout>
-  )
+  if (!decoded.ok)
+    return <NotFoundPage title={t('Exercise not found')} reason={decoded.sentence} home={EXERCISES_HOME} />
+  return <Questions logs={logs} board={decoded.board} />
 }
 
-function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
+function Questions({ logs, board: first }: { logs: string; board: LogBoardState }) {
   const [board] = useState(first)
   const open = useOpenScenarioWithAutoplay()
   const { analysis, requestLoss } = useLogAnalysis(board, open)
@@ -74,91 +59,89 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
     setReasons(found)
     if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
-  const next = LOG_PUZZLES[number]
+  const disabledReason =
+    analysis === null
+      ? t('The logs are still being analyzed.')
+      : isPuzzleGuessComplete(guess, cell)
+        ? null
+        : t('Answer every question first.')
   return (
-    <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
-      <section className="board-logs" aria-label={t('Logs')}>
-        <EditableLogGrid
-          board={board}
-          analysis={reasons === null ? null : analysis}
-          selected={cell}
-          onSelect={reasons === null ? undefined : setActiveCell}
-        />
-        <p className="board-hint">
-          {joinSentences(
-            describeLeaderAndCommitIndex(board),
-            reasons === null ? describeEarlierEntries(board) : '',
-          )}
-        </p>
-      </section>
-      <aside className="board-answers" aria-label={t('Your answers')}>
-        {reasons === null ? (
-          <>
-            <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
-            <div className="board-actions">
-              <Button
-                variant="primary"
-                onClick={check}
-                disabledReason={
-                  analysis === null
-                    ? t('The logs are still being analyzed.')
-                    : isPuzzleGuessComplete(guess, cell)
-                      ? null
-                      : t('Answer every question first.')
-                }
-              >
-                {t('Check answers')}
-              </Button>
-            </div>
-          </>
-        ) : (
-          <section aria-live="polite">
-            <h2 tabIndex={-1} ref={focusOn}>
-              {reasons.length === 0 ? t('Correct') : t('Not quite')}
-            </h2>
-            {reasons.length === 0 && (
-              <p>
-                <Check className="good" aria-hidden="true" />{' '}
-                {t(/* id: puzzleSolved */ 'All of your answers are correct.')}
-              </p>
+    <StaticExercisePage
+      series={placeInSeries(LOG_PUZZLES.map(puzzleUrlFragment), LOG_PUZZLES.indexOf(logs))}
+      title={TITLE}
+      check={reasons === null ? { onSelect: check, disabledReason } : null}
+      renderPicture={(height) => (
+        <div className="board-logs" data-puzzle={reasons === null ? 'open' : 'answered'}>
+          <EditableLogGrid
+            board={board}
+            analysis={reasons === null ? null : analysis}
+            selected={cell}
+            maxHeight={height - LEGEND_HEIGHT_PX}
+            onSelect={reasons === null ? undefined : setActiveCell}
+          />
+          <p className="board-hint">
+            {joinSentences(
+              describeLeaderAndCommitIndex(board),
+              reasons === null ? describeEarlierEntries(board) : '',
             )}
+          </p>
+        </div>
+      )}
+    >
+      {reasons === null ? (
+        <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
+      ) : (
+        <>
+          <p
+            className="question-feedback"
+            data-verdict={reasons.length === 0 ? 'correct' : 'wrong'}
+            tabIndex={-1}
+            ref={focusOn}
+          >
+            <strong>
+              {reasons.length === 0 ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+              {reasons.length === 0
+                ? t(/* id: puzzleSolved */ 'All of your answers are correct.')
+                : t('Incorrect.')}
+            </strong>
+          </p>
+          {reasons.length > 0 && (
             <ul className="board-reasons" aria-label={t('Reasons')}>
               {reasons.map((reason) => (
                 <li key={reason}>{withServerLabels(reason, board)}</li>
               ))}
             </ul>
-            <div className="board-actions">
-              {reasons.length > 0 && <Button onClick={() => setReasons(null)}>{t('Try again')}</Button>}
-              {number > 0 && next !== undefined && (
-                <a className="button" href={puzzleUrlFragment(next)}>
-                  {t('Next puzzle')}
-                </a>
-              )}
-              <a className="button quiet" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
-                {t('Open on the log board')}
-              </a>
-            </div>
-          </section>
-        )}
-        {reasons !== null && (
-          <LogAnalysisPanel
-            analysis={analysis}
-            isStale={false}
-            cell={cell}
-            onOpen={open}
-            onShowLoss={requestLoss}
-          />
-        )}
-      </aside>
-    </div>
+          )}
+          <div className="question-follow-ups">
+            {reasons.length > 0 && (
+              <Button onClick={() => setReasons(null)}>
+                <RotateCcw aria-hidden="true" /> {t('Try again')}
+              </Button>
+            )}
+            <Button onClick={() => navigate(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)}>
+              {t('Open on the log board')}
+            </Button>
+          </div>
+          <div className="board-answers">
+            <LogAnalysisPanel
+              analysis={analysis}
+              isStale={false}
+              cell={cell}
+              onOpen={open}
+              onShowLoss={requestLoss}
+            />
+          </div>
+        </>
+      )}
+    </StaticExercisePage>
   )
 }
 
-/** Ref callback that focuses the quiz result's heading, which also scrolls it into view. */
-const focusOn = (heading: HTMLElement | null) => heading?.focus()
+/** Ref callback that focuses the verdict, which also scrolls it into view. */
+const focusOn = (verdict: HTMLElement | null) => verdict?.focus()
 
 /**
- * Picks the log entry that the quiz asks about. It does so even if Raft cannot produce the logs, since a
+ * Picks the log entry that the exercise asks about. It does so even if Raft cannot produce the logs, since a
  * missing question would give that away.
  */
 function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
@@ -240,12 +223,12 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
 }
 
 const Choice = ({ title, children }: { title: string; children: React.ReactNode }) => (
-  <section>
+  <div className="question">
     <h2>{title}</h2>
-    <fieldset className="board-actions" aria-label={title}>
+    <fieldset className="question-options" aria-label={title}>
       {children}
     </fieldset>
-  </section>
+  </div>
 )
 
 const ToggleButton = ({
@@ -255,4 +238,4 @@ const ToggleButton = ({
   isOn: boolean
   onClick: () => void
   children: React.ReactNode
-}) => <Button aria-pressed={isOn} className="board-pick" {...rest} />
+}) => <button type="button" aria-pressed={isOn} className="question-option" {...rest} />

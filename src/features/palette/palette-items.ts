@@ -26,7 +26,6 @@ import {
   HOMEWORK_URL_FRAGMENT,
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
-  PRACTICE_URL_FRAGMENT,
   SIMULATOR_URL_FRAGMENT,
   SITE_SECTIONS,
   scenarioUrlFragment,
@@ -86,19 +85,13 @@ const OUTAGES_PAGE = {
 const EXERCISES_PAGE = {
   label: t('Exercises'),
   fragment: EXERCISES_URL_FRAGMENT,
-  keywords: [t('challenges'), t('puzzles')],
+  keywords: [t('practice'), t('challenges'), t('puzzles'), t('quiz'), t('questions'), t('exam')],
 }
 
 const BUILD_PAGE = {
   label: t('Build Raft'),
   fragment: BUILD_URL_FRAGMENT,
   keywords: [t('write code'), 'JavaScript'],
-}
-
-const PRACTICE_PAGE = {
-  label: t('Practice'),
-  fragment: PRACTICE_URL_FRAGMENT,
-  keywords: [t('quiz'), t('questions'), t('exam')],
 }
 
 /** Lists everything that the palette offers in the current view, in the order shown for an empty search. */
@@ -117,7 +110,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
       }),
     ),
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
-    ...[...SITE_SECTIONS, EXERCISES_PAGE, PRACTICE_PAGE, OUTAGES_PAGE, BUILD_PAGE, ...HOMEWORK_PAGES].map(
+    ...[...SITE_SECTIONS, EXERCISES_PAGE, OUTAGES_PAGE, BUILD_PAGE, ...HOMEWORK_PAGES].map(
       ({ label, fragment, keywords }): PaletteItem => ({
         category: 'Page',
         label,

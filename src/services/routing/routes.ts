@@ -237,8 +237,10 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
 ]
 
 /** Returns the section that a route belongs to, if any. */
-export const getSiteSection = ({ kind }: Route): SiteSection | undefined =>
-  SITE_SECTIONS.find(({ routes }) => routes.includes(kind))
+export function getSiteSection(route: Route): SiteSection | undefined {
+  const isExercise = route.kind === 'board' && route.logs?.startsWith(PUZZLE_ROUTE_PREFIX)
+  return SITE_SECTIONS.find(({ routes }) => routes.includes(isExercise ? 'course' : route.kind))
+}
 
 /** Returns the URL fragment of a library scenario at a tour step (1-based). */
 export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>

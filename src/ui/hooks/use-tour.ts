@@ -30,13 +30,10 @@ export function useShowsTourStep(): boolean {
   return useIsAtTourStep() || isAnimating
 }
 
-/** Whether the user is deciding for a server. The answer to a decision about its log then plays in the logs. */
+/** Whether the current step asks the user to decide for a server. Its board stays once the answer is revealed. */
 export function useShowsDecisionBoard(): boolean {
-  const isOpen = useTour(({ entries, index, isAnswerRevealed }) => {
-    const question = entries[index]?.step.question
-    return question?.kind === 'decide' && (!isAnswerRevealed || ['vote', 'reply'].includes(question.decision))
-  })
-  return useIsAtTourStep() && isOpen
+  const isDecision = useTour(({ entries, index }) => entries[index]?.step.question?.kind === 'decide')
+  return useIsAtTourStep() && isDecision
 }
 
 /** Whether the tour is suspended because the user has edited its scenario. */

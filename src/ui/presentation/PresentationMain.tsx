@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { isLiveGoalStep } from '#services/tour/tour.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
-import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts'
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
@@ -60,7 +60,7 @@ export function PresentationMain({ hasLogs, children }: Props) {
             {closeUp.logs ? (
               <LazyCloseUp id={closeUp.logs} minFontSize={minFontSize} />
             ) : (
-              <LogMatrix minFontSize={minFontSize} hasAudience />
+              <LogsOrDecision minFontSize={minFontSize} hasAudience />
             )}
           </PanelErrorBoundary>
         </div>

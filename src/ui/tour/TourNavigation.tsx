@@ -1,4 +1,5 @@
 import { ChevronLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import {
   getOpenGoal,
@@ -33,6 +34,8 @@ export interface TourNavigationProps {
   readonly requiresAnswer?: boolean
   /** The index of the last step that the progress bar leads to. By default, it leads to all. */
   readonly lastOpenStep?: number | undefined
+  /** Replaces Back and the progress bar, for an exercise. */
+  readonly seriesButtons?: ReactNode
   readonly hotkey?: string | undefined
 }
 
@@ -42,6 +45,7 @@ export function TourNavigation({
   hasSummary = false,
   requiresAnswer = false,
   lastOpenStep = Number.POSITIVE_INFINITY,
+  seriesButtons,
   hotkey,
 }: TourNavigationProps) {
   const run = useRun()
@@ -64,14 +68,18 @@ export function TourNavigation({
   const isOver = stepIndex === count - 1 && !isAnimating && !(isAtStep && hasTask)
   return (
     <div className="step-nav">
-      <Button
-        variant="quiet"
-        disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
-        onClick={() => goToAdjacentTourStep(run, -1)}
-      >
-        <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
-      </Button>
-      <TourProgress lastOpenStep={lastOpenStep} />
+      {seriesButtons ?? (
+        <>
+          <Button
+            variant="quiet"
+            disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
+            onClick={() => goToAdjacentTourStep(run, -1)}
+          >
+            <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
+          </Button>
+          <TourProgress lastOpenStep={lastOpenStep} />
+        </>
+      )}
       {isOver && hasSummary && !isFinished ? (
         <Button variant="primary" onClick={() => finishTour(run)} hotkey={hotkey}>
           {t('Finish lesson')}
@@ -83,6 +91,7 @@ export function TourNavigation({
             variant="primary"
             className={isTrying ? 'task-skip' : undefined}
             disabled={endAction === null}
+            singleClick
             onClick={endAction?.onSelect}
           >
             {endAction?.label ?? t('The end')}

@@ -1,5 +1,4 @@
-import { ChevronLeft } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -46,11 +45,11 @@ import {
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
-import { SiteHeader } from '../workspace/SiteHeader.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { LessonMenu } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
+import { type HomeLink, PlayerFrame } from './PlayerFrame.tsx'
 import { StepPanel } from './StepPanel.tsx'
 import { TOUR_STEP_BINDINGS } from './step-keys.ts'
 import {
@@ -62,7 +61,6 @@ import {
 import { ANSWER_REQUIRED_MESSAGE, type TourEndAction, TourNavigation } from './TourNavigation.tsx'
 import { TourPlayer } from './TourPlayer.tsx'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
-import './lesson.css'
 
 const Timeline = lazyComponent(() =>
   import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
@@ -74,8 +72,7 @@ interface Props {
   /** The 1-based tour step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
   readonly onStepChange: (step: number, isLast: boolean) => void
-  /** The label and URL fragment of the header's back button. */
-  readonly home: { readonly label: string; readonly fragment: string }
+  readonly home: HomeLink
   readonly endAction: TourEndAction | null
   /** The answers submitted so far. If given, they are shown at their steps and scored after the last one. */
   readonly answers?: LessonAnswers
@@ -87,11 +84,17 @@ interface Props {
   readonly shuffleSeed?: number
   /** A sentence to show when the tour opens, along with those of `describeTourLinkChanges`. */
   readonly notice?: string
+  /** Set if the tour is the one step of an exercise. It then shows its place in a series, and has no summary. */
+  readonly exercise?: {
+    readonly status: ReactNode
+    readonly seriesButtons: ReactNode
+    readonly isAssigned: boolean
+  }
 }
 
 /** Whether the answers are scored and cannot be discarded, as in an assignment. */
-const hasSingleAttempt = ({ answers, onRetry }: Props): boolean =>
-  answers !== undefined && onRetry === undefined
+const hasSingleAttempt = ({ answers, onRetry, exercise }: Props): boolean =>
+  exercise?.isAssigned ?? (answers !== undefined && onRetry === undefined)
 
 interface ActiveTourProps extends Props {
   readonly onExplore: (scenario: Scenario) => void
@@ -177,6 +180,8 @@ function createScoredLessonCommands(requiresAnswer: boolean): Parameters<typeof 
 
 function TourLayout(props: ActiveTourProps) {
   const { home, endAction, onExplore, answers, onRetry } = props
+  const isDetour = useTour((tour) => tour.detourFrom !== null)
+  const exercise = isDetour ? undefined : props.exercise
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const index = useTour((tour) => tour.index)
   const count = useTour((tour) => tour.entries.length)
@@ -185,7 +190,8 @@ function TourLayout(props: ActiveTourProps) {
   const experiment = useTourExperiment()
   const hasCluster = experiment === undefined
   const lesson = useTour((tour) => getCurrentTourPart(tour).lesson)
-  const hasSummary = lesson && answers && (lesson.recap.length > 0 || listGradedQuestions(lesson).length > 0)
+  const hasSummary =
+    !exercise && lesson && answers && (lesson.recap.length > 0 || listGradedQuestions(lesson).length > 0)
   const summary = hasSummary ? (
     <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
   ) : undefined
@@ -198,7 +204,11 @@ function TourLayout(props: ActiveTourProps) {
           ?.stepIndex
       : undefined
   useKeyboardCommands(
-    summary ? createScoredLessonCommands(requiresAnswer) : hasCluster ? LESSON_COMMANDS : EXPERIMENT_COMMANDS,
+    summary || (exercise && requiresAnswer)
+      ? createScoredLessonCommands(requiresAnswer)
+      : hasCluster
+        ? LESSON_COMMANDS
+        : EXPERIMENT_COMMANDS,
   )
   // Discard any edits that were made in present mode.
   const isSuspended = useIsTourSuspended()
@@ -212,26 +222,25 @@ function TourLayout(props: ActiveTourProps) {
       }
     : { label: t('Open experiment'), onSelect: () => navigate(experimentUrlFragment(experiment)) }
   return (
-    <div className="lesson">
-      <SiteHeader
-        toolbar={
-          <>
-            <Button variant="quiet" label={home.label} onClick={() => navigate(home.fragment)}>
-              <ChevronLeft aria-hidden="true" />
-            </Button>
-            <h1>{title}</h1>
-            <span className="lesson-count">
-              {index + 1} / {count}
-            </span>
-            <BackToExperimentButton />
-            <LessonMenu hasCluster={hasCluster} allowsSolutions={!requiresAnswer} open={open} />
-            <Button variant="quiet" onClick={open.onSelect}>
-              {open.label}
-            </Button>
-            {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
-          </>
-        }
-      />
+    <PlayerFrame
+      home={home}
+      title={title}
+      status={exercise ? exercise.status : `${index + 1} / ${count}`}
+      tools={
+        <>
+          <BackToExperimentButton />
+          <LessonMenu
+            hasCluster={hasCluster}
+            allowsSolutions={!requiresAnswer && !props.exercise}
+            open={open}
+          />
+          <Button variant="quiet" onClick={open.onSelect}>
+            {open.label}
+          </Button>
+          {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
+        </>
+      }
+    >
       {hasCluster ? (
         <main className="lesson-main">
           <TourPlayer isLesson footer={hasTimeline && <LessonTimeline />}>
@@ -239,6 +248,7 @@ function TourLayout(props: ActiveTourProps) {
             <StepPanel
               endAction={endAction}
               summary={summary}
+              seriesButtons={exercise?.seriesButtons}
               requiresAnswer={requiresAnswer}
               lastOpenStep={lastOpenStep}
               hotkey={getShortcutHint('tour.next')}
@@ -255,7 +265,7 @@ function TourLayout(props: ActiveTourProps) {
         </>
       )}
       <ActiveDialog />
-    </div>
+    </PlayerFrame>
   )
 }
 

@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getTourStepPanels } from '#services/tour/step-panels.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
-import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useTour } from '../hooks/use-tour.ts'
@@ -46,7 +46,7 @@ export function TourPlayer({ isLesson, footer, children }: Props) {
         {subject !== 'ring' && (
           <div className="lesson-logs">
             <PanelErrorBoundary name={t('The log view')}>
-              {closeUp.logs ? <LazyCloseUp id={closeUp.logs} /> : <LogMatrix />}
+              {closeUp.logs ? <LazyCloseUp id={closeUp.logs} /> : <LogsOrDecision />}
             </PanelErrorBoundary>
           </div>
         )}

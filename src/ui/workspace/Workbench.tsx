@@ -18,7 +18,7 @@ import {
   useUiState,
 } from '#services/ui-state/ui-store.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
-import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
@@ -170,7 +170,7 @@ function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNo
 const Logs = () => (
   <div className="workbench-logs">
     <PanelErrorBoundary name={t('The log view')}>
-      <LogMatrix />
+      <LogsOrDecision />
     </PanelErrorBoundary>
   </div>
 )

@@ -1,8 +1,8 @@
-import { generatePracticeQuestion, isPracticeAnswerCorrect } from '#analysis/practice/practice.ts'
+import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { solvesChallenge } from '#content/challenges/replay.ts'
-import { PRACTICE_KIND_LABELS } from '#content/practice/question-text.ts'
+import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
-import { gradeLesson } from '#services/lessons/grading.ts'
+import { gradeLesson, isCorrectAnswer } from '#services/lessons/grading.ts'
 import { LAB_STAGES, type LabVerdict } from '../../build/index.ts'
 import { type Assignment, PROGRAM_ITEM_ID } from './assignment.ts'
 import { createProgramChecker, getPassedStage } from './program.ts'
@@ -80,9 +80,9 @@ export function gradeSubmission(
     const marks = slots
       .filter((slot) => slot.kind === kind)
       .map(({ id, seed }) => {
-        const isAnswered = answers[id] !== undefined
-        const isCorrect =
-          isAnswered && isPracticeAnswerCorrect(generatePracticeQuestion(kind, seed), answers[id])
+        const answer = answers[id]
+        const isAnswered = answer !== undefined
+        const isCorrect = isAnswered && isCorrectAnswer(answer, generatePracticeQuestion(kind, seed).solution)
         return { id: kind, answerId: id, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
       })
     return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)

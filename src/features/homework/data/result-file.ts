@@ -1,6 +1,6 @@
 // The JSON file that a student hands in. It holds answers, scripts and code, but not the assignment itself.
 
-import { PRACTICE_GENERATOR_VERSION } from '#analysis/practice/practice.ts'
+import { generatePracticeQuestion, PRACTICE_GENERATOR_VERSION } from '#analysis/practice/practice.ts'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
@@ -8,6 +8,7 @@ import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { COMPATIBLE_ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
+import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { type Assignment, shortTextCodec } from './assignment.ts'
 import { isSubmittedProgram, type SubmittedProgram } from './program.ts'
@@ -37,21 +38,51 @@ export type ResultFileProblem = 'damaged' | 'scenario' | 'notResult' | 'otherAss
 export const isAnswer = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.length <= MAX_ANSWER_LENGTH && value.every((item) => typeof item === 'number')
 
+/** Whether an item from `readAnswers` has the shape of an answer. */
+export const isAnswerEntry = (entry: readonly [string, unknown]): entry is [string, readonly number[]] =>
+  isAnswer(entry[1])
+
 /** Whether untrusted data is a script that can run from the challenge's scenario. */
 export const isChallengeScript = (
   { scenario }: CourseChallenge,
   script: unknown,
 ): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, stops: [] }).ok
 
+const listLessonQuestionIds = ({ lessons }: Assignment): string[] =>
+  lessons.flatMap(listGradedQuestions).map(({ id }) => id)
+
 /** Lists the IDs of an assignment's lesson and practice questions, which are the same for all students. */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [
-  ...assignment.lessons.flatMap(listGradedQuestions).map(({ id }) => id),
+  ...listLessonQuestionIds(assignment),
   ...getAssignmentVariant(assignment, '').practice.map(({ id }) => id),
 ]
 
+/**
+ * Collects a student's untrusted answers by question ID, converting any that have an earlier form.
+ * @param read Returns what is saved under an ID, or `undefined`.
+ */
+export function readAnswers(
+  assignment: Assignment,
+  student: string,
+  read: (id: string) => unknown,
+): (readonly [id: string, answer: unknown])[] {
+  const lessons = listLessonQuestionIds(assignment).map((id) => [id, read(id)] as const)
+  const practice = getAssignmentVariant(assignment, student).practice.map(({ id, name, kind, seed }) => {
+    const answer = read(id)
+    if (answer !== undefined) return [id, answer] as const
+    const former = read(name)
+    return [
+      id,
+      isAnswer(former) ? upgradePracticeAnswer(generatePracticeQuestion(kind, seed), former) : former,
+    ] as const
+  })
+  return [...lessons, ...practice].filter(([, answer]) => answer !== undefined)
+}
+
 /** Returns a checksum that changes when an update changes how the assignment is graded, but not with wording. */
 function getQuestionsVersion(assignment: Assignment): string {
-  const hasher = new Hasher().string(listQuestionIds(assignment).join())
+  const practice = getAssignmentVariant(assignment, '').practice.map(({ name }) => name)
+  const hasher = new Hasher().string([...listLessonQuestionIds(assignment), ...practice].join())
   if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
   if (assignment.challenges.length + assignment.removedChallengeIds.length > 0)
     hasher.number(COMPATIBLE_ENGINE_VERSION)
@@ -96,16 +127,16 @@ export function parseResultFile(
   if (typeof student !== 'string' || shortTextCodec.validate(student) !== null) return 'damaged'
   if (normalizeStudentName(student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
     return 'damaged'
-  const answered = listQuestionIds(assignment).filter((id) => Object.hasOwn(answers, id))
+  const answered = readAnswers(assignment, student, (id) => answers[id])
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
-  if (!answered.every((id) => isAnswer(answers[id]))) return 'damaged'
+  if (!answered.every(isAnswerEntry)) return 'damaged'
   if (!attempted.every((challenge) => isChallengeScript(challenge, scripts[challenge.id]))) return 'damaged'
   if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
   const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
   return {
     submission: {
       student: sanitizeDisplayName(student),
-      answers: Object.fromEntries(answered.map((id) => [id, answers[id] as readonly number[]])),
+      answers: Object.fromEntries(answered),
       scripts: Object.fromEntries(attempted.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
       ...(assignment.lastStage > 0 && program && { program }),
       ...(ungradedCount > 0 && { ungradedCount }),

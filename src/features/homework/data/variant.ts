@@ -1,11 +1,14 @@
 import { PRACTICE_GENERATOR_VERSION, type PracticeKind } from '#analysis/practice/practice.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { getPracticeAnswerId } from '#services/compatibility/practice-answers.ts'
 import type { Assignment } from './assignment.ts'
 
 /** One practice question of a student's variant. */
 export interface PracticeSlot {
-  /** The key of its answer. It changes with the generator, so an old answer never meets a new question. */
+  /** Identifies the question. It changes with the generator, so an old answer never meets a new question. */
+  readonly name: string
+  /** The key of its answer. */
   readonly id: string
   readonly kind: PracticeKind
   readonly seed: number
@@ -34,12 +37,13 @@ export function normalizeStudentName(name: string): string {
 
 /** Derives a student's variant. It depends only on the assignment's ID and the normalized name. */
 export function getAssignmentVariant(assignment: Assignment, student: string): AssignmentVariant {
-  const name = normalizeStudentName(student)
-  const seedFor = (purpose: string) => new Hasher().string(assignment.id).string(name).string(purpose).value()
+  const owner = normalizeStudentName(student)
+  const seedFor = (purpose: string) =>
+    new Hasher().string(assignment.id).string(owner).string(purpose).value()
   const practice = assignment.practice.flatMap(({ kind, count }) =>
     Array.from({ length: count }, (_, i) => {
-      const id = `${kind}-${i + 1}-v${PRACTICE_GENERATOR_VERSION}`
-      return { id, kind, seed: seedFor(id) }
+      const name = `${kind}-${i + 1}-v${PRACTICE_GENERATOR_VERSION}`
+      return { name, id: getPracticeAnswerId(kind, name), kind, seed: seedFor(name) }
     }),
   )
   return { shuffleSeed: seedFor('options'), practice }

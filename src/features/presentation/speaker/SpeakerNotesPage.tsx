@@ -6,7 +6,7 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { presentedTourStore } from '#services/tour/outline.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
+import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -75,7 +75,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
                 <ClusterStage />
               </div>
               <PanelErrorBoundary name={t('The log view')}>
-                <LogMatrix hasAudience />
+                <LogsOrDecision hasAudience />
               </PanelErrorBoundary>
               <SpeakerActions goalClock={status.goalClock} send={channel.send} />
             </WithServerNames>

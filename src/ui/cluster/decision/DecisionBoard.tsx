@@ -1,296 +1,165 @@
-import { ArrowRight, Check, Mail, X } from 'lucide-react'
-import { type CSSProperties, type ReactNode, useMemo } from 'react'
+import { Mail } from 'lucide-react'
+import { type CSSProperties, useRef } from 'react'
 import {
   APPEND_ANSWERS,
   acceptAndErase,
   type DecisionAnswer,
   getFirstErasedIndex,
-  SNAPSHOT_ANSWERS,
 } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { DECISION_OPTIONS, formatDecisionAnswer } from '#content/decisions/answer-text.ts'
-import { formatNodeName } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { chooseTourAnswer, submitTourAnswer } from '#services/tour/questions.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/tour/step-details.ts'
-import { termColor } from '../../components/format.ts'
+import { useElementSize } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
-import { ROLE_NAMES } from '../selectors/roles.ts'
-import { type Board, type BoardEntry, type BoardField, buildBoard, omitNames } from './board.ts'
+import { StaticLogs } from '../logs/StaticLogs.tsx'
+import type { StaticEntry } from '../logs/static-scene.ts'
+import { type Board, buildBoard } from './board.ts'
 import { useDecision } from './use-decision.ts'
+import type { Verdict } from './verdict.ts'
 import './decision.css'
 
-interface BoardProps {
+interface Props {
+  /** Whether a lecturer enters the answer for a class, which then sees it before the solution. */
   readonly hasAudience: boolean
+  /** The smallest font size in CSS pixels, for present mode. */
+  readonly minFontSize: number | undefined
 }
 
-/** Shows a message above the state of the server that receives it, and lets the user answer in its place. */
-export function DecisionBoard({ hasAudience }: BoardProps) {
+/** Shows a message and the logs that bear on it, lets the user answer in the receiver's place, and shows the result. */
+export function DecisionBoard(props: Props) {
   const decision = useDecision()
   return (
     <section className="logs decision" aria-label={t('Your decision')}>
       {decision === null ? (
         <p>{t('The message for this step no longer arrives.')}</p>
       ) : (
-        <Cards decision={decision} hasAudience={hasAudience} />
+        <Contents decision={decision} {...props} />
       )}
     </section>
   )
 }
 
-function Cards({ decision, hasAudience }: BoardProps & { readonly decision: Decision }) {
+function Contents({ decision, hasAudience, minFontSize }: Props & { readonly decision: Decision }) {
+  const run = useRun()
   const isPlain = useTour(getOmittedDetails).includes('names')
-  const board = useMemo(() => {
-    const full = buildBoard(decision)
-    return isPlain ? omitNames(full, decision) : full
-  }, [decision, isPlain])
-  const { server, kind } = decision
+  const chosen = useTour((tour) => tour.chosenAnswers[0])
+  const isRevealed = useTour((tour) => tour.isAnswerRevealed)
+  const isPrediction = useTour(isPredictionStep)
+  const board = buildBoard(decision, { chosen, isRevealed, isPlain })
+  const { kind, message, server } = decision
   // Erasing for a request without entries is a classic mistake, but it would only distract a beginner.
-  const offersErasing = !isPlain || board.messageEntries.some(({ look }) => look !== 'probe')
-  const hint = offersErasing ? HINTS[kind] : undefined
+  const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
+  const offersErasing = kind === 'append' && server.log.length > server.log.base && !(isPlain && isHeartbeat)
+  const formatAnswer = (answer: DecisionAnswer) => {
+    if (kind === 'commit')
+      return answer === server.commitIndex
+        ? t('Leave commitIndex at {index}', { index: answer })
+        : t('Commit up to index {index}', { index: answer })
+    return kind === 'append' && answer === APPEND_ANSWERS.accept && !offersErasing
+      ? tInContext('an AppendEntries request', 'Accept')
+      : formatDecisionAnswer(kind, answer)
+  }
+  const getEntryButton = ({ index, isSnapshot }: StaticEntry, row: number) => {
+    if (isRevealed || row !== board.ownRow || !(kind === 'commit' || (offersErasing && !isSnapshot)))
+      return null
+    const [answer, instead] =
+      kind === 'commit' ? [index, server.commitIndex] : [acceptAndErase(index), APPEND_ANSWERS.accept]
+    return {
+      title: formatAnswer(answer),
+      'aria-pressed': chosen === answer,
+      onClick: () => chooseTourAnswer(run, chosen === answer ? instead : answer),
+    }
+  }
+  // A prediction is not graded, so it needs no confirmation.
+  const select = (answer: DecisionAnswer) =>
+    isPrediction && !hasAudience ? submitTourAnswer(run, [answer]) : chooseTourAnswer(run, answer)
   return (
     <>
-      <div
-        className="decision-cards"
-        data-roomy={isRoomy(board) || undefined}
-        style={{ '--columns': Math.max(1, board.indexes.length) } as CSSProperties}
-      >
-        <div className="decision-card incoming">
-          <Heading fields={board.messageFields}>
-            <Mail aria-hidden="true" /> {board.title}
-          </Heading>
-          {board.messageEntries.length > 0 && (
-            <Row label={getMessageRowLabel(decision)}>
-              {board.messageEntries.map((entry) => (
-                <Entry key={entry.index} entry={entry} board={board} />
-              ))}
-            </Row>
-          )}
-        </div>
-        {board.indexes.length > 0 && (
-          <div className="decision-row indexes" aria-hidden="true">
-            <span>{t('index')}</span>
-            {board.indexes.map((index) => (
-              <span key={index}>{index}</span>
+      <Heading {...board} />
+      {board.logs.length > 0 && (
+        <Logs logs={board.logs} minFontSize={minFontSize} getEntryButton={getEntryButton} />
+      )}
+      {board.note !== '' && <p className="decision-note">{board.note}</p>}
+      <div className="decision-answer">
+        {board.verdict !== null ? (
+          <VerdictCard {...board.verdict} action={formatAnswer(decision.answer)} />
+        ) : (
+          <>
+            {offersErasing && <p>{t('To erase entries, click the first of them in your log.')}</p>}
+            {kind === 'commit' && <p>{t('To commit entries, click the last of them in your log.')}</p>}
+            {listOptions(decision, chosen).map((answer, position) => (
+              <button
+                key={position}
+                type="button"
+                className="question-option"
+                aria-pressed={answer === chosen}
+                onClick={() => select(answer)}
+              >
+                {formatAnswer(answer)}
+              </button>
             ))}
-          </div>
+          </>
         )}
-        <div className="decision-card">
-          {kind !== 'reply' && <OwnLog decision={decision} board={board} offersErasing={offersErasing} />}
-          {board.followers.length > 0 && (
-            <p className="decision-note">{t('Confirmed by each follower (matchIndex):')}</p>
-          )}
-          {board.followers.map((follower) => (
-            <FollowerRow key={follower.id} {...follower} board={board} />
-          ))}
-          <Heading fields={board.ownFields}>
-            <b className="decision-you">{tInContext('marks a server', 'You')}</b>{' '}
-            {t('{server}, {role}', { server: formatNodeName(server.id), role: ROLE_NAMES[server.role] })}
-          </Heading>
-        </div>
-      </div>
-      <div className="decision-options">
-        <Options decision={decision} hasAudience={hasAudience} offersErasing={offersErasing} />
-        {hint !== undefined && <p>{hint}</p>}
       </div>
     </>
   )
 }
 
-/** Whether the entries are few enough to be spelled out, even on a phone. */
-const isRoomy = ({ indexes }: Board): boolean => indexes.length <= 5
-
-const HINTS: Partial<Record<Decision['kind'], string>> = {
-  append: t('Click one of your entries to erase from there.'),
-  commit: t('Or click an entry in your log to commit up to it.'),
+/** An answer that was selected in the log takes the place of "Accept", or joins the one that commits nothing. */
+function listOptions(
+  { kind, server }: Decision,
+  chosen: DecisionAnswer | undefined,
+): readonly DecisionAnswer[] {
+  if (kind === 'commit') return [...new Set([server.commitIndex, chosen ?? server.commitIndex])]
+  const erases = kind === 'append' && chosen !== undefined && getFirstErasedIndex(chosen) !== null
+  return DECISION_OPTIONS[kind].map((option) =>
+    erases && option === APPEND_ANSWERS.accept ? chosen : option,
+  )
 }
 
-function getMessageRowLabel({ kind }: Decision): string {
-  return kind === 'snapshot' ? t('snapshot') : tInContext('the sender’s', 'its log')
-}
+const Values = ({ values }: { readonly values: Board['fields'] }) => (
+  <dl>
+    {values.map(([name, value]) => (
+      <div key={name}>
+        <dt>{name}</dt>
+        <dd>{value}</dd>
+      </div>
+    ))}
+  </dl>
+)
 
-const Heading = ({ fields, children }: { fields: readonly BoardField[]; children: ReactNode }) => (
+const Heading = ({ title, fields }: Board) => (
   <div className="decision-heading">
-    <h2>{children}</h2>
-    <dl>
-      {fields.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
+    <h2>
+      <Mail aria-hidden="true" /> {title}
+    </h2>
+    <Values values={fields} />
   </div>
 )
 
-const Row = ({ label, children }: { label: string; children: ReactNode }) => (
-  <div className="decision-row">
-    <span>{label}</span>
-    {children}
-  </div>
-)
+/** The smallest font's share of the width. The terms under the names can decide the answer, so they are not small print. */
+const FONT_SIZE_PER_WIDTH = 1 / 40
 
-const getColumn = ({ indexes }: Board, index: number): number => Math.max(0, index - (indexes[0] ?? 1)) + 2
-
-interface EntryProps {
-  readonly entry: BoardEntry
-  readonly board: Board
-  readonly isErased?: boolean
-  /** Makes the entry a toggle button. */
-  readonly choice?: { readonly label: string; readonly isChosen: boolean; readonly toggle: () => void } | null
-}
-
-function Entry({
-  entry: { index, term, command, look },
-  board,
-  isErased = false,
-  choice = null,
-}: EntryProps) {
-  const column = getColumn(board, index)
-  const termText = isRoomy(board) ? t('term {term}', { term: term ?? 0 }) : `${term}`
-  const shared = {
-    className: `decision-entry ${term === null ? 'unknown' : look}${isErased ? ' erased' : ''}`,
-    style: {
-      gridColumn: look === 'snapshot' ? `2 / ${column + 1}` : column,
-      ...(term !== null && { '--term': termColor(term) }),
-    },
-    children: term !== null && (
-      <>
-        {look === 'probe' ? `${termText}?` : termText}
-        {isRoomy(board) && command !== undefined && <small>{command}</small>}
-      </>
-    ),
-  }
-  const name =
-    term === null ? t('index {index}', { index }) : t('index {index}, term {term}', { index, term })
-  if (choice === null) return <span role="img" aria-label={name} aria-hidden={term === null} {...shared} />
+/** The logs, in whatever height the rest of the board leaves them. */
+function Logs(props: Parameters<typeof StaticLogs>[0]) {
+  const box = useRef<HTMLDivElement>(null)
+  const { width, height } = useElementSize(box, {})
+  const minFontSize = props.minFontSize ?? Math.max(12, Math.round(FONT_SIZE_PER_WIDTH * width))
   return (
-    <button
-      type="button"
-      aria-label={name}
-      title={choice.label}
-      aria-pressed={choice.isChosen}
-      onClick={choice.toggle}
-      {...shared}
-    />
-  )
-}
-
-interface AnswerProps {
-  readonly decision: Decision
-  readonly offersErasing: boolean
-}
-
-/** The server's log, as the chosen answer would leave it. */
-function OwnLog({ decision, board, offersErasing }: AnswerProps & { readonly board: Board }) {
-  const run = useRun()
-  const chosen = useTour((tour) => tour.chosenAnswers[0])
-  const { kind, server } = decision
-  const offer = (answer: DecisionAnswer, instead: DecisionAnswer) => ({
-    label: formatDecisionAnswer(kind, answer),
-    isChosen: chosen === answer,
-    toggle: () => chooseTourAnswer(run, chosen === answer ? instead : answer),
-  })
-  const draw = (entry: BoardEntry) => {
-    const { index, look } = entry
-    if (kind === 'commit') {
-      const isCommitted = index <= (chosen ?? server.commitIndex)
-      const shown = look === 'snapshot' ? look : isCommitted ? 'committed' : 'stored'
-      return { entry: { ...entry, look: shown } as const, choice: offer(index, server.commitIndex) }
-    }
-    if (kind !== 'append' || look === 'snapshot' || !offersErasing)
-      return { entry, isErased: kind === 'snapshot' && chosen === SNAPSHOT_ANSWERS.discard }
-    return {
-      entry,
-      isErased: index >= (getFirstErasedIndex(chosen ?? APPEND_ANSWERS.reject) ?? Infinity),
-      choice: offer(acceptAndErase(index), APPEND_ANSWERS.accept),
-    }
-  }
-  // A follower can commit entries that arrive with the same request.
-  const arriving = kind === 'commit' ? board.indexes.filter((index) => index > server.log.length) : []
-  const entries = [
-    ...board.ownEntries,
-    ...arriving.map((index) => ({ index, term: null, look: 'stored' }) as const),
-  ]
-  return (
-    <Row label={t('your log')}>
-      {entries.map((entry) => (
-        <Entry key={entry.index} board={board} {...draw(entry)} />
-      ))}
-      {entries.length === 0 && <span className="decision-empty">{t('no entries')}</span>}
-    </Row>
-  )
-}
-
-/** A bar as long as a follower's matchIndex. What the reply would add to it is dashed. */
-function FollowerRow({ id, matchIndex, claimed, board }: Board['followers'][number] & { board: Board }) {
-  const first = board.indexes[0] ?? 1
-  const bar = (from: number, to: number, className: string) =>
-    to >= Math.max(from, first) && (
-      <i
-        className={className}
-        style={{ gridColumn: `${getColumn(board, from)} / ${getColumn(board, to) + 1}` }}
-      />
-    )
-  const server = formatNodeName(id)
-  return (
-    <div className="decision-row follower" role="img" aria-label={`matchIndex[${server}] = ${matchIndex}`}>
-      <span>
-        {server}: {matchIndex}
-      </span>
-      {bar(first, matchIndex, 'known')}
-      {bar(matchIndex + 1, Math.min(claimed, board.indexes.at(-1) ?? 0), 'claimed')}
+    <div className="decision-logs" ref={box} style={{ '--rows': props.logs.length } as CSSProperties}>
+      <StaticLogs {...props} minFontSize={minFontSize} maxHeight={height || undefined} startsAtEnd />
     </div>
   )
 }
 
-function Options({
-  decision: { kind, server, answer: right },
-  offersErasing,
-  hasAudience,
-}: AnswerProps & BoardProps) {
-  const run = useRun()
-  const chosen = useTour((tour) => tour.chosenAnswers[0])
-  const isRevealed = useTour((tour) => tour.isAnswerRevealed)
-  const isPrediction = useTour(isPredictionStep)
-  const formatAnswer = (answer: DecisionAnswer) => {
-    if (kind === 'commit') return t('Leave commitIndex at {index}', { index: answer })
-    const isPlainAccept = kind === 'append' && answer === APPEND_ANSWERS.accept && !offersErasing
-    return isPlainAccept
-      ? tInContext('an AppendEntries request', 'Accept')
-      : formatDecisionAnswer(kind, answer)
-  }
-  // A prediction is not graded, so it needs no confirmation.
-  const select = (answer: DecisionAnswer) =>
-    isPrediction && !hasAudience ? submitTourAnswer(run, [answer]) : chooseTourAnswer(run, answer)
-  const options = kind === 'commit' ? [server.commitIndex] : DECISION_OPTIONS[kind]
-  return options.map((option, position) => {
-    // The button that accepts a request also stands for the entries that have been selected for erasing.
-    const erases =
-      kind === 'append' && option === APPEND_ANSWERS.accept && getFirstErasedIndex(chosen ?? 0) !== null
-    const answer = erases ? (chosen ?? option) : option
-    const isSolution = isRevealed && answer === right
-    const isCorrect = isSolution && !isPrediction
-    const isOutcome = isSolution && isPrediction
-    const isWrong = isRevealed && answer === chosen && !isSolution && !isPrediction
-    return (
-      <button
-        key={position}
-        type="button"
-        className="question-option"
-        aria-pressed={answer === chosen}
-        data-correct={isCorrect ? '' : undefined}
-        data-outcome={isOutcome ? '' : undefined}
-        data-wrong={isWrong ? '' : undefined}
-        disabled={isRevealed}
-        onClick={() => select(answer)}
-      >
-        {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
-        {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
-        {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
-        {formatAnswer(answer)}
-      </button>
-    )
-  })
-}
+const VerdictCard = ({ checks, reason, isPassed, action }: Verdict & { readonly action: string }) => (
+  <div className="decision-verdict" data-passed={isPassed}>
+    {checks.length > 0 && <Values values={checks} />}
+    <p>
+      {reason} <b>{action}</b>
+    </p>
+  </div>
+)

@@ -1,158 +1,252 @@
+import {
+  APPEND_ANSWERS,
+  type DecisionAnswer,
+  getFirstErasedIndex,
+  SNAPSHOT_ANSWERS,
+} from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
-import { formatNodeName, logIndex, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName, logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
-import { entryAt, termAt } from '#core/raft/model/log.ts'
+import { entryAt, type Log, termAt } from '#core/raft/model/log.ts'
+import type { AppendEntriesReply, RequestVote } from '#core/raft/model/messages.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
+import type { StaticEntry, StaticLog } from '../logs/static-scene.ts'
+import { ROLE_NAMES } from '../selectors/roles.ts'
+import { findVerdict, type Verdict } from './verdict.ts'
 
-/** A variable or an argument, under its name in Figure 2. */
-export type BoardField = readonly [name: string, value: string | number]
-
-/** An entry on the board. */
-export interface BoardEntry {
-  readonly index: number
-  /** `null` for an entry that the message implies without giving its term. */
-  readonly term: number | null
-  /** Set where the decision is about keeping or erasing it. */
-  readonly command?: string
-  /** A `probe` is only described by the message. A `snapshot` stands for every entry up to its index. */
-  readonly look: 'stored' | 'committed' | 'probe' | 'snapshot'
-}
-
-/** What a server knows when it decides: the message and its own state. It holds nothing of the outcome. */
+/** The picture of a decision: the message, and the logs that bear on it. */
 export interface Board {
   readonly title: string
-  readonly messageFields: readonly BoardField[]
-  readonly messageEntries: readonly BoardEntry[]
-  readonly ownFields: readonly BoardField[]
-  readonly ownEntries: readonly BoardEntry[]
-  /** For a leader, how far each other voter has acknowledged its log, before the message and with it. */
-  readonly followers: readonly {
-    readonly id: ServerId
-    readonly matchIndex: number
-    readonly claimed: number
-  }[]
-  /** The log indexes to draw, in order. */
-  readonly indexes: readonly number[]
+  /** The message's arguments, under their names in Figure 2. */
+  readonly fields: readonly (readonly [name: string, value: string | number])[]
+  readonly logs: readonly StaticLog[]
+  /** The position of the user's log in `logs`. */
+  readonly ownRow: number
+  /** Says what the rows do not. */
+  readonly note: string
+  /** `null` until the answer is revealed. */
+  readonly verdict: Verdict | null
 }
 
-/** Leaves only the entries, for a lesson that has not introduced the names of Figure 2. */
-export const omitNames = (board: Board, { message }: Decision): Board => ({
-  ...board,
-  title: t('Message from {sender}', { sender: formatNodeName(message.from) }),
-  messageFields: [],
-  ownFields: [],
-})
+/** How far the user is with a decision. */
+export interface BoardState {
+  /** The answer that the user has selected, which the board previews until the right one is revealed. */
+  readonly chosen: DecisionAnswer | undefined
+  readonly isRevealed: boolean
+  /** Whether to leave out terms and the names of Figure 2, for a lesson that has not introduced them. */
+  readonly isPlain: boolean
+}
 
-/** Selects the fields and entries that bear on a decision. */
-export function buildBoard(decision: Decision): Board {
-  const { kind, server, message } = decision
-  const { title, fields, entries } = describeMessage(decision)
-  const ownEntries = kind === 'reply' ? [] : listOwnEntries(decision)
-  const drawn = [...entries, ...ownEntries].map(({ index }) => index)
-  const vote = server.votedFor === null ? t('nobody') : formatNodeName(server.votedFor)
+/** With more entries than this in a log, a phone has no room for their commands. */
+const MAX_LABELED_ENTRIES = 5
+
+/** Selects what bears on a decision. Until the answer is revealed, the result holds nothing of it. */
+export function buildBoard(decision: Decision, state: BoardState): Board {
+  const { kind, server, after, message } = decision
+  const { isPlain, isRevealed } = state
+  const verdict = isRevealed ? findVerdict(decision) : null
+  const isLeaderCommit = kind === 'commit' && message.kind === 'AppendEntriesReply'
+  const incoming = listIncomingLogs(decision)
+  const others = isLeaderCommit ? listFollowerLogs(decision, message, isRevealed) : []
+  const compared = [...incoming, buildOwnLog(decision, state), ...others]
+  const logs = compared.map((log, row) => {
+    const index = row < incoming.length ? verdict?.senderIndex : verdict?.ownIndex
+    const mark = (entry: StaticEntry): StaticEntry =>
+      entry.index === index && entry.look !== 'expected' ? { ...entry, outline: 'highlighted' } : entry
+    return { ...log, entries: log.entries.map(mark), notes: isPlain ? [] : (log.notes ?? []) }
+  })
+  if (isRevealed && changesLog(decision))
+    logs.push({ name: t('Afterward'), entries: listEntries(after.log, after.commitIndex), notes: [] })
+  const hasLabels = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES) && kind === 'append'
+  const values = { rpc: message.kind.replace(/Reply$/, ''), sender: formatNodeName(message.from) }
   return {
-    title,
-    messageFields: [['term', message.term], ...fields],
-    messageEntries: entries,
-    ownFields: [
-      ['currentTerm', server.currentTerm],
-      ...(kind === 'vote' ? [['votedFor', vote] as const] : []),
-      ...(kind === 'commit' ? [['commitIndex', server.commitIndex] as const] : []),
-    ],
-    ownEntries,
-    followers: listFollowers(decision),
-    indexes: drawn.length === 0 ? [] : range(Math.min(...drawn), Math.max(...drawn)),
+    title: isPlain
+      ? t('Message from {sender}', values)
+      : message.kind.endsWith('Reply')
+        ? t('{rpc} reply from {sender}', values)
+        : t('{rpc} from {sender}', values),
+    fields: isPlain ? [] : listFields(decision),
+    logs: kind === 'reply' ? [] : hasLabels ? logs : logs.map(withoutCommands),
+    ownRow: incoming.length,
+    note: isLeaderCommit
+      ? t('Followers’ rows show what they have confirmed.')
+      : kind === 'reply'
+        ? t('You are {server}, a {role} in term {term}.', {
+            server: formatNodeName(server.id),
+            role: ROLE_NAMES[server.role],
+            term: server.currentTerm,
+          })
+        : '',
+    verdict,
   }
 }
+
+const withoutCommands = (log: StaticLog): StaticLog => ({
+  ...log,
+  entries: log.entries.map(({ label: _, ...entry }) => entry),
+})
+
+const changesLog = ({ kind, server, after, answer }: Decision): boolean =>
+  kind === 'snapshot' ||
+  (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(answer) !== null))
 
 const range = (first: number, last: number): number[] =>
   Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i)
 
-function describeMessage({ kind, message, server }: Decision): {
-  title: string
-  fields: readonly BoardField[]
-  entries: readonly BoardEntry[]
-} {
-  const values = { rpc: message.kind.replace(/Reply$/, ''), sender: formatNodeName(message.from) }
-  const title = message.kind.endsWith('Reply')
-    ? t('{rpc} reply from {sender}', values)
-    : t('{rpc} from {sender}', values)
-  const describe = (fields: readonly BoardField[], entries: readonly BoardEntry[] = []) => ({
-    title,
-    fields,
-    entries: entries.filter(({ index }) => index > 0),
-  })
-  switch (message.kind) {
-    case 'RequestVote': {
-      const { lastLogIndex, lastLogTerm } = message
-      return describe(
-        Object.entries({ lastLogIndex, lastLogTerm }),
-        range(Math.min(lastLogIndex, Math.max(1, server.log.base)), lastLogIndex).map((index) => ({
-          index,
-          term: index === lastLogIndex ? lastLogTerm : null,
-          look: 'stored',
-        })),
-      )
-    }
-    case 'AppendEntries': {
-      const { prevLogIndex, prevLogTerm, leaderCommit } = message
-      return describe(
-        Object.entries({ prevLogIndex, prevLogTerm, ...(kind === 'commit' && { leaderCommit }) }),
-        [
-          { index: prevLogIndex, term: prevLogTerm, look: 'probe' },
-          ...message.entries.map(
-            ({ index, term, command }) =>
-              ({
-                index,
-                term,
-                look: 'stored',
-                ...(kind === 'append' && { command: formatEntryPayload(command) }),
-              }) as const,
-          ),
-        ],
-      )
-    }
-    case 'InstallSnapshot': {
-      const { lastIncludedIndex, lastIncludedTerm } = message
-      return describe(Object.entries({ lastIncludedIndex, lastIncludedTerm }), [
-        { index: lastIncludedIndex, term: lastIncludedTerm, look: 'snapshot' },
-      ])
-    }
-    case 'RequestVoteReply':
-      return describe([
-        ['voteGranted', `${message.voteGranted}`],
-        [t('request’s term'), message.requestTerm],
-      ])
-    case 'AppendEntriesReply':
-      return describe([
-        ['success', `${message.success}`],
-        kind === 'commit'
-          ? [t('up to index'), message.lastVouchedIndex]
-          : [t('request’s term'), message.requestTerm],
-      ])
-    default:
-      return describe([])
-  }
-}
-
-const listOwnEntries = ({ kind, server: { log, commitIndex } }: Decision): BoardEntry[] =>
+const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
   range(Math.max(1, log.base), log.length).map((index) => ({
     index,
     term: termAt(log, logIndex(index)),
-    ...(kind === 'append' &&
-      index > log.base && { command: formatEntryPayload(entryAt(log, logIndex(index)).command) }),
-    look: index === log.base ? 'snapshot' : index <= commitIndex ? 'committed' : 'stored',
+    look: index <= Math.max(commitIndex, log.base) ? 'committed' : 'stored',
+    ...(index === log.base
+      ? { isSnapshot: true }
+      : { label: formatEntryPayload(entryAt(log, logIndex(index)).command) }),
   }))
 
-function listFollowers({ kind, server, message }: Decision): Board['followers'] {
-  if (kind !== 'commit' || message.kind !== 'AppendEntriesReply') return []
+const formatTerm = (term: number): string => t('term {term}', { term })
+
+/** A request's term is beside its row, where it can be compared with the receiver's. */
+function listFields({ kind, message }: Decision): Board['fields'] {
+  switch (message.kind) {
+    case 'RequestVote': {
+      const { lastLogIndex, lastLogTerm } = message
+      return Object.entries({ lastLogIndex, lastLogTerm })
+    }
+    case 'AppendEntries': {
+      const { prevLogIndex, prevLogTerm, leaderCommit } = message
+      return Object.entries({ prevLogIndex, prevLogTerm, ...(kind === 'commit' && { leaderCommit }) })
+    }
+    case 'InstallSnapshot': {
+      const { lastIncludedIndex, lastIncludedTerm } = message
+      return Object.entries({ lastIncludedIndex, lastIncludedTerm })
+    }
+    case 'RequestVoteReply':
+      return [
+        ['term', message.term],
+        ['voteGranted', `${message.voteGranted}`],
+        [t('request’s term'), message.requestTerm],
+      ]
+    case 'AppendEntriesReply':
+      return [
+        ['term', message.term],
+        kind === 'commit' ? [t('up to index'), message.lastVouchedIndex] : ['success', `${message.success}`],
+        ...(kind === 'reply' || message.requestTerm !== message.term
+          ? [[t('request’s term'), message.requestTerm] as const]
+          : []),
+      ]
+    default:
+      return []
+  }
+}
+
+/** Returns the row for a request, or nothing for a reply. */
+function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
+  const sender = formatNodeName(message.from)
+  const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
+  const notes = [formatTerm(message.term), ...(isHeartbeat ? [t('no entries')] : [])]
+  const carry = (...entries: StaticEntry[]) => [
+    { name: t('Request'), notes, entries: entries.filter(({ index }) => index > 0) },
+  ]
+  switch (message.kind) {
+    case 'RequestVote':
+      return [
+        {
+          name: sender,
+          notes,
+          entries: listCandidateEntries(message, senderLog),
+        },
+      ]
+    case 'AppendEntries':
+      return carry(
+        {
+          index: message.prevLogIndex,
+          term: message.prevLogTerm,
+          look: 'probe',
+          label: t('term {term}?', { term: message.prevLogTerm }),
+        },
+        ...message.entries.map(({ index, term, command }) => ({
+          index,
+          term,
+          label: formatEntryPayload(command),
+        })),
+      )
+    case 'InstallSnapshot':
+      return carry({ index: message.lastIncludedIndex, term: message.lastIncludedTerm, isSnapshot: true })
+    default:
+      return []
+  }
+}
+
+/** If the candidate's log has changed since it asked, only the last entry is known. */
+function listCandidateEntries(
+  { lastLogIndex, lastLogTerm }: RequestVote,
+  log: Log | undefined,
+): StaticEntry[] {
+  const entries = log === undefined ? [] : listEntries(log, 0).filter(({ index }) => index <= lastLogIndex)
+  const last = entries.at(-1)
+  if (last?.index === lastLogIndex && last.term === lastLogTerm) return entries
+  return range(1, lastLogIndex).map((index) => ({ index, term: index === lastLogIndex ? lastLogTerm : 0 }))
+}
+
+/** The user's log, as the selected answer or the revealed one would leave it. */
+function buildOwnLog(decision: Decision, { chosen, isRevealed }: BoardState): StaticLog {
+  const { kind, server, message, after } = decision
+  const answer = isRevealed ? decision.answer : chosen
+  const { id, log, votedFor, currentTerm, role } = server
+  const vote =
+    votedFor === null ? t('no vote yet') : t('voted for {server}', { server: formatNodeName(votedFor) })
+  const row = {
+    name: t('You ({server})', { server: formatNodeName(id) }),
+    leaderTerm: role === 'leader' ? currentTerm : undefined,
+    notes: [formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
+  }
+  if (kind === 'commit') {
+    const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
+    // A follower can commit entries that arrive with the same request.
+    const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
+    const places = arriving
+      .filter(({ index }) => index > log.length)
+      .map(
+        ({ index, term }): StaticEntry => ({
+          index,
+          term,
+          look: index <= (answer ?? 0) ? 'committed' : 'expected',
+        }),
+      )
+    return { ...row, entries: [...entries, ...places] }
+  }
+  const firstErased =
+    kind === 'snapshot' && answer === SNAPSHOT_ANSWERS.discard
+      ? 0
+      : kind === 'append'
+        ? getFirstErasedIndex(answer ?? APPEND_ANSWERS.reject)
+        : null
+  const strike = (entry: StaticEntry): StaticEntry =>
+    firstErased !== null && entry.index >= firstErased ? { ...entry, look: 'erased' } : entry
+  // What is committed plays no part in a vote, and the candidate's row could not show it.
+  return { ...row, entries: listEntries(log, kind === 'vote' ? 0 : server.commitIndex).map(strike) }
+}
+
+/** The leader's entries that each other voter has confirmed. Until it is handled, the reply is taken at its word. */
+function listFollowerLogs(
+  { server, after }: Decision,
+  reply: AppendEntriesReply,
+  isRevealed: boolean,
+): StaticLog[] {
   const { voters } = currentConfiguration(server)
-  return server.peers
+  const entries = listEntries(server.log, 0).map(({ index, term }) => ({ index, term }))
+  const { peers } = isRevealed ? after : server
+  return peers
     .filter(({ id }) => voters.includes(id))
-    .map(({ id, matchIndex }) => ({
-      id,
-      matchIndex,
-      claimed: id === message.from ? message.lastVouchedIndex : matchIndex,
-    }))
+    .map(({ id, matchIndex }) => {
+      const claimed = id === reply.from && !isRevealed ? reply.lastVouchedIndex : matchIndex
+      return {
+        name: formatNodeName(id),
+        entries: entries.map((entry): StaticEntry => {
+          if (entry.index > claimed) return { ...entry, look: 'expected' }
+          return entry.index > matchIndex ? { ...entry, outline: 'highlighted' } : entry
+        }),
+      }
+    })
 }

@@ -8,8 +8,7 @@ import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useShowsDecisionBoard, useTour } from '../../hooks/use-tour.ts'
-import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { useTour } from '../../hooks/use-tour.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
 import { useLogInteractions } from './cell-navigation.ts'
@@ -30,8 +29,6 @@ interface Props {
   readonly minFontSize?: number | undefined
   /** Whether to draw nextIndex and matchIndex even without the debugger. */
   readonly hasIndexMarkers?: boolean
-  /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
-  readonly hasAudience?: boolean
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogsComparison & {
     /** The accessible name of this run's logs. */
@@ -44,21 +41,8 @@ interface Props {
 /**
  * Shows the current run's logs and state machines. It fills its container, which must give it a height, or
  * else set a `min-height` on `.logs`. That can depend on the number of servers, which is in `--logs-rows`.
- * While the user is a server in a tour, it shows only what that server knows.
  */
-export function LogMatrix(props: Props) {
-  return useShowsDecisionBoard() ? (
-    <DecisionBoard hasAudience={props.hasAudience ?? false} />
-  ) : (
-    <RunLogs {...props} />
-  )
-}
-
-const DecisionBoard = lazyComponent(() =>
-  import('../decision/DecisionBoard.tsx').then((module) => module.DecisionBoard),
-)
-
-function RunLogs({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
+export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   const run = useRun()
   const box = useRef<HTMLElement>(null)
   const size = useElementSize(box, { width: 560, height: 320 })

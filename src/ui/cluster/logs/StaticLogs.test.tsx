@@ -34,7 +34,7 @@ test('screen readers get a table of the names and entries', () => {
   const textsOf = (role: string) => screen.getAllByRole(role).map(({ textContent }) => textContent)
   expect(textsOf('rowheader')).toEqual(['Request', 'S2, leader, term 3, voted for S2'])
   expect(textsOf('cell')).toEqual([
-    'index 2, term 1, prevLogTerm',
+    'index 2, term 1, the entry that the request asks about',
     'index 3, term 12, x←100',
     'index 1, term 1, committed',
     'index 2, term 1',

@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, useRef } from 'react'
+import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -23,6 +23,8 @@ interface Props extends Omit<StaticLogsOptions, 'width'> {
   readonly logs: readonly StaticLog[]
   /** The accessible name. The default is "Logs". */
   readonly label?: string
+  /** Whether logs that are too long to fit open at their last entries. */
+  readonly startsAtEnd?: boolean
   /** Makes an entry a button, unless it returns `null`. `row` is the position in `logs`. */
   readonly getEntryButton?: (entry: StaticEntry, row: number) => LogButtonProps | null
   /** Makes a name a button, unless it returns `null`. */
@@ -33,11 +35,21 @@ interface Props extends Omit<StaticLogsOptions, 'width'> {
  * Draws logs that belong to no run with the simulator's glyphs, as large as the container's width allows. Long logs
  * scroll underneath the names. An invisible table on top of the drawing serves screen readers and holds the buttons.
  */
-export function StaticLogs({ logs, label = t('Logs'), getEntryButton, getNameButton, ...options }: Props) {
+export function StaticLogs({
+  logs,
+  label = t('Logs'),
+  startsAtEnd,
+  getEntryButton,
+  getNameButton,
+  ...options
+}: Props) {
   const container = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(container, {})
   const scene = buildStaticLogsScene(logs, { ...options, width: width || UNMEASURED_WIDTH_PX })
   const isScrolling = width > 0 && scene.width > width
+  useLayoutEffect(() => {
+    if (startsAtEnd && isScrolling && container.current) container.current.scrollLeft = scene.width
+  }, [startsAtEnd, isScrolling, scene.width])
   const first = scene.indexes[0]?.index ?? 1
   return (
     <div
@@ -107,7 +119,8 @@ const describeName = ({ name, leaderTerm, notes = [] }: StaticLog): string =>
 const LOOK_NAMES: Partial<Record<EntryLook, string>> = {
   committed: t('committed'),
   erased: t('erased'),
-  probe: 'prevLogTerm',
+  expected: t('empty place'),
+  probe: t('the entry that the request asks about'),
 }
 
 function describeEntry({

@@ -1,15 +1,15 @@
 import { type ServerId, term } from '#core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../logs/board.ts'
-import { listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {
   getPracticeServer,
   type PracticeCluster,
   type PracticeServer,
-  type VoteQuestion,
+  type VoteCase,
   type VoteSituation,
-  type WinnersQuestion,
+  type WinnersCase,
   type WinnersSituation,
-} from './question.ts'
+} from './cases.ts'
+import { listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import { generateClusterWithoutShortcut } from './shortcuts.ts'
 
 const GRANTED: readonly VoteSituation[] = ['repeatedRequest', 'equal', 'longer', 'shorterButNewer']
@@ -31,11 +31,11 @@ function compareLogs(candidate: PracticeServer, voter: PracticeServer): VoteSitu
 }
 
 /** Starts an election in `before`. Returns `null` if the random choices do not lead to `situation`. */
-export function tryVoteQuestion(
+export function tryVoteCase(
   random: RandomChoices,
   before: PracticeCluster,
   situation: VoteSituation,
-): VoteQuestion | null {
+): VoteCase | null {
   const candidate = random.pick(listServerIds(before))
   const voter = random.pick(listServerIds(before, candidate))
   const [asking, asked] = [getPracticeServer(before, candidate), getPracticeServer(before, voter)]
@@ -50,8 +50,7 @@ export function tryVoteQuestion(
     const vote = { currentTerm: situation === 'olderTerm' ? term(next + 1) : next, votedFor }
     cluster = withServer(withServer(cluster, votedFor, vote), voter, vote)
   } else if (compareLogs(asking, asked) !== situation) return null
-  const solution = [GRANTED.includes(situation) ? 1 : 0]
-  return { kind: 'vote', situation, cluster, candidate, voter, solution }
+  return { kind: 'vote', situation, cluster, candidate, voter }
 }
 
 const CLASSIC_WINNERS_SITUATIONS = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
@@ -65,22 +64,21 @@ export const WINNERS_SITUATIONS: readonly WinnersSituation[] = [
   ...new Array<WinnersSituation>(8).fill('noShortcut'),
 ]
 
-const listWinners = (cluster: PracticeCluster): ServerId[] =>
+/** Lists the servers that would win if they started the next election. */
+export const listWinners = (cluster: PracticeCluster): ServerId[] =>
   predictElectionsFromLogs(cluster).flatMap(({ server, wins }) => (wins ? [server] : []))
 
 /**
  * Asks who can win in `before`, or for `noShortcut` in a cluster of its own. Returns `null` if the random choices do
  * not lead to `situation`.
  */
-export function tryWinnersQuestion(
+export function tryWinnersCase(
   random: RandomChoices,
   before: PracticeCluster,
   situation: WinnersSituation,
-): WinnersQuestion | null {
-  if (situation === 'noShortcut') {
-    const cluster = generateClusterWithoutShortcut(random)
-    return { kind: 'winners', situation, cluster, solution: listWinners(cluster) }
-  }
+): WinnersCase | null {
+  if (situation === 'noShortcut')
+    return { kind: 'winners', situation, cluster: generateClusterWithoutShortcut(random) }
   const down = situation === 'serverDown' ? random.pick(listServerIds(before)) : null
   const cluster = down === null ? before : withServer(before, down, { up: false })
   const solution = listWinners(cluster)
@@ -99,5 +97,5 @@ export function tryWinnersQuestion(
     // Some running server would have won with the vote of the server that is down.
     serverDown: listWinners(before).some((id) => id !== down && !solution.includes(id)),
   }
-  return isInstructive[situation] ? { kind: 'winners', situation, cluster, solution } : null
+  return isInstructive[situation] ? { kind: 'winners', situation, cluster } : null
 }

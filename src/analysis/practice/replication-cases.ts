@@ -1,24 +1,24 @@
 import { serverId, term } from '#core/base/ids.ts'
 import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
 import { commonPrefixLength } from '../logs/board.ts'
-import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
 import {
-  type AppendQuestion,
+  type AppendCase,
   type AppendSituation,
-  type CommitQuestion,
+  type CommitCase,
   type CommitSituation,
   getPracticeServer,
   type PracticeCluster,
-} from './question.ts'
-
-const REJECTED: readonly AppendSituation[] = ['olderTerm', 'missingEntry', 'termMismatch']
+} from './cases.ts'
+import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
 
 /**
  * The situations that AppendEntries questions are drawn from. Repeats make the three outcomes equally likely:
  * failure, success with the same log, and success with a changed log.
  */
 export const APPEND_SITUATIONS: readonly AppendSituation[] = [
-  ...REJECTED,
+  'olderTerm',
+  'missingEntry',
+  'termMismatch',
   'heartbeat',
   'staleDuplicate',
   'staleDuplicate',
@@ -28,11 +28,11 @@ export const APPEND_SITUATIONS: readonly AppendSituation[] = [
 ]
 
 /** Elects a leader that sends a request. Returns `null` if the random choices do not lead to `situation`. */
-export function tryAppendQuestion(
+export function tryAppendCase(
   random: RandomChoices,
   before: PracticeCluster,
   situation: AppendSituation,
-): AppendQuestion | null {
+): AppendCase | null {
   const newEntries = situation === 'heartbeat' ? 0 : random.between(1, 2)
   const { start, leader, electedLength } = electLeader(random, before, newEntries)
   const follower = random.pick(listServerIds(start, leader))
@@ -58,11 +58,16 @@ export function tryAppendQuestion(
   if (situation === 'staleDuplicate') cluster = withServer(start, follower, { log })
   if (situation === 'olderTerm')
     cluster = withServer(start, follower, { currentTerm: term(currentTerm + 1), votedFor: follower })
-  const isChanged = situation === 'conflict' || situation === 'newEntries'
-  const after = isChanged ? log.slice(0, end) : getPracticeServer(cluster, follower).log
-  const request = { term: currentTerm, prevLogIndex, prevLogTerm: log[prevLogIndex - 1] ?? 0, entries }
-  const solution = [REJECTED.includes(situation) ? 0 : 1, ...after]
-  return { kind: 'append', situation, cluster, start, leader, follower, request, solution }
+  return {
+    kind: 'append',
+    situation,
+    cluster,
+    start,
+    leader,
+    follower,
+    prevLogIndex,
+    entryCount: entries.length,
+  }
 }
 
 /** The situations that commit questions are drawn from. Figure 8 is repeated to offset the cases that commit. */
@@ -77,17 +82,17 @@ export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
 ]
 
 /** Returns the highest index that a majority has reached, given every server's matchIndex. */
-export function findMajorityIndex(matchIndex: readonly number[]): number {
+function findMajorityIndex(matchIndex: readonly number[]): number {
   const configuration = createConfiguration(matchIndex.map((_, s) => serverId(s + 1)))
   return highestValueReachedByQuorum(configuration, (id) => matchIndex[id - 1] ?? 0)
 }
 
 /** Elects a leader that replicates. Returns `null` if the random choices do not lead to `situation`. */
-export function tryCommitQuestion(
+export function tryCommitCase(
   random: RandomChoices,
   before: PracticeCluster,
   situation: CommitSituation,
-): CommitQuestion | null {
+): CommitCase | null {
   const { start: elected, leader, electedLength } = electLeader(random, before, random.between(1, 3))
   const { log, currentTerm } = getPracticeServer(elected, leader)
   const known = log.lastIndexOf(term(1)) + 1
@@ -117,6 +122,5 @@ export function tryCommitQuestion(
   const cluster = elected.map((server, s) =>
     matchIndex[s] === 0 ? server : { ...server, log: log.slice(0, matchIndex[s]) },
   )
-  const solution = [after]
-  return { kind: 'commit', situation, cluster, start, leader, follower, commitIndex, matchIndex, solution }
+  return { kind: 'commit', situation, cluster, start, leader, follower, matchIndex }
 }

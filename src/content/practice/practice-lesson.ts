@@ -1,0 +1,103 @@
+import type { Decision } from '#analysis/decisions/decision.ts'
+import type { PracticeQuestion } from '#analysis/practice/practice.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
+import { moveStepToDecision } from '../decisions/decision-step.ts'
+import type { Lesson } from '../lessons/lesson.ts'
+import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
+
+/** Builds the lesson whose only step asks a generated question, so that it is played and explained like any other. */
+export function buildPracticeLesson(question: PracticeQuestion): Lesson {
+  const { kind, setup, at, decision, solution } = question
+  const step = moveStepToDecision(setup, {
+    at,
+    skip: null,
+    shows: ['logs'],
+    targets: [],
+    notes: '',
+    ...ask(question),
+  })
+  const view = { at: step.at, skip: step.skip, selection: null }
+  const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, stops: [step] }
+  const details = {
+    id: kind,
+    title: '',
+    section: '',
+    claims: decision === null ? { winners: solution } : {},
+    rules: decision === null ? (['requestVote.upToDate'] as const) : findDecidingRules(decision),
+    teaches: [],
+    isPrediction: false,
+  }
+  return {
+    ...UNLISTED,
+    id: kind,
+    title: PRACTICE_KIND_LABELS[kind],
+    scenes: [{ scenario, steps: [details] }],
+  }
+}
+
+/** The fields that only a lesson in the course's list needs. */
+const UNLISTED = {
+  description: '',
+  chapter: null,
+  order: 0,
+  minutes: 1,
+  thumbnail: '',
+  misconception: '',
+  recap: [],
+}
+
+/** The wording does not depend on the situation, which would give the answer away. */
+function ask({ decision }: PracticeQuestion): Pick<TourStep, 'text' | 'question'> {
+  if (decision === null)
+    return {
+      text: t(
+        'Suppose that one server times out before the others. All running servers can reach each other.',
+      ),
+      question: { kind: 'winners', text: t('Who can win the next election?'), reply: '' },
+    }
+  const { kind, message, answer: right, until } = decision
+  const { to: server, from: sender } = message
+  const [text, title] = describeDecision(decision)
+  return {
+    text,
+    question: { kind: 'decide', text: title, server, sender, decision: kind, right, until, reply: '' },
+  }
+}
+
+function describeDecision({ kind, message }: Decision): readonly [text: string, title: string] {
+  const names = { server: formatNodeName(message.to), sender: formatNodeName(message.from) }
+  if (kind === 'vote')
+    return [
+      t('{sender} has started an election and is asking for votes.', names),
+      t('You are {server}. Do you vote for {sender}?', names),
+    ]
+  if (kind === 'append')
+    return [
+      t('A request from {sender} arrives. The network can delay and duplicate messages.', names),
+      t('You are {server}. What do you do with the request?', names),
+    ]
+  return [
+    t('{sender} replies to its leader, and confirms more entries.', names),
+    t('You are {server}, the leader. Up to which index do you commit?', names),
+  ]
+}
+
+/** The rules of Figure 2 that can settle a request. The core stops at the first that it fails. */
+const REQUEST_RULES: readonly RuleId[] = [
+  'requestVote.term',
+  'requestVote.votedFor',
+  'requestVote.upToDate',
+  'requestVote.grant',
+  'appendEntries.term',
+  'appendEntries.prevLog',
+  'appendEntries.truncate',
+]
+
+function findDecidingRules({ kind, evaluations }: Decision): readonly RuleId[] {
+  if (kind === 'commit') return ['leader.commit', 'leader.ownTerm']
+  return evaluations.flatMap(({ rule }) => (REQUEST_RULES.includes(rule) ? [rule] : [])).slice(-1)
+}

@@ -1,0 +1,23 @@
+import { useShowsDecisionBoard } from '../../hooks/use-tour.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { LogMatrix } from '../logs/LogMatrix.tsx'
+
+interface Props {
+  /** The smallest font size in CSS pixels, for present mode. */
+  readonly minFontSize?: number | undefined
+  /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
+  readonly hasAudience?: boolean
+}
+
+/** Shows the run's logs or, while the user is a server in a tour, the board of that decision in their place. */
+export function LogsOrDecision({ minFontSize, hasAudience = false }: Props) {
+  return useShowsDecisionBoard() ? (
+    <DecisionBoard minFontSize={minFontSize} hasAudience={hasAudience} />
+  ) : (
+    <LogMatrix minFontSize={minFontSize} />
+  )
+}
+
+const DecisionBoard = lazyComponent(() =>
+  import('./DecisionBoard.tsx').then((module) => module.DecisionBoard),
+)

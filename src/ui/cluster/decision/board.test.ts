@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import { APPEND_ANSWERS, REPLY_ANSWERS, SNAPSHOT_ANSWERS, VOTE_ANSWERS } from '#analysis/decisions/answers.ts'
+import type { Decision } from '#analysis/decisions/decision.ts'
+import { listRandomDecisions } from '#analysis/decisions/testing/random-decisions.ts'
+import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { buildBoard } from './board.ts'
+
+const build = (decision: Decision, isRevealed: boolean) =>
+  buildBoard(decision, { chosen: undefined, isRevealed, isPlain: false })
+
+const MARKS: Record<string, string> = { committed: 'c', erased: 'x', probe: '?' }
+
+/** Prints each entry's term with its look, in brackets if it is outlined, and then the verdict. */
+function print(kind: PracticeKind, seed: number): string[] {
+  const { logs, verdict } = build(generatePracticeQuestion(kind, seed).decision ?? expect.unreachable(), true)
+  const rows = logs.map(({ name, entries }) => {
+    const cells = entries.map(({ term, look = 'stored', outline }) => {
+      const cell = look === 'expected' ? '-' : `${term}${MARKS[look] ?? ''}`
+      return outline ? `[${cell}]` : cell
+    })
+    return `${name}: ${cells.join(' ')}`
+  })
+  return [...rows, ...(verdict?.checks ?? []).map(([, value]) => value)]
+}
+
+test('a vote compares the ends of the two logs', () => {
+  expect(print('vote', 0)).toEqual(['S2: 1 1 2 2 [2]', 'You (S3): 1 1 [4]', '2 < 4'])
+})
+
+test('a conflict stays in the picture, above the log that results', () => {
+  expect(print('append', 4)).toEqual([
+    'Request: 2? [6] 6',
+    'You (S4): 1 2 [2x]',
+    'Afterward: 1 2 6 6',
+    '2 = 2',
+    '6 ≠ 2',
+  ])
+})
+
+test('a leader counts the confirmed copies of one entry, and compares its term', () => {
+  expect(print('commit', 1)).toEqual([
+    'You (S1): 1c 6c [7c] 7',
+    'S2: 1 6 [7] -',
+    'S3: 1 6 [7] 7',
+    'S4: - - - -',
+    'S5: 1 6 - -',
+    '3 of 5',
+    '7 = 7',
+  ])
+})
+
+test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {
+  tags: 'sized',
+}, () => {
+  const decisions = listRandomDecisions(byTestSize({ quick: 15, full: 100 }))
+  const isPassed = ({ kind, answer, server }: Decision) =>
+    ({
+      vote: answer === VOTE_ANSWERS.grant,
+      append: answer !== APPEND_ANSWERS.reject,
+      commit: answer > server.commitIndex,
+      reply: answer === REPLY_ANSWERS.use,
+      snapshot: answer === SNAPSHOT_ANSWERS.keep,
+    })[kind]
+  expect(
+    decisions.find((decision) => build(decision, true).verdict?.isPassed !== isPassed(decision)),
+  ).toBeUndefined()
+  const isTelling = (decision: Decision) =>
+    JSON.stringify(build(decision, false)) !==
+    JSON.stringify(build({ ...decision, answer: 99, after: decision.server, evaluations: [] }, false))
+  expect(decisions.find(isTelling)).toBeUndefined()
+})

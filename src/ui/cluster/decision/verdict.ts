@@ -1,0 +1,180 @@
+import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { termAt } from '#core/raft/model/log.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+
+/** The comparison that settled a decision. The values are those that the Raft core reported. */
+export interface Verdict {
+  /** What was compared, and how that came out, such as "length" and "2 < 3". The last one decides. */
+  readonly checks: readonly (readonly [name: string, value: string])[]
+  /** What follows from them, in a few words. */
+  readonly reason: string
+  /** Whether the message passed them. */
+  readonly isPassed: boolean
+  /** The entries that were compared, in the sender's row and in the receiver's. */
+  readonly senderIndex?: number
+  readonly ownIndex?: number
+}
+
+/** Sums up a decision for its picture. `explainDecision` says the same in sentences. */
+export function findVerdict(decision: Decision): Verdict {
+  const stale = findStaleTerm(decision)
+  if (stale !== null) return stale
+  switch (decision.kind) {
+    case 'vote':
+      return judgeVote(decision)
+    case 'append':
+      return judgeEntries(decision)
+    case 'commit':
+      return decision.message.kind === 'AppendEntries'
+        ? judgeFollowerCommit(decision)
+        : judgeLeaderCommit(decision)
+    case 'reply':
+      return {
+        checks: [compareTerms(decision.message.term, decision)],
+        reason: t('The reply is from your term'),
+        isPassed: true,
+      }
+    case 'snapshot': {
+      const { lastIncluded, ownTerm } = getRuleValues(decision, 'installSnapshot.keepLog')
+      return compareEntries(lastIncluded.index, lastIncluded.term, ownTerm)
+    }
+  }
+}
+
+/** The sender's value is always on the left. */
+const compare = (theirs: number, own: number): string =>
+  `${theirs} ${theirs === own ? '=' : theirs < own ? '<' : '>'} ${own}`
+
+const compareTerms = (term: number, { server }: Decision) =>
+  [t('its term vs. yours'), compare(term, server.currentTerm)] as const
+
+/** Returns the verdict if the message is from an earlier term, or is a reply that shows the receiver to be. */
+function findStaleTerm(decision: Decision): Verdict | null {
+  const { message, server } = decision
+  const isReply = 'requestTerm' in message
+  if (isReply && message.term > server.currentTerm)
+    return {
+      checks: [compareTerms(message.term, decision)],
+      reason: t('Your term is stale'),
+      isPassed: false,
+    }
+  const term = isReply ? message.requestTerm : message.term
+  if (term >= server.currentTerm) return null
+  const check = isReply
+    ? ([t('request’s term vs. yours'), compare(term, server.currentTerm)] as const)
+    : compareTerms(term, decision)
+  return { checks: [check], reason: t('The request is from an earlier term'), isPassed: false }
+}
+
+function judgeVote(decision: Decision): Verdict {
+  const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
+  if (rival !== null)
+    return {
+      checks: [
+        compareTerms(term, decision),
+        [t('your vote in term {term}', { term }), formatNodeName(rival)],
+      ],
+      reason: t('You have already voted'),
+      isPassed: false,
+    }
+  const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
+  const terms = [t('last term'), compare(candidate.term, own.term)] as const
+  const lengths = [t('length'), compare(candidate.index, own.index)] as const
+  const isPassed = findEvaluation(decision, 'requestVote.grant') !== undefined
+  const names = { candidate: formatNodeName(candidateId) }
+  return {
+    // An empty log has no last term.
+    checks:
+      own.index === 0 || candidate.index === 0
+        ? [lengths]
+        : own.term === candidate.term
+          ? [terms, lengths]
+          : [terms],
+    reason: isPassed
+      ? t('{candidate}’s log is not behind yours', names)
+      : t('{candidate}’s log is behind yours', names),
+    isPassed,
+    senderIndex: candidate.index,
+    ownIndex: own.index,
+  }
+}
+
+function compareEntries(index: number, term: number, ownTerm: number | null): Verdict {
+  const isPassed = term === ownTerm
+  return {
+    checks: [
+      [
+        t('term at index {index}', { index }),
+        ownTerm === null ? t('you have no entry') : `${term} ${isPassed ? '=' : '≠'} ${ownTerm}`,
+      ],
+    ],
+    reason: isPassed
+      ? t('The logs match up to index {index}', { index })
+      : t('The logs differ at index {index}', { index }),
+    isPassed,
+    senderIndex: index,
+    ownIndex: index,
+  }
+}
+
+/** The consistency check. It compares nothing at the start of the log, or inside a snapshot. */
+function judgePreviousEntry(decision: Decision): Verdict {
+  const { prevLogIndex, prevLogTerm, ownTerm, lastIndex } = getRuleValues(decision, 'appendEntries.prevLog')
+  if (prevLogIndex === 0 || (ownTerm === null && prevLogIndex <= lastIndex))
+    return { checks: [], reason: t('There is no earlier entry to check'), isPassed: true }
+  return compareEntries(prevLogIndex, prevLogTerm, ownTerm)
+}
+
+function judgeEntries(decision: Decision): Verdict {
+  const previous = judgePreviousEntry(decision)
+  const erased = findEvaluation(decision, 'appendEntries.truncate')?.values.erased
+  if (!previous.isPassed) return previous
+  if (erased == null) return { ...previous, reason: t('No entry conflicts with yours') }
+  const conflict = compareEntries(erased.first, erased.leaderTerm ?? 0, erased.ownTerm)
+  return { ...conflict, checks: [...previous.checks, ...conflict.checks], isPassed: true }
+}
+
+function judgeFollowerCommit(decision: Decision): Verdict {
+  const previous = judgePreviousEntry(decision)
+  if (!previous.isPassed) return previous
+  const { leaderCommit, lastNewIndex, commitIndex, to } = getRuleValues(decision, 'appendEntries.commit')
+  if (leaderCommit < commitIndex)
+    return {
+      checks: [[t('leaderCommit vs. yours'), compare(leaderCommit, commitIndex)]],
+      reason: t('commitIndex never moves back'),
+      isPassed: false,
+    }
+  return {
+    checks: [
+      [t('leader has committed up to'), `${leaderCommit}`],
+      [t('logs are known to match up to'), `${lastNewIndex}`],
+    ],
+    reason: t('The lower index is the limit'),
+    isPassed: to > commitIndex,
+    ownIndex: Math.min(leaderCommit, lastNewIndex),
+  }
+}
+
+function judgeLeaderCommit(decision: Decision): Verdict {
+  const { server, after } = decision
+  const { index: onMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
+  const index = Math.max(onMajority, commitIndex + 1)
+  const { voters } = currentConfiguration(server)
+  const count =
+    1 + after.peers.filter(({ id, matchIndex }) => voters.includes(id) && matchIndex >= index).length
+  const copies = [
+    t('copies of entry {index}', { index }),
+    t('{count} of {total}', { count, total: voters.length }),
+  ] as const
+  if (index > onMajority)
+    return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
+  const isPassed = decision.answer > commitIndex
+  return {
+    checks: [copies, compareTerms(termAt(server.log, onMajority), decision)],
+    reason: isPassed ? t('A majority, and from your term') : t('A majority, but from an earlier term'),
+    isPassed,
+    ownIndex: index,
+  }
+}

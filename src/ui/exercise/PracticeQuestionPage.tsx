@@ -1,0 +1,32 @@
+import { useMemo } from 'react'
+import type { PracticeQuestion } from '#analysis/practice/practice.ts'
+import { buildPracticeLesson } from '#content/practice/practice-lesson.ts'
+import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
+import { ExercisePage } from './ExercisePage.tsx'
+import type { ExerciseSeries } from './series.tsx'
+
+interface Props {
+  readonly series: ExerciseSeries
+  /** Must be memoized, because a new object restarts the exercise. */
+  readonly question: PracticeQuestion
+  /** The first answer, or `null` while there is none. */
+  readonly answer: readonly number[] | null
+  /** Receives the first answer. It is empty if the user asked for the solution. */
+  readonly onAnswer: (answer: readonly number[]) => void
+}
+
+/** Asks a generated question. */
+export function PracticeQuestionPage({ series, question, answer, onAnswer }: Props) {
+  const lesson = useMemo(() => buildPracticeLesson(question), [question])
+  const parts = useMemo(() => [{ ...lessonToTourPart(lesson), fragment: null }], [lesson])
+  const answers = answer === null ? [] : listGradedQuestions(lesson).map(({ id }) => [id, answer])
+  return (
+    <ExercisePage
+      series={series}
+      parts={parts}
+      answers={Object.fromEntries(answers)}
+      onAnswer={(_id, chosen) => onAnswer(chosen)}
+    />
+  )
+}

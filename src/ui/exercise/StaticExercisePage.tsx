@@ -1,0 +1,55 @@
+import { type ReactNode, useRef } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { Button } from '../components/Button.tsx'
+import { useElementSize, usePageTitle } from '../hooks/browser.ts'
+import { useFocusRecovery } from '../keyboard/focus.ts'
+import { PlayerFrame } from '../tour/PlayerFrame.tsx'
+import { type ExerciseSeries, getEndAction, SeriesButtons } from './series.tsx'
+import '../tour/step-panel.css'
+import '../tour/tour-player.css'
+import '../tour/tour-step.css'
+
+interface Props {
+  readonly series: ExerciseSeries
+  readonly title: string
+  /** Draws the picture for a pane of this height, in CSS pixels. It is 0 until the pane has been measured. */
+  readonly renderPicture: (height: number) => ReactNode
+  /** Checks the user's answer, unless there is a reason not to yet. It is `null` once that has been done. */
+  readonly check: { readonly onSelect: () => void; readonly disabledReason: string | null } | null
+  /** The task, or the feedback. */
+  readonly children: ReactNode
+}
+
+/** Lays out an exercise like `ExercisePage`, for a picture that no simulated cluster could show. */
+export function StaticExercisePage({ series, title, renderPicture, check, children }: Props) {
+  const action = check === null ? getEndAction(series) : { ...check, label: t('Check answer') }
+  const pane = useRef<HTMLDivElement>(null)
+  const { height } = useElementSize(pane, {})
+  usePageTitle(title)
+  useFocusRecovery()
+  return (
+    <PlayerFrame home={series.home} title={title} status={series.status}>
+      <main className="lesson-main">
+        <div className="tour-player">
+          <div className="exercise-picture" ref={pane}>
+            {renderPicture(height)}
+          </div>
+          <section className="step-panel" aria-label={t('Your answers')}>
+            <div className="step-content">{children}</div>
+            <div className="step-nav">
+              <SeriesButtons series={series} isOpen={check !== null} />
+              <Button
+                variant="primary"
+                singleClick
+                disabledReason={check?.disabledReason ?? null}
+                onClick={action.onSelect}
+              >
+                {action.label}
+              </Button>
+            </div>
+          </section>
+        </div>
+      </main>
+    </PlayerFrame>
+  )
+}
