@@ -3,6 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import { CLOSE_UP_IDS } from '#core/scenario/tour-step.ts'
+import { buildLogsScene } from './logs/scene/logs-scene.ts'
+import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
+import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
 import { type Box, boxesOverlap } from './scene/geometry.ts'
 import { isSameMessageId } from './selectors/messages.ts'
 import { listCards } from './stage/scene/decision-cards.ts'
@@ -30,10 +33,18 @@ const SCREENS: Readonly<Record<string, { alone: Pane; ring: Pane; logs: Pane }>>
   },
 }
 
-describe.for(BUILT_IN_TOURS)('$id', ({ scenes }) => {
+/** The introduction must also fit a phone that is held sideways. Long logs have to be scrolled there. */
+const SIDEWAYS_PHONE = {
+  alone: { width: 523, height: 342 },
+  ring: { width: 241, height: 342 },
+  logs: { width: 282, height: 342 },
+}
+
+describe.for(BUILT_IN_TOURS)('$id', ({ id, scenes }) => {
+  const screens = id === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
   test('every step rests on a finished picture of its subject', () => {
     const problems = listRestingPictures(scenes).flatMap((picture) =>
-      Object.entries(SCREENS).flatMap(([screen, panes]) =>
+      Object.entries(screens).flatMap(([screen, panes]) =>
         findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),
       ),
     )
@@ -42,7 +53,7 @@ describe.for(BUILT_IN_TOURS)('$id', ({ scenes }) => {
 })
 
 function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]): string[] {
-  const { step, moment, subject } = picture
+  const { scenario, step, details, moment, subject } = picture
   const hasCloseUp = CLOSE_UP_IDS.some((id) => step.shows.includes(id))
   if (hasCloseUp && !step.shows.includes('ring')) return []
   const isAlone = !hasCloseUp && !step.shows.includes('logs')
@@ -52,7 +63,16 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     ...(isAlone ? panes.alone : panes.ring),
     showsLogs: isAlone,
   })
-  return [...findMissingOnRing(picture, ring), ...findFaded(ring)]
+  const problems = [...findMissingOnRing(picture, ring), ...findFaded(ring)]
+  if (hasCloseUp) return problems
+  const logs = buildLogsScene(moment, {
+    ...options,
+    ...panes.logs,
+    initialLength: measureInitialLength(scenario),
+    plannedLength: estimateLogLength(scenario),
+    omitted: details?.omits ?? [],
+  })
+  return [...problems, ...findProblemsAtRest(logs, subject)]
 }
 
 function* findMissingOnRing(
