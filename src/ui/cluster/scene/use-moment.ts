@@ -1,25 +1,34 @@
 import { useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { memoizePerRun } from '#engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /**
  * Returns the current run's displayed moment, or `null` before its first frame. The calling component renders in
- * every animation frame, so keep it small and memoize its children.
+ * every animation frame, so keep it small, subscribe to stores in its parent, and memoize its children.
  */
 export function usePlaybackMoment(): PlaybackMoment | null {
   const run = useRun()
   const [moment, setMoment] = useState(() => run.player.getMoment())
   useLayoutEffect(() => {
-    let isSubscribed = false
-    const update = () => setMoment(run.player.getMoment())
-    const stopTicks = run.player.onTick(() => {
-      // Render within the animation frame. The first call comes from this effect, where React forbids that.
-      if (isSubscribed) flushSync(update)
-      else update()
-    })
-    isSubscribed = true
-    return stopTicks
+    const setters = getMomentSetters(run)
+    setMoment(run.player.getMoment())
+    setters.add(setMoment)
+    return () => void setters.delete(setMoment)
   }, [run])
   return moment
 }
+
+/** Returns the state setters that get a run's moment. Their views render together, within the animation frame. */
+const getMomentSetters = memoizePerRun(({ player }) => {
+  const setters = new Set<(moment: PlaybackMoment | null) => void>()
+  player.onTick(() => {
+    if (setters.size === 0) return
+    const moment = player.getMoment()
+    flushSync(() => {
+      for (const setMoment of setters) setMoment(moment)
+    })
+  })
+  return setters
+})

@@ -46,7 +46,6 @@ interface Props {
 
 /** Draws the current run's ring in every animation frame, with its selection and highlights. */
 export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = null, sceneRef }: Props) {
-  const moment = usePlaybackMoment()
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const runSubject = useSubject()
@@ -59,42 +58,55 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
-  const scene =
-    moment &&
-    buildRingScene(moment, {
-      ...options,
-      subject: {
-        ...subject,
-        servers: [...selectedServers, ...subject.servers],
-        messages: [...selected, ...subject.messages],
-      },
-      isAtRest,
-      showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
-      reducedMotion,
-      selected: selectedServers[0] ?? subject.exchange?.server ?? null,
-    })
+  const sceneOptions: RingOptions = {
+    ...options,
+    subject: {
+      ...subject,
+      servers: [...selectedServers, ...subject.servers],
+      messages: [...selected, ...subject.messages],
+    },
+    isAtRest,
+    showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
+    reducedMotion,
+    selected: selectedServers[0] ?? subject.exchange?.server ?? null,
+  }
+  const draw = (scene: RingScene) => {
+    const { layout } = scene
+    const underlay = (
+      <>
+        {subject.links.map(({ from, to }) => (
+          <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="tour" />
+        ))}
+        {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
+        {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
+      </>
+    )
+    return (
+      <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
+        <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
+        <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
+        {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
+        {sideBySide?.marks(scene)}
+      </RingDrawing>
+    )
+  }
+  return <AnimatedRing options={sceneOptions} sceneRef={sceneRef} draw={draw} />
+}
+
+interface AnimatedRingProps {
+  readonly options: RingOptions
+  readonly sceneRef: Props['sceneRef']
+  readonly draw: (scene: RingScene) => ReactNode
+}
+
+/** Renders in every animation frame. */
+function AnimatedRing({ options, sceneRef, draw }: AnimatedRingProps) {
+  const moment = usePlaybackMoment()
+  const scene = moment && buildRingScene(moment, options)
   useLayoutEffect(() => {
     if (sceneRef !== undefined) sceneRef.current = scene
   })
-  if (scene === null) return null
-  const { layout } = scene
-  const underlay = (
-    <>
-      {subject.links.map(({ from, to }) => (
-        <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="tour" />
-      ))}
-      {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
-      {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
-    </>
-  )
-  return (
-    <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
-      <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
-      <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
-      {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
-      {sideBySide?.marks(scene)}
-    </RingDrawing>
-  )
+  return scene && draw(scene)
 }
 
 const NO_SERVERS: readonly number[] = []

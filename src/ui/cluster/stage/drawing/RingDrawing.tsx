@@ -7,7 +7,7 @@ import { directionTo, moveBy } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
 import { layOutLabel } from '../scene/label.ts'
 import { listFrontMessages } from '../scene/messages.ts'
-import type { RingScene } from '../scene/ring-scene.ts'
+import type { RingScene, SceneServer } from '../scene/ring-scene.ts'
 import { buttonProps, DECORATIVE } from './button-props.ts'
 import { LinkLabels, Links, PartitionBands, PartitionWall } from './LinkGlyphs.tsx'
 import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
@@ -103,15 +103,13 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
       ))}
       <g className="ring-notes" {...DECORATIVE}>
         {servers.map(({ disc, status, statusOpacity }) => (
-          <g
+          <ServerStatus
             key={disc.id}
-            className="server-role"
-            data-status-of={disc.id}
-            data-down={disc.state === 'down' || undefined}
-            opacity={statusOpacity}
-          >
-            <PlacedLabelGlyph placed={status} layout={layout} />
-          </g>
+            disc={disc}
+            status={status}
+            statusOpacity={statusOpacity}
+            layout={layout}
+          />
         ))}
         {clients.map(({ id, status }) => (
           <PlacedLabelGlyph key={id} placed={status} layout={layout} />
@@ -131,6 +129,21 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
     </>
   )
 }
+
+type StatusProps = Pick<SceneServer, 'disc' | 'status' | 'statusOpacity'> & { readonly layout: StageLayout }
+
+const ServerStatus = memo(function ServerStatus({ disc, status, statusOpacity, layout }: StatusProps) {
+  return (
+    <g
+      className="server-role"
+      data-status-of={disc.id}
+      data-down={disc.state === 'down' || undefined}
+      opacity={statusOpacity}
+    >
+      <PlacedLabelGlyph placed={status} layout={layout} />
+    </g>
+  )
+})
 
 interface PointerProps extends Box {
   readonly layout: StageLayout

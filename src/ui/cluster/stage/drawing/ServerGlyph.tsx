@@ -27,7 +27,15 @@ interface Props {
 }
 
 /** Draws a server. Its role is its shape, its term is its color, and its timers run around its edge. */
-export function ServerGlyph({ layout, disc, timers, crown, opacity, emphasis, onPick }: Props) {
+export const ServerGlyph = memo(function ServerGlyph({
+  layout,
+  disc,
+  timers,
+  crown,
+  opacity,
+  emphasis,
+  onPick,
+}: Props) {
   const { id, state, role, membership, term } = disc
   const { radius, scale, minFontSize } = layout
   const look = role === 'leader' && state !== 'down' ? 'leads' : role
@@ -56,7 +64,7 @@ export function ServerGlyph({ layout, disc, timers, crown, opacity, emphasis, on
       )}
     </g>
   )
-}
+}, dequal)
 
 const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSelected: boolean }) {
   const { disc, radius, isSelected } = props
