@@ -100,6 +100,8 @@ export function Workbench(props: Props) {
       <div
         className={`workbench ${className}`}
         style={sizes as CSSProperties}
+        data-debugger={hasDebugger || undefined}
+        data-timeline={hasTimeline || undefined}
         aria-busy={hasDebugger && !debuggerModule}
       >
         {header}
