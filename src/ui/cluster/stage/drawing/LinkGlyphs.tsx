@@ -1,10 +1,12 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { StagePoint } from '../layout/glyph-metrics.ts'
 import { formatPath, slicePath } from '../layout/message-paths.ts'
 import { getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
-import type { Wall } from '../layout/wall.ts'
+import { findWallCrossing, type Wall } from '../layout/wall.ts'
 import type { SceneLinkLabel } from '../scene/link-labels.ts'
-import type { SceneCut, SceneSide } from '../scene/partition-sides.ts'
+import type { SceneSide } from '../scene/partition-sides.ts'
 import { DECORATIVE } from './button-props.ts'
 import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'
 
@@ -12,23 +14,32 @@ interface LinksProps {
   readonly layout: StageLayout
   /** The crashed servers. */
   readonly down: readonly number[]
-  readonly cuts: readonly SceneCut[]
+  readonly cuts: Frame['cuts']
+  readonly wall: Wall | null
 }
 
-/** Draws a line between each pair of servers: dotted if either has crashed, and dashed if it is cut both ways. */
-export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
+/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut elsewhere than at the wall. */
+export const Links = memo(function Links({ layout, down, cuts, wall }: LinksProps) {
+  const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
   const pairs = layout.servers.flatMap((a, i) =>
-    layout.servers.slice(i + 1).map((b, k) => ({ a, b, ends: [i + 1, i + 2 + k] })),
+    layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
   )
   return (
     <g className="links">
-      {pairs.map(({ a, b, ends }) => {
-        const cut = cuts.find(({ from, to }) => ends.includes(from) && ends.includes(to))
-        const state = cut?.isOneWay === false ? 'cut' : ends.some((id) => down.includes(id)) ? 'off' : ''
+      {pairs.map(({ a, b, from, to }) => {
+        const [forward, backward] = [isCut(from, to), isCut(to, from)]
+        const state = forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : ''
         return (
-          <g key={ends.join()}>
+          <g key={`${from}-${to}`}>
             <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
-            {cut?.hasBar && <CutMark cut={cut} layout={layout} />}
+            {(forward || backward) && findWallCrossing(wall, { start: a, end: b }) === null && (
+              <CutMark
+                from={forward ? a : b}
+                to={forward ? b : a}
+                isOneWay={forward !== backward}
+                scale={Math.max(0.7, layout.scale)}
+              />
+            )}
           </g>
         )
       })}
@@ -50,11 +61,15 @@ export const PartitionWall = ({ wall, progress }: { readonly wall: Wall; readonl
   <path className="partition" d={formatPath(slicePath(wall, 0, progress))} />
 )
 
+interface CutMarkProps {
+  readonly from: StagePoint
+  readonly to: StagePoint
+  readonly isOneWay: boolean
+  readonly scale: number
+}
+
 /** Draws a bar across the middle of a cut link. On a one-way cut, an arrowhead shows the direction that it stops. */
-function CutMark({ cut, layout }: { readonly cut: SceneCut; readonly layout: StageLayout }) {
-  const { isOneWay } = cut
-  const [from, to] = [getNodePosition(layout, cut.from), getNodePosition(layout, cut.to)]
-  const scale = Math.max(0.7, layout.scale)
+function CutMark({ from, to, isOneWay, scale }: CutMarkProps) {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return (
     <g
@@ -68,22 +83,21 @@ function CutMark({ cut, layout }: { readonly cut: SceneCut; readonly layout: Sta
 
 interface BandsProps {
   readonly layout: StageLayout
-  readonly sides: readonly Pick<SceneSide, 'share' | 'arcs'>[]
+  /** The runs of neighbors on the ring that are on the same side of a partition. */
+  readonly arcs: SceneSide['arcs']
 }
 
-/** Shades each side of a partition as one shape: a band along its neighbors on the ring, and a bridge to the others. */
-export const PartitionBands = memo(function PartitionBands({ layout, sides }: BandsProps) {
-  const formatLine = (servers: readonly number[]) =>
-    `M${servers
-      .map((id) => getNodePosition(layout, id))
-      .map(({ x, y }) => `${x} ${y}`)
-      .join('L')}l0 0.01`
-  return sides
-    .toSorted((a, b) => b.arcs.flat().length - a.arcs.flat().length)
-    .map(({ share, arcs }) => (
-      <g key={arcs.join()} className={`partition-side-band ${share}`}>
-        <path d={arcs.map(formatLine).join('')} strokeWidth={2 * (layout.radius + 14 * layout.scale)} />
-        {arcs.length > 1 && <path d={`${formatLine(arcs.flat())}z`} strokeWidth={0.8 * layout.radius} />}
-      </g>
-    ))
+/** Shades the servers on each side of a partition. */
+export const PartitionBands = memo(function PartitionBands({ layout, arcs }: BandsProps) {
+  return arcs.map((arc) => {
+    const points = arc.map((id) => getNodePosition(layout, id))
+    return (
+      <path
+        key={arc[0]}
+        className="partition-side-band"
+        d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}l0 0.01`}
+        strokeWidth={2 * (layout.radius + 14 * layout.scale)}
+      />
+    )
+  })
 }, dequal)

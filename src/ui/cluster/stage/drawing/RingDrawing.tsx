@@ -45,10 +45,11 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
     <svg className="stage-svg" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>
       <SiteOutlines layout={layout} selected={selectedSite} />
-      <PartitionBands layout={layout} sides={sides.map(({ share, arcs }) => ({ share, arcs }))} />
+      <PartitionBands layout={layout} arcs={sides.flatMap(({ arcs }) => arcs)} />
       <Links
         layout={layout}
         cuts={scene.cuts}
+        wall={scene.wall}
         down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
       />
       {scene.wall !== null && <PartitionWall wall={scene.wall} progress={scene.wallProgress} />}

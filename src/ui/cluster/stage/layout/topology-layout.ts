@@ -31,14 +31,16 @@ import {
 export interface StageContents {
   readonly servers: number
   readonly topology: Topology
+  /** The server IDs in clockwise order, by default ascending. Sites have an order of their own. */
+  readonly order?: readonly number[]
 }
 
 /** Lays out the servers, sites and clients in a pane. */
 export function layOutStage(contents: StageContents, pane: StagePane): StageLayout {
-  const { servers, topology } = contents
+  const { topology } = contents
   const hasSites = topology.sites.length > 0
-  if (!hasSites && Object.keys(topology.clients).length === 0) return computeStageLayout(servers, pane)
   const { layout, slots, bounds } = layOutRing(contents, pane)
+  if (!hasSites && Object.keys(topology.clients).length === 0) return layout
   const docked = layout.clients.filter((_, i) => topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
   const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
   const { sites, latencyLabels } = hasSites
@@ -64,12 +66,12 @@ export function layOutStage(contents: StageContents, pane: StagePane): StageLayo
  * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
  * without a place go in a gutter, outside all sites.
  */
-function layOutRing({ servers: count, topology }: StageContents, pane: StagePane) {
+function layOutRing({ servers: count, topology, order }: StageContents, pane: StagePane) {
   const hasSites = topology.sites.length > 0
   const ids = Array.from({ length: count }, (_, i) => i + 1)
   const ring = hasSites
     ? topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
-    : ids
+    : (order ?? ids)
   const client = getSmallClientSize(computeStageLayout(ring.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
   const gutter = hasGutter ? client.width + 6 : 0

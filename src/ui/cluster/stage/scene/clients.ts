@@ -51,7 +51,8 @@ export function listClients(
     const isStale = last !== undefined && isStaleRead(facts, id, last)
     const title = t('Client {client}', { client: name })
     const { shown, others } = pickShownOperation(open, done)
-    const status = shown && describeOperation(shown, open.length, isStale && shown === last)
+    const status =
+      shown && describeOperation(markIfStranded(shown, frame), open.length, isStale && shown === last)
     const inside = listBoxLabels({ name, title, status, others, frame }).find((label) =>
       fitsIn(label, at, layout),
     )
@@ -60,7 +61,10 @@ export function listClients(
     const style = color === undefined ? {} : { color }
     // A status beside the box would be in the way of the client's messages, which say the same.
     const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
-    const awaited = shown !== undefined && open.includes(shown) && !isLost(shown) ? shown.server : null
+    const awaited =
+      shown !== undefined && open.includes(shown) && !isLost(shown) && !isStranded(shown, frame)
+        ? shown.server
+        : null
     const server =
       awaited ?? (place?.kind === 'server' ? place.server : frame.servers.length === 1 ? 1 : null)
     const track = server === null ? null : getTrack(layout, { from: id, to: server, crowned: [] }, POINT)
@@ -131,7 +135,7 @@ function listBoxLabels({ name, title, status, others, frame }: BoxContents): Lab
   if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
   const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
     firsts.flatMap((first) => seconds.map((second) => ({ rows: [[words(name), first], [second]] })))
-  const line = describeOperation(isStranded(other, frame) ? { ...other, state: 'given up' } : other, 1, false)
+  const line = describeOperation(markIfStranded(other, frame), 1, false)
   const earlier = others.length === 1 ? toParts(line).slice(0, 2) : []
   return [
     ...pair(earlier, latest.slice(0, 2)),
@@ -165,6 +169,10 @@ function isStranded({ state, server, serial, command }: ClientOperation, frame: 
     state === 'waiting' && command.kind !== 'Get' && !canAnswer && !frame.inFlightMessages.some(isAboutIt)
   )
 }
+
+/** A stranded write is described like one that its client has given up on, since no reply is coming. */
+const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
+  isStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
 
 const POINT = { width: 0, height: 0 }
 

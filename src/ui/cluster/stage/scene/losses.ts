@@ -29,7 +29,7 @@ const MAX_LOSSES = 12
 
 /**
  * Marks the latest lost message of each link. A routine heartbeat leaves no mark at a cut link or a crashed server,
- * where all of them end. The marks at a cut go when it is healed, or the link would still seem to lose messages.
+ * where all of them end. The marks at a cut go when it is healed, and those at a server when it restarts, or they would still seem to lose messages.
  */
 export function listLosses(moment: PlaybackMoment, layout: StageLayout, wall: Wall | null): SceneLoss[] {
   const { frame, messages, facts, now } = moment
@@ -44,6 +44,7 @@ export function listLosses(moment: PlaybackMoment, layout: StageLayout, wall: Wa
     const isAtCut = Math.abs(progress - 0.5) < 0.001
     if (record.routine && (isAtCut || progress === 1)) continue
     if (isAtCut && !frame.cuts.some(([a, b]) => a === from && b === to)) continue
+    if (progress === 1 && frame.servers[to - 1]?.state === 'up') continue
     if (losses.some((loss) => loss.record.from === from && loss.record.to === to)) continue
     // A loss may have no fact of its own, so it is dated by the last fact up to its time.
     const before =

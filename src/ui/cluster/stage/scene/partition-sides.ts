@@ -1,5 +1,6 @@
 import { listPartitionSides, type PartitionSide } from '#analysis/queries/partition.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { distanceToBox } from '../layout/glyph-metrics.ts'
@@ -26,6 +27,8 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
     const name = SHARE_LABELS[share]
     const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
     const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
+    // Without the count, "Minority" would seem wrong for a large side whose servers have crashed.
+    const short = areAllRunning || share === 'majority' ? name : SHARE_LABELS.neither
     const longForms =
       voters === null || voters.running === 0 || !isRoomy(layout)
         ? []
@@ -41,7 +44,7 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
         share: counted,
       }),
       arcs: splitIntoArcs(servers, layout.ring),
-      placed: placeSideLabel(servers, [...longForms, name].map(toLabel), space),
+      placed: placeSideLabel(servers, [...longForms, short].map(toLabel), space),
     }
   })
 }
@@ -62,46 +65,34 @@ function placeSideLabel(
   return best
 }
 
-/** Returns the wall between two sides that each take one arc of the ring. */
+/** Returns the wall between two sides that each take one arc of the ring. Other cuts are marked link by link. */
 export function findWall(sides: readonly SceneSide[], layout: StageLayout): Wall | null {
   const [a, b, other] = sides.flatMap(({ arcs }) => arcs)
   if (sides.length !== 2 || a === undefined || b === undefined || other !== undefined) return null
   return a.length + b.length === layout.servers.length ? layOutWall(layout, a, b) : null
 }
 
-/** A link that loses every message from `from` to `to`. */
-export interface SceneCut {
-  readonly from: number
-  readonly to: number
-  readonly isOneWay: boolean
-  readonly hasBar: boolean
-}
-
 /**
- * Lists each cut link once. Between the sides of a partition, bars on all of them would hide the sides, so there a link
- * has one only while it stops a message, and never at the wall.
- * @param stopped The messages that are drawn on their way to a cut, or lost at one.
+ * Returns the clockwise order of the servers once some facts have happened. It is by ID, except that a partition
+ * gathers each scattered side, so that one wall can run between them.
  */
-export function listCuts(
-  { cuts }: Frame,
-  { sides, wall }: { readonly sides: readonly SceneSide[]; readonly wall: Wall | null },
-  stopped: readonly { readonly from: number; readonly to: number }[],
-): SceneCut[] {
-  const sideOf = (id: number) => sides.find(({ arcs }) => arcs.some((arc) => arc.includes(id)))
-  return cuts.flatMap(([from, to]) => {
-    const isOneWay = !cuts.some(([a, b]) => a === to && b === from)
-    if (!isOneWay && from > to) return []
-    const isEnd = (id: number) => id === from || id === to
-    const stopsMessage = wall === null && stopped.some((message) => isEnd(message.from) && isEnd(message.to))
-    return { from, to, isOneWay, hasBar: sideOf(from) === sideOf(to) || stopsMessage }
-  })
+export function orderServers({ servers }: Frame, facts: readonly FactRecord[], factCount: number): number[] {
+  const ids: number[] = servers.map(({ id }) => id)
+  const { fact } =
+    facts.findLast(
+      ({ fact }, i) => i < factCount && (fact.kind === 'Partitioned' || fact.kind === 'Healed'),
+    ) ?? {}
+  const groups: readonly (readonly number[])[] = fact?.kind === 'Partitioned' ? fact.groups : []
+  if (groups.every((group) => splitIntoArcs(group, ids).length <= 1)) return ids
+  const firstOfGroup = (id: number) => Math.min(...(groups.find((group) => group.includes(id)) ?? [id]))
+  return ids.sort((a, b) => firstOfGroup(a) - firstOfGroup(b))
 }
 
 /** Splits one side's servers into arcs: runs of neighbors on the `ring` of a layout, clockwise. */
 export function splitIntoArcs(side: readonly number[], ring: readonly number[]): number[][] {
   const next = (id: number) => ring[(ring.indexOf(id) + 1) % ring.length] ?? 0
-  return ring
-    .filter((id) => side.includes(id) && !side.some((other) => next(other) === id))
+  return side
+    .filter((id) => !side.some((other) => next(other) === id))
     .map((first) => {
       const arc = [first]
       for (let id = next(first); side.includes(id); id = next(id)) arc.push(id)

@@ -1,6 +1,7 @@
 // The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
 
 import { dequal } from 'dequal'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -24,7 +25,7 @@ import { fadeCoveredLinkLabels, placeLinkLabels, type SceneLinkLabel } from './l
 import { listLosses, type SceneLoss } from './losses.ts'
 import { memoizeByObject } from './memoize.ts'
 import { placeMessages, type SceneMessage } from './messages.ts'
-import { findWall, listCuts, placePartitionSides, type SceneCut, type SceneSide } from './partition-sides.ts'
+import { findWall, orderServers, placePartitionSides, type SceneSide } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
 import {
   describeDisc,
@@ -74,7 +75,7 @@ export interface SceneServer {
 /** Everything on the ring at one moment. No label overlaps a server, another label or the edge of the pane. */
 export interface RingScene {
   readonly layout: StageLayout
-  readonly cuts: readonly SceneCut[]
+  readonly cuts: Frame['cuts']
   readonly linkLabels: readonly SceneLinkLabel[]
   readonly sides: readonly SceneSide[]
   /** The line between the two sides of a partition, if one line can separate them. */
@@ -107,7 +108,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const subject = isAboutDecision ? { ...given, isExclusive: true } : given
   const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
-  const layout = getLayoutAt(moment, { width, height, minFontSize })
+  const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize })
   const recent = listMarkedFacts(moment)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
@@ -139,16 +140,10 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     reducedMotion,
   })
   const losses = isAboutDecision ? [] : listLosses(moment, layout, still.wall)
-  const stopped = [
-    ...messages
-      .filter(({ flight, label }) => flight.lost === 'Cut' && label !== null)
-      .map(({ flight }) => flight.name),
-    ...losses.map(({ record }) => record),
-  ]
   const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
   const scene: RingScene = {
     layout,
-    cuts: listCuts(frame, still, stopped),
+    cuts: isMoving ? [] : frame.cuts,
     linkLabels: fadeCoveredLinkLabels(still.linkLabels, labeled),
     servers: still.servers.map(({ disc, status }, i) => ({
       disc,
@@ -162,8 +157,8 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
       const opacity = showsClient ? 1 : getClientOpacity(client.id, moment)
       return opacity === 1 ? client : { ...client, opacity }
     }),
-    sides: still.sides,
-    wall: still.wall,
+    sides: isMoving ? [] : still.sides,
+    wall: isMoving ? null : still.wall,
     wallProgress: frame.lastEvent?.facts.some(splitsNetwork) ? smoothstep(moment.transition) : 1,
     decisions,
     messages,
@@ -240,7 +235,7 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   return { servers, clients: placedClients, sides, linkLabels, wall: findWall(sides, layout), space }
 })
 
-/** The part of a transition in which the servers make room for new ones. Those appear in the rest. */
+/** The part of a transition in which the servers move. New ones appear in the rest. */
 const MAKE_ROOM_SHARE = 0.65
 
 function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): number {
@@ -248,14 +243,27 @@ function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): nu
   return isNew ? smoothstep((transition - MAKE_ROOM_SHARE) / (1 - MAKE_ROOM_SHARE)) : 1
 }
 
-/** Returns the layout for a moment. While a server is being added, the others move aside for it. */
-function getLayoutAt({ frame, transition }: PlaybackMoment, pane: StagePane): StageLayout {
-  const { servers, topology, lastEvent } = frame
-  const layout = getLayout({ servers: servers.length, topology }, pane)
-  const added = lastEvent?.facts.filter(({ kind }) => kind === 'ServerAdded').length ?? 0
-  if (transition >= MAKE_ROOM_SHARE || added === 0 || topology.sites.length > 0) return layout
-  const before = getLayout({ servers: servers.length - added, topology }, pane)
-  return interpolateStageLayout(before, layout, smoothstep(transition / MAKE_ROOM_SHARE))
+/**
+ * Returns the layout for a moment. The servers move aside for one that is being added, and change places when a
+ * partition gathers its sides or ends. `isMoving` is true while they change places.
+ */
+function getLayoutAt(moment: PlaybackMoment, pane: StagePane): { layout: StageLayout; isMoving: boolean } {
+  const { frame, facts, factCount, transition } = moment
+  const { servers, topology, lastEvent, cuts } = frame
+  const order = orderServers(frame, facts, cuts.length === 0 ? 0 : factCount)
+  const layout = getLayout({ servers: servers.length, topology, order }, pane)
+  if (transition >= MAKE_ROOM_SHARE || topology.sites.length > 0) return { layout, isMoving: false }
+  const { facts: changes = [] } = lastEvent ?? {}
+  const count = servers.length - changes.filter(({ kind }) => kind === 'ServerAdded').length
+  const isMoving = changes.some(({ kind }) => kind === 'Partitioned' || kind === 'Healed')
+  const factsBefore = countLeadingMatches(facts, ({ event }) => event < frame.events - 1)
+  const orderBefore = isMoving ? orderServers(frame, facts, factsBefore) : order.filter((id) => id <= count)
+  if (dequal(orderBefore, order)) return { layout, isMoving: false }
+  const before = getLayout({ servers: count, topology, order: orderBefore }, pane)
+  return {
+    layout: interpolateStageLayout(before, layout, smoothstep(transition / MAKE_ROOM_SHARE)),
+    isMoving,
+  }
 }
 
 const MAX_CACHED_LAYOUTS = 8
