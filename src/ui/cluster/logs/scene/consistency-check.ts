@@ -11,7 +11,7 @@ import {
   buildGuide,
   buildProbe,
   buildRequestCells,
-  formatTermConflict,
+  describeTermConflict,
   outlineOf,
   REQUEST_PHASES,
 } from './requests.ts'
@@ -139,13 +139,12 @@ function buildVerdict(
   { record, probe, opacity }: { record: FactRecord; probe: Box; opacity: number },
 ): Shape[] {
   const { fontSize, options, timing } = layout
-  const text = describeOutcome(check)
   const style = { fontSize, tone: check.matches ? 'granted' : 'refused', opacity } as const
   const [left, right] = anchorsBeside(probe, fontSize)
-  const labels = [
+  const labels = describeOutcome(check).flatMap((text) => [
     labelShape(text, left, style),
     labelShape(text, right, { ...style, opacity: opacity * timing.transitionOf(record, PHASES.lateVerdict) }),
-  ]
+  ])
   return labels
     .filter(
       ({ box }) => box.x >= 0 && rightOf(box) <= options.width && box.height * LANE_FILL <= probe.height,
@@ -153,9 +152,11 @@ function buildVerdict(
     .slice(0, 1)
 }
 
-function describeOutcome({ index, leaderTerm, followerTerm, matches }: Check): string {
-  if (matches) return t('same up to here')
+/** Returns the ways to say how a check came out, longest first. */
+function describeOutcome({ index, leaderTerm, followerTerm, matches }: Check): string[] {
+  const values = { index: displayIndex(index) }
+  if (matches) return [t('same up to entry {index}', values)]
   return leaderTerm === null || followerTerm === null
-    ? t('no entry {index}', { index: displayIndex(index) })
-    : formatTermConflict(leaderTerm, followerTerm)
+    ? [t('no entry {index}', values)]
+    : describeTermConflict(leaderTerm, followerTerm)
 }

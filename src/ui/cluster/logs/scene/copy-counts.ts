@@ -1,7 +1,8 @@
 // Decides which entry's copies to count for each leader (§5.3, §5.4.2).
 
 import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.ts'
-import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { isLeaderAppend } from './backlogs.ts'
 import type { LogsLayout } from './layout.ts'
@@ -135,6 +136,12 @@ function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   const returned = isCounted ? timing.easeAfter(step) : 0
   return { ...count, opacity: count.opacity * (1 - sumFocus(repairs) * (1 - returned)) }
 }
+
+/** Returns the entry at an index if some running server knows that it is committed, and the frame includes it. */
+export const findCommittedEntry = ({ servers }: Frame, index: number): LogEntry | undefined =>
+  servers
+    .find(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)
+    ?.entries.find((entry) => entry.index === index)
 
 const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
 const countGranted = ({ tallies }: CopyCount) => tallies.reduce((total, { granted }) => total + granted, 0)

@@ -1,4 +1,4 @@
-import { displayIndex, displayTerm } from '#core/base/numbering.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { columnOpacity, isInView } from './columns.ts'
@@ -75,15 +75,14 @@ function listReasons({ server: id, record: { fact } }: Erasure): string[] {
     server,
     leaderTerm: displayTerm(fact.theirs),
     followerTerm: displayTerm(fact.mine),
-    index: displayIndex(fact.first),
   }
   return [
     fact.last > fact.first
       ? t(
-          'term {leaderTerm} ≠ term {followerTerm}, so {server} erased entry {index} and all after it',
+          'leader has term {leaderTerm} here, not {followerTerm}: {server} erased this and all after it',
           values,
         )
-      : t('term {leaderTerm} ≠ term {followerTerm}, so {server} erased entry {index}', values),
+      : t('leader has term {leaderTerm} here, not {followerTerm}: {server} erased this', values),
     t('term {leaderTerm} ≠ term {followerTerm}: erased', values),
     ...plain,
   ]

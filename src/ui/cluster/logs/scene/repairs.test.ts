@@ -168,7 +168,7 @@ test('the two terms that conflict are compared before the entries go, and explai
     return [label.text, inside?.kind === 'entry' && boxesOverlap(inside.box, outline.box)]
   }
   expect(watchScenes(libraryRun('figure-7'), read, { width: 1400 }).slice(0, 2)).toEqual([
-    ['term 4 ≠ term 2', true],
-    [expect.stringMatching(/^term 4 ≠ term 2\b.*erased/), true],
+    ['leader has term 4 here, not 2', true],
+    [expect.stringMatching(/term 4 (here, not|≠ term) 2\b.*erased/), true],
   ])
 })

@@ -109,7 +109,7 @@ function buildConflict(
   const request = enclose(cells.map((cell) => cell.box))
   return [
     { kind: 'rect', style: 'mismatch', box, opacity },
-    ...textBeside([formatTermConflict(theirs.term, own.term)], request, options, {
+    ...textBeside(describeTermConflict(theirs.term, own.term), request, options, {
       fontSize,
       style: 'loss',
       opacity,
@@ -117,12 +117,14 @@ function buildConflict(
   ]
 }
 
-/** Writes that the leader and a follower have entries from different terms at one index. */
-export const formatTermConflict = (leaderTerm: number, followerTerm: number): string =>
-  t('term {leaderTerm} ≠ term {followerTerm}', {
-    leaderTerm: displayTerm(leaderTerm),
-    followerTerm: displayTerm(followerTerm),
-  })
+/** Returns the ways to say that the leader's and the follower's entries at one index conflict, longest first. */
+export function describeTermConflict(leaderTerm: number, followerTerm: number): string[] {
+  const values = { leaderTerm: displayTerm(leaderTerm), followerTerm: displayTerm(followerTerm) }
+  return [
+    t('leader has term {leaderTerm} here, not {followerTerm}', values),
+    t('term {leaderTerm} ≠ term {followerTerm}', values),
+  ]
+}
 
 /** Spells out the probe beside the request, if there is room. */
 function buildQuestion(

@@ -1,11 +1,13 @@
 // What is drawn in and around a row: its shading, the leader's markers, and notes.
 
+import { dequal } from 'dequal'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { lerp, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, columnX, isInView } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
+import { findCommittedEntry } from './copy-counts.ts'
 import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import type { Repair } from './repairs.ts'
@@ -23,9 +25,8 @@ import {
   textShape,
 } from './shapes.ts'
 import { buildSnapshotGap } from './snapshots.ts'
+import { nameEntry } from './tallies.ts'
 
-/** How long a note says what a crash has spared, in milliseconds of viewing time. */
-const SURVIVAL_LIFETIME_MS = 8000
 /** The height of a marker in ems, at least and at most. */
 const MARKER_EM = { min: 0.45, max: 0.8 } as const
 /** The width of a triangle relative to its height. */
@@ -68,20 +69,34 @@ export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel
   return [...places.values()]
 }
 
-/** Says for a while that a crashed server keeps its log (Figure 2). */
-export function buildSurvivalNote(layout: LogsLayout, { id, state, lastIndex }: ServerViewModel): Shape[] {
-  const { timing, columns, fontSize } = layout
+/**
+ * Says that a crashed server keeps its log (Figure 2). It forgets its commitIndex, so its entries turn pale, which must
+ * not look as if a commit had been undone.
+ */
+export function buildSurvivalNote(
+  layout: LogsLayout,
+  { id, state, lastIndex, entries }: ServerViewModel,
+): Shape[] {
+  const { frame, options, timing, columns, fontSize } = layout
   if (state !== 'down' || !isInView(columns, lastIndex) || timing.isLeftOut({ server: id })) return []
   const crash = timing.facts.findLast(({ fact }) => fact.kind === 'ServerCrashed' && fact.server === id)
   // A trace does not record what is on a disk.
   if (crash?.fact.kind !== 'ServerCrashed' || crash.fact.unwritten === null) return []
-  const opacity =
-    timing.transitionOf(crash) * timing.evidenceOpacityOf(crash, SURVIVAL_LIFETIME_MS, { server: id })
+  const committed =
+    options.hasOpenQuestion || omits(options, 'commitment')
+      ? undefined
+      : entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
+  const entry = committed && nameEntry(layout, committed.index, committed.command)
+  const texts = [
+    ...(entry ? [t('Still on disk. {entry} stays committed.', { entry })] : []),
+    t('still on disk'),
+  ]
   const cell = cellBox(layout, rowOf(layout, id), lastIndex)
   const [, anchor] = anchorsBeside(cell, fontSize)
-  const note = textShape(t('still on disk'), anchor, { fontSize, style: 'note', opacity })
-  const fits = rightOf(note.box) <= (columns.machines?.x ?? columns.right) && fontSize <= cell.height
-  return opacity > 0 && fits ? [note] : []
+  return texts
+    .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity: timing.transitionOf(crash) }))
+    .filter(({ box }) => rightOf(box) <= (columns.machines?.x ?? columns.right) && fontSize <= cell.height)
+    .slice(0, 1)
 }
 
 /** Builds the marked leader's nextIndex and matchIndex in every row, or else the nextIndex of a step's repair. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
@@ -99,4 +99,44 @@ test.for([
     ({ tallies }) => tallies.find(({ status }) => status === 'committed')?.commitsEarlier ?? null,
   )
   expect(first).toBe(commitsEarlier)
+})
+
+test('a crashed leader’s entry turns pale, and a note says that it stays committed', () => {
+  const command = { kind: 'Put', key: 'k', value: '2' } as const
+  const acts = [
+    [1, { kind: 'TimeOut', server: serverId(3) }],
+    [70, { kind: 'Command', server: serverId(3), command }],
+    [200, { kind: 'Crash', server: serverId(3) }],
+  ] as const
+  const script = acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act }))
+  const settings = { ...DEFAULT_SCENARIO.settings, noOp: false }
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 3, settings, script })
+  playback.frameAt({ kind: 'time', at: millis(900), skip: null })
+  const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(900) }))
+  const read = (hasOpenQuestion: boolean) =>
+    listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))
+      .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))
+      .filter((text) => /on disk/.test(text))
+  expect(read(false)).toEqual(['Still on disk. k←2 stays committed.'])
+  expect(read(true)).toEqual(['still on disk'])
+})
+
+test('a deposed leader’s tally says so once another entry is committed at its index', () => {
+  const run = libraryRun('minority-leader')
+  let tooLate = 0
+  for (const moment of playRun(run, 200)) {
+    const count = buildRunScene(run, moment, { width: 1400 }).tallies.find(({ leader }) => leader === 1)
+    if (count?.status !== 'waiting') continue
+    const termAt = ({ entries }: (typeof moment.frame.servers)[number]) =>
+      entries.find(({ index }) => index === count.index)?.term
+    const [own, ...others] = moment.frame.servers
+    const isTaken = others.some(
+      (other) => other.commitIndex >= count.index && termAt(other) !== termAt(own ?? other),
+    )
+    expect(count.shapes.some((shape) => shape.kind === 'text' && shape.text.includes('too late'))).toBe(
+      isTaken,
+    )
+    tooLate += Number(isTaken)
+  }
+  expect(tooLate).toBeGreaterThan(0)
 })

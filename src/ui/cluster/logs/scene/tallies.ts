@@ -9,7 +9,7 @@ import { measureTally } from '../../scene/TallyGlyph.tsx'
 import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
-import { type CopyCount, listCopyCounts } from './copy-counts.ts'
+import { type CopyCount, findCommittedEntry, listCopyCounts } from './copy-counts.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
@@ -84,12 +84,12 @@ function listLabels(
   const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
   if (status === 'held')
     return [
-      t('{entry} is from an earlier term: it commits only with an entry of term {term}', {
+      t('{entry} is not committed: it is not from the current term, {term}', {
         entry,
         term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
       }),
       locate(t('earlier term: not committed')),
-      locate(t('earlier term')),
+      locate(t('not committed')),
     ]
   // A learner's program may be wrong about it.
   if (status === 'committed' && layout.frame.program !== undefined)
@@ -100,6 +100,13 @@ function listLabels(
       ? [t('{entry} and all before it are committed', { entry }), alone, short]
       : [alone, locate(t('committed')), short]
   }
+  const winner = findCommittedEntry(layout.frame, index)
+  if (winner !== undefined && winner.term !== tallies[0]?.term)
+    return [
+      t('{entry} is too late: another entry is committed there', { entry }),
+      t('{entry} is too late', { entry }),
+      short,
+    ]
   const [tally, second] = tallies
   if (tally === undefined || second !== undefined)
     return [
