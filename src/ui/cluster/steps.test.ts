@@ -76,7 +76,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
 }
 
 function* findMissingOnRing(
-  { subject, moment, isAnswered }: RestingPicture,
+  { step, subject, moment, isAnswered }: RestingPicture,
   ring: RingScene,
 ): Generator<string> {
   const labels = [
@@ -104,9 +104,11 @@ function* findMissingOnRing(
       yield `nothing shows ${claim.kind}`
   }
 
-  if (subject.exchange === null) return
-  const { server } = subject.exchange
-  if (ring.decisions.some((decision) => decision.server !== server)) yield 'another server has a card'
+  if (step.question?.kind !== 'decide') return
+  const { server } = step.question
+  if (!isAnswered && subject.messages.length !== 1) yield 'the question has no message'
+  if (ring.decisions.some((decision) => !isAnswered || decision.server !== server))
+    yield 'a card shows another decision than the one that is asked for'
   const last = moment.frame.lastEvent?.facts.find(
     ({ kind }) => kind === 'VoteGranted' || kind === 'VoteRefused',
   )

@@ -1,6 +1,6 @@
 // What a picture is about. The ring and the logs give it the labels and the room, and let the rest recede.
 
-import type { LogIndex, ServerId } from '#core/base/ids.ts'
+import { type LogIndex, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RunOccurrence } from '#core/scenario/conditions.ts'
 import type { DecisionQuestion, HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
@@ -12,7 +12,7 @@ export interface Subject {
   readonly entries: readonly { readonly server: ServerId | null; readonly index: LogIndex }[]
   readonly messages: readonly MessageId[]
   readonly links: readonly { readonly from: ServerId; readonly to: ServerId }[]
-  /** A message from `sender`, what `server` decides about it, and the reply. */
+  /** What `server` has just decided about a message from `sender`, and its reply. */
   readonly exchange: Pick<DecisionQuestion, 'server' | 'sender'> | null
   /** What a step says has happened. The latest decision of each of these kinds is shown, however long ago it was made. */
   readonly evidence: readonly RunOccurrence[]
@@ -21,6 +21,8 @@ export interface Subject {
    * long as they hold. A subject that follows the caption or the selection only comes first.
    */
   readonly isExclusive: boolean
+  /** Whether it is the outcome of a goal. What only begins as the goal is reached is then no part of it. */
+  readonly isOutcome?: true
 }
 
 /** Returns the subject that consists of some highlighted things. */
@@ -38,7 +40,7 @@ export const toSubject = (targets: readonly HighlightTarget[]): Subject => ({
 export const NO_SUBJECT = toSubject([])
 
 /**
- * Returns what a step is about: whatever it highlights, or the exchange in which its question makes the user a server.
+ * Returns what a step is about: whatever it highlights, or the message that its question asks the user to handle.
  * @param evidence What its lesson claims to have happened by then.
  */
 export function getStepSubject(
@@ -46,20 +48,41 @@ export function getStepSubject(
   evidence: readonly RunOccurrence[] = [],
 ): Subject {
   const subject = toSubject(targets)
+  // The server's earlier decisions would suggest an answer.
+  return makeExclusive(question?.kind === 'decide' ? { ...subject, servers: [] } : { ...subject, evidence })
+}
+
+/** An impossible goal is shown to fail by the refusal that stops it. */
+const OBSTACLES: readonly RunOccurrence[] = [
+  { kind: 'vote-refused-for-log', server: null },
+  { kind: 'pre-vote-refused', server: null },
+]
+
+/**
+ * Returns what a step is about once its answer has played: the decision that was asked for, or the outcome of its
+ * goal. That is the servers that the reply names and the entries that the step highlights.
+ * Returns `null` for any other step, whose answer does not change the picture.
+ */
+export function getOutcomeSubject({
+  targets,
+  question,
+}: Pick<TourStep, 'targets' | 'question'>): Subject | null {
+  const subject = toSubject(targets)
   if (question?.kind === 'decide') {
     const { server, sender } = question
     return { ...subject, servers: [server], exchange: { server, sender }, isExclusive: true }
   }
-  const { servers, entries, messages, links } = subject
-  return {
-    ...subject,
-    evidence,
-    isExclusive: [servers, entries, messages, links].some(({ length }) => length > 0),
-  }
+  if (question?.kind !== 'goal') return null
+  return makeExclusive({
+    ...NO_SUBJECT,
+    servers: Array.from(question.reply.matchAll(/\bS(\d)\b/g), ([, id]) => serverId(Number(id))),
+    entries: subject.entries,
+    isOutcome: true,
+    evidence: question.isImpossible ? OBSTACLES : (question.goal.happened ?? []),
+  })
 }
 
-/** Returns what the end of an attempt at a step's goal is about. The step's highlights describe only its start. */
-export const getOutcomeSubject = ({ question }: Pick<TourStep, 'question'>): Subject => ({
-  ...NO_SUBJECT,
-  evidence: question?.kind === 'goal' ? (question.goal.happened ?? []) : [],
-})
+function makeExclusive(subject: Subject): Subject {
+  const { servers, entries, messages, links } = subject
+  return { ...subject, isExclusive: [servers, entries, messages, links].some(({ length }) => length > 0) }
+}

@@ -29,7 +29,10 @@ export function useSubject(): Subject {
   const run = useRun()
   const step = useTour(({ index, entries }) => entries[index]?.step)
   const evidence = useTour((tour) => getStepDetails(tour, tour.index)?.claims.happened)
-  const phase = useTour(({ attempt }) => attempt?.phase ?? 'ready')
+  const stage = useTour(({ attempt, isAnswerRevealed }) => {
+    if (attempt?.phase === 'trying' || attempt?.phase === 'showing') return 'attempt'
+    return isAnswerRevealed ? 'outcome' : 'question'
+  })
   const isAtStep = useIsAtTourStep()
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || isAtStep) return null
@@ -39,14 +42,14 @@ export function useSubject(): Subject {
   const deciding = useDecidingRule()
   return useMemo(() => {
     if (isAtStep && step !== undefined) {
-      if (phase === 'ready') return getStepSubject(step, evidence)
-      return phase === 'reached' || phase === 'shown' ? getOutcomeSubject(step) : NO_SUBJECT
+      if (stage === 'attempt') return NO_SUBJECT
+      return (stage === 'outcome' && getOutcomeSubject(step)) || getStepSubject(step, evidence)
     }
     return toSubject([
       ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
       ...(deciding === null ? [] : listRuleEntries(deciding)),
     ])
-  }, [isAtStep, step, evidence, phase, record, deciding])
+  }, [isAtStep, step, evidence, stage, record, deciding])
 }
 
 /** Whether playback has come to rest at a tour step, or in an attempt at its goal. */

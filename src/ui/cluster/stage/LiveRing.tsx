@@ -68,7 +68,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
     isAtRest,
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
     reducedMotion,
-    selected: selectedServers[0] ?? subject.exchange?.server ?? null,
+    selected: selectedServers[0] ?? (question?.kind === 'decide' ? question.server : null),
   }
   const draw = (scene: RingScene) => {
     const { layout } = scene
@@ -123,7 +123,8 @@ function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: b
   )
   const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
   return useMemo(() => {
-    const highlighted: readonly number[] = subject.servers
+    // The servers in the outcome of a goal get its labels, but they are too many to mark.
+    const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
     const others = highlighted.length === 0 ? 'plain' : 'dimmed'
     return {
       emphasis: Array.from({ length: count }, (_, i) => ({

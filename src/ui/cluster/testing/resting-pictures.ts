@@ -48,12 +48,17 @@ export function listRestingPictures(scenes: readonly Scene[]): RestingPicture[] 
       subject,
       moment: restAt(scenario, step),
     }
-    const answered = { ...asked, name: `step ${i + 1}, answered`, isAnswered: true }
+    const answered = {
+      ...asked,
+      name: `step ${i + 1}, answered`,
+      isAnswered: true,
+      subject: getOutcomeSubject(step) ?? subject,
+    }
     if (question?.kind === 'decide') return [asked, { ...answered, moment: restAt(scenario, question.until) }]
     if (question?.kind !== 'goal' || question.solution.length === 0) return [asked]
     const solved = withGoalMoves(scenario, step, question.solution)
     const moment = restAt(solved, findSolutionEnd(scenario, step, question))
-    return [asked, { ...answered, scenario: solved, subject: getOutcomeSubject(step), moment }]
+    return [asked, { ...answered, scenario: solved, moment }]
   })
 }
 

@@ -40,6 +40,7 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
   const ranked = frame.servers
     .flatMap((server) => findRepair({ frame, timing, backlogs }, server, steps.get(server.id) ?? []) ?? [])
     .filter((repair) => !timing.subject.isExclusive || isSubject(frame, timing, repair))
+    .filter((repair) => !timing.subject.isOutcome || repair.steps.length > 0)
     .map((repair) => ({ repair, rank: repair.server === selected ? Infinity : measureWork(frame, repair) }))
     .sort((a, b) => b.rank - a.rank)
     .map(({ repair }) => repair)

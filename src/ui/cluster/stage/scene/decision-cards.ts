@@ -53,15 +53,10 @@ function describeDecision(fact: Fact): Decision | null {
       const compared = compareLogs(fact.logs, candidate)
       const isHypothetical = fact.kind === 'PreVoteGranted'
       if (fact.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
-      const comparison = isBehind(fact.logs)
-        ? compared.comparison
-        : [words(t('voted for {candidate}', { candidate }))]
-      return {
-        comparison,
-        results: [t('breaks a rule')],
-        tone: 'warning',
-        isHypothetical,
-      }
+      const reason = isBehind(fact.logs)
+        ? { ...compared, results: [t('votes anyway')] }
+        : { comparison: [words(t('voted for {candidate}', { candidate }))], results: [t('breaks a rule')] }
+      return { ...reason, tone: 'warning', isHypothetical }
     }
     case 'VoteRefused':
     case 'PreVoteRefused':

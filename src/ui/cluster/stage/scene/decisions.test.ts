@@ -40,7 +40,7 @@ test('of several like votes, the card goes to the subject', () => {
 
 test.for([
   ['raft-in-ten-minutes', 'step 19, answered', /^S3: S2’s log is behind$/],
-  ['which-can-win', 'step 2, answered', /^S[123]: breaks a rule$/],
+  ['which-can-win', 'step 2, answered', /^S[123]: votes anyway$/],
 ] as const)('%s, %s, rests on the vote that its text is about', ([id, name, card]) => {
   const { scenes = [] } = COURSE_LESSONS.find((lesson) => lesson.id === id) ?? {}
   const { moment, subject } =

@@ -66,30 +66,29 @@ export function placeDecisions(
   return placed
 }
 
-/** Lists the decisions to draw: the subject's, and then the newest. At rest, a vote that broke a rule displaces correct ones. */
+/** Lists the decisions to draw, some more than once: at rest a vote that broke a rule, the subject's, and then the newest. */
 function chooseDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
   { subject, isAtRest }: Focus,
 ): ShownDecision[] {
-  const latest = listLatestDecisions(moment.frame, recent, subject)
+  const { frame } = moment
+  const { servers, exchange, isExclusive } = subject
+  if (exchange !== null) {
+    const answer = recent.find(({ fact, event }) => event === frame.events - 1 && hasCard(fact))?.fact
+    const isAsked = answer !== undefined && hasCard(answer) && answer.server === exchange.server
+    return isAsked ? [{ fact: answer, opacity: 1 }] : []
+  }
+  const latest = listLatestDecisions(frame, recent, subject)
   const evidence = findEvidence(moment, subject).map((fact) => ({ fact, opacity: 1 }))
   if (evidence.length > 0) {
     const alike = latest.filter(({ fact }) => subject.evidence.some((claim) => isOccurrence(fact, claim)))
     return [...evidence, ...alike]
   }
-  const { servers, exchange, isExclusive } = subject
-  const own = latest.filter(
-    ({ fact }) =>
-      servers.includes(fact.server) && (exchange === null || getRequester(fact) === exchange.sender),
-  )
-  const hasWrongGrant = isAtRest && latest.some(({ fact }) => isWrongGrant(fact))
-  const others = latest
-    .filter((decision) => !own.includes(decision))
-    .filter(({ fact }) => !hasWrongGrant || !isGrant(fact) || isWrongGrant(fact))
-  if (!isExclusive) return [...own, ...others]
-  if (own.length > 0 || exchange !== null) return own
-  return others.filter(({ fact }) => servers.some((server) => server === getRequester(fact)))
+  const own = latest.filter(({ fact }) => servers.includes(fact.server))
+  const wrong =
+    isAtRest && subject.messages.length === 0 ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
+  return [...wrong, ...own, ...(isExclusive ? [] : latest)]
 }
 
 /** Finds the latest decision of each kind that the subject has as evidence. */
@@ -109,20 +108,19 @@ function listLatestDecisions(frame: Frame, recent: readonly RecentFact[], subjec
   let sinceVictoryMs = 0
   for (const item of recent) {
     const { fact, ageMs, transition } = item
-    const opacity = subject.isExclusive
-      ? 1
-      : Math.min(fadeOut(ageMs, MARK_DURATION_MS.decision), fadeOut(sinceVictoryMs, AFTER_VICTORY_MS))
+    const opacity = Math.min(
+      subject.isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
+      fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
+    )
     if (opacity < MIN_OPACITY || startsNewStory(fact)) break
     if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
     if (!hasCard(fact) || decided.has(fact.server)) continue
     // Once the votes come in, it no longer matters how the election began.
     if (isForcedTimeout(fact) && decisions.some((later) => getRequester(later.fact) === fact.server)) continue
-    const isOwn = subject.servers.includes(fact.server)
-    const isAsked = fact.server === subject.exchange?.server
-    if (!isAsked && isLeftOut(item, recent, frame)) continue
+    if (isLeftOut(item, recent, frame)) continue
     decided.add(fact.server)
-    if ((!isAsked && isOver(fact, frame)) || (!isOwn && !isRemarkable(fact) && isRepeat(item, recent)))
-      continue
+    const mayRepeat = subject.servers.includes(fact.server) || isRemarkable(fact)
+    if (isOver(fact, frame) || (!mayRepeat && isRepeat(item, recent))) continue
     decisions.push({ fact, opacity: Math.min(MIN_OPACITY + 2 * transition, opacity) })
   }
   return decisions

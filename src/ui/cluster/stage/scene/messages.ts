@@ -101,7 +101,8 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
           isRoutine: false,
         }
       }
-      if (subject.isExclusive && !isPartOf(subject, flight))
+      const isSequel = subject.isOutcome && flight.cause === frame.events - 1
+      if (isSequel || (subject.isExclusive && !isPartOf(subject, flight)))
         return { flight, rank: ROUTINE_RANK, labels: [], isRoutine: true }
       const rank = rankMessage(flight, moment)
       const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK

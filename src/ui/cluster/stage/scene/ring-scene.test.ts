@@ -140,6 +140,7 @@ class RingOracle {
     expect(read(card)).not.toContain(`hears S${was.id}`)
     if (mayHearLeader && read(card).endsWith('has a leader')) return void this.seen.add('has a leader')
     if (read(card).endsWith('breaks a rule')) return
+    if (read(card).endsWith('votes anyway')) return expect(expected.reply).not.toBeNull()
     expect(read(card)).toContain(expected.card)
     expect(card).toMatchObject({
       color: expected.reply === null ? 'granted' : 'refused',

@@ -104,8 +104,9 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     chips = null,
   } = options
   const { subject: given = NO_SUBJECT, isAtRest = false } = options
-  const isAboutDecision = given.exchange !== null || findEvidence(playing, given).length > 0
-  const subject = isAboutDecision ? { ...given, isExclusive: true } : given
+  const hasEvidence = findEvidence(playing, given).length > 0
+  const subject = hasEvidence ? { ...given, isExclusive: true } : given
+  const isAboutMessage = given.isExclusive && given.messages.length > 0
   const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
   const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize })
@@ -113,9 +114,8 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
-  // A count that was won earlier would be taken for the one that the exchange is about.
-  const counted =
-    subject.exchange === null ? recent : recent.filter(({ event }) => event === frame.events - 1)
+  // A count that was won earlier would be taken for the one that the message is about.
+  const counted = isAboutMessage ? recent.filter(({ event }) => event === frame.events - 1) : recent
   const counts = frame.servers.map((server) => countTowardMajority(server, frame.settings, counted))
   const still = placeStillParts(frame, {
     layout,
@@ -139,7 +139,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     selected,
     reducedMotion,
   })
-  const losses = isAboutDecision ? [] : listLosses(moment, layout, still.wall)
+  const losses = hasEvidence || isAboutMessage ? [] : listLosses(moment, layout, still.wall)
   const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
   const scene: RingScene = {
     layout,
