@@ -7,10 +7,10 @@ import {
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { formatNodeName, logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { entryAt, type Log, termAt } from '#core/raft/model/log.ts'
 import type { AppendEntriesReply, RequestVote } from '#core/raft/model/messages.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
+import { formatEntryLabel } from '../logs/scene/shapes.ts'
 import type { StaticEntry, StaticLog } from '../logs/static-scene.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
 import { findVerdict, type Verdict } from './verdict.ts'
@@ -101,7 +101,7 @@ const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
     look: index <= Math.max(commitIndex, log.base) ? 'committed' : 'stored',
     ...(index === log.base
       ? { isSnapshot: true }
-      : { label: formatEntryPayload(entryAt(log, logIndex(index)).command) }),
+      : { label: formatEntryLabel(entryAt(log, logIndex(index)).command) }),
   }))
 
 const formatTerm = (term: number): string => t('term {term}', { term })
@@ -168,7 +168,7 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
         ...message.entries.map(({ index, term, command }) => ({
           index,
           term,
-          label: formatEntryPayload(command),
+          label: formatEntryLabel(command),
         })),
       )
     case 'InstallSnapshot':

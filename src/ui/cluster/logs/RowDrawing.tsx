@@ -131,7 +131,7 @@ const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
   const { server, cell, minFontSize, isActive } = props
   const { entry, box, look, previous } = cell
   const description = describeCell(server, cell)
-  const label = cell.hasLabel ? formatEntryLabel(entry.command) : ''
+  const label = formatEntryLabel(entry.command, cell.hasLabel)
   const glyph = {
     term: entry.term,
     hasTerm: cell.hasTerm,

@@ -104,6 +104,7 @@ export const formatServerIdRanges = (set: readonly number[]): string =>
 
 /** Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses. */
 export function formatCompactConfiguration({ voters, next, learners }: Configuration): string {
+  if (voters.length === 0) return t('none')
   const short = (set: readonly number[]) => collapseRanges(set, String).join()
   const voting = next === null ? `S${short(voters)}` : `${short(voters)}+${short(next)}`
   return learners === undefined ? voting : `${voting}(${short(learners)})`

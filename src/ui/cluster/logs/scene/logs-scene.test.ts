@@ -146,14 +146,14 @@ function checkForgottenCommit({ forgottenCommit }: LogsScene, { world }: LogOrac
   if (entry !== undefined) expect(entry.term).toBe(world.committedTerms.at(-1)?.term)
 }
 
-function checkRequest({ request, followed }: LogsScene, { world }: LogOracle): void {
+function checkRequest({ request, followed, columns }: LogsScene, { world }: LogOracle): void {
   if (request === null) return
   const message = world.network.inFlight.all().find(({ serial }) => serial === request.flight.serial)?.message
   expect(message?.to).toBe(followed)
   if (message?.kind !== 'AppendEntries') return
   for (const { index, term, label } of entryShapes(request.shapes, 'stored')) {
     const entry = message.entries[index - message.prevLogIndex - 1]
-    expect([term, label]).toEqual([entry?.term, label && entry && formatEntryLabel(entry.command)])
+    expect([term, label]).toEqual([entry?.term, entry && formatEntryLabel(entry.command, columns.hasLabels)])
   }
   for (const { index, term } of entryShapes(request.shapes, 'probe'))
     expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])

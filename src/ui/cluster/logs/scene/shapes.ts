@@ -109,18 +109,18 @@ interface TallyShape extends Placed {
 export type Shape =
   EntryShape | TextShape | LabelShape | NameShape | RectShape | PathShape | SnapshotShape | TallyShape
 
-/** Returns the text of a log entry, such as `x←3` or `S1–5`. */
-export const formatEntryLabel = (payload: EntryPayload): string =>
-  payload.kind === 'Configuration'
-    ? formatConfigurationLabel(payload.configuration)
-    : formatEntryPayload(payload)
+/** Returns the text of a log entry, such as `x←3` or `S1–5`. Without room for that, only a configuration is marked. */
+export function formatEntryLabel(payload: EntryPayload, hasRoom = true): string {
+  if (payload.kind !== 'Configuration') return hasRoom ? formatEntryPayload(payload) : ''
+  return hasRoom ? formatConfigurationLabel(payload.configuration) : 'cfg'
+}
 
 /** Builds the shape of a log entry. */
 export function entryShape(
   { index, term, command }: LogEntry,
   { hasLabel, ...rest }: Placed & Pick<EntryShape, 'look'> & { readonly hasLabel: boolean },
 ): EntryShape {
-  return { kind: 'entry', index, term, label: hasLabel ? formatEntryLabel(command) : '', ...rest }
+  return { kind: 'entry', index, term, label: formatEntryLabel(command, hasLabel), ...rest }
 }
 
 /** Builds the dotted outline of a place in a log that holds no entry. */
