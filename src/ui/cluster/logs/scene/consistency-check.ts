@@ -4,6 +4,7 @@ import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Box } from '../../scene/geometry.ts'
+import { type Check, findLastArrival, readCheck } from './arrivals.ts'
 import { isInView } from './columns.ts'
 import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import { measureLastStep, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
@@ -12,8 +13,8 @@ import {
   buildProbe,
   buildRequestCells,
   describeTermConflict,
+  measureRequest,
   outlineOf,
-  REQUEST_PHASES,
 } from './requests.ts'
 import { anchorsBeside, expectedShape, labelShape, rightOf, type Shape } from './shapes.ts'
 import { EASE_MS, type Phase } from './timing.ts'
@@ -27,29 +28,21 @@ const PHASES = { outcome: [0, 0.2], fade: [0.3, 0.75], lateVerdict: [0.75, 1] } 
   Phase
 >
 
-/** The outcome of a consistency check. */
-export interface ConsistencyCheck {
-  readonly server: number
-  /** The request's prevLogIndex. */
-  readonly index: number
-  /** The term of the leader's entry there, or `null` if the frame does not include it. */
-  readonly leaderTerm: number | null
-  /** The term of the follower's entry there, or `null` if it has none. */
-  readonly followerTerm: number | null
-  readonly matches: boolean
+/** A consistency check, and the shapes that show it. */
+export interface ConsistencyCheck extends Check {
   readonly shapes: readonly Shape[]
 }
 
-/** Builds the last consistency check of the followed repair. It stays until the next request draws near. */
+/** Builds the last consistency check of the followed repair. It stays until the next request leaves. */
 export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | null {
   const { timing, repairs } = layout
   const [repair] = repairs
-  const record = repair?.steps.findLast(({ fact }) => ARRIVALS.has(fact.kind))
+  const record = repair && findLastArrival(repair)
   if (repair === undefined || record === undefined) return null
-  const check = readCheck(layout, record)
+  const check = readCheck(layout.frame, record)
   if (check === null) return null
   const [next] = repair.requests
-  const approach = next === undefined ? 0 : timing.flightOf(next, REQUEST_PHASES.line)
+  const approach = next === undefined ? 0 : measureRequest(timing, next).length
   // It has faded before its lane closes.
   const opacity =
     repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS - EASE_MS)
@@ -59,36 +52,6 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
     ...buildCheck(layout, repair, check, record, opacity),
   ]
   return { ...check, shapes }
-}
-
-const ARRIVALS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
-  'AppendRefused',
-  'EntriesAppended',
-  'ChunkReceived',
-  'SnapshotInstalled',
-] as const)
-
-type Check = Omit<ConsistencyCheck, 'shapes'>
-
-function readCheck({ frame }: LogsLayout, { fact }: FactRecord): Check | null {
-  const termAt = (id: number, index: number) => {
-    const server = frame.servers[id - 1]
-    if (server?.snapshot?.lastIncludedIndex === index) return server.snapshot.lastIncludedTerm
-    return server?.entries.find((entry) => entry.index === index)?.term || null
-  }
-  if (fact.kind === 'EntriesAppended') {
-    const index = fact.first - 1 - (fact.known ?? 0)
-    const [leaderTerm, followerTerm] = [termAt(fact.leader, index), termAt(fact.server, index)]
-    // A broken rule can accept a request whose check fails.
-    if (leaderTerm === null || leaderTerm !== followerTerm) return null
-    return { server: fact.server, index, leaderTerm, followerTerm, matches: true }
-  }
-  if (fact.kind !== 'AppendRefused' || fact.why.kind === 'StaleTerm') return null
-  const { server, why, leader } = fact
-  if (why.kind === 'TermDiffers')
-    return { server, index: why.index, leaderTerm: why.theirs, followerTerm: why.mine, matches: false }
-  const index = why.prevLogIndex
-  return { server, index, leaderTerm: termAt(leader, index), followerTerm: null, matches: false }
 }
 
 /** The entries of the request that has just arrived fade, except for those that slide into the log. */

@@ -1,6 +1,7 @@
 // A gutter is the space that opens beside a row, for a repair's request or for the entries that left the log.
 
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { findLastArrival, readCheck } from './arrivals.ts'
 import { type Erasure, leavesUpward } from './erasures.ts'
 import { easeInRequest, listDroppedRepairs, type Repair } from './repairs.ts'
 import type { Phase, SceneTiming } from './timing.ts'
@@ -35,7 +36,11 @@ export function measureGutters(
   erasures: readonly Erasure[],
 ): Gutters[] {
   const gutters: Gutter[] = []
-  for (const { server, leader, focus } of [...repairs, ...listDroppedRepairs(frame, timing, repairs)])
+  const lanes = repairs.map((repair) => ({
+    ...repair,
+    focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
+  }))
+  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(frame, timing, lanes)])
     gutters.push(
       { server, isAbove: leader < server, holds: 'request', open: focus },
       { server, isAbove: leader > server, holds: 'marker', open: focus },
@@ -70,4 +75,14 @@ export function measureGutters(
       emphasis: Math.max(0, ...own.map(({ open }) => open)),
     }
   })
+}
+
+/** Returns 1 while a repair's lane holds a request, a check or chunks, and falls to 0 once it is empty. */
+function measureLaneUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
+  const arrival = findLastArrival(repair)
+  if (frame.servers[repair.server - 1]?.incoming || (arrival && readCheck(frame, arrival))) return 1
+  return Math.max(
+    arrival === undefined ? 0 : timing.opacityOf(arrival, 0),
+    ...repair.requests.map((flight) => easeInRequest(timing, flight)),
+  )
 }

@@ -8,7 +8,7 @@ import { formatServerName } from '../../../components/format.ts'
 import { type Box, lerp } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import type { Repair } from './repairs.ts'
+import { easeInRequest, type Repair } from './repairs.ts'
 import {
   centerOf,
   clamp,
@@ -20,13 +20,8 @@ import {
   textBeside,
 } from './shapes.ts'
 import { buildSnapshotCopy } from './snapshots.ts'
-import type { Phase } from './timing.ts'
+import type { SceneTiming } from './timing.ts'
 
-/** In these parts of a request's flight, a line grows from the leader to the lane, and the request appears there. */
-export const REQUEST_PHASES = { line: [0, 0.25], appear: [0.25, 0.4] } as const satisfies Record<
-  string,
-  Phase
->
 /** The distance between an outline and the cells inside it: as a fraction of a column, and its limits. */
 const OUTLINE_MARGIN = { ratio: 0.06, minPx: 1.5, maxPx: 4.5 } as const
 
@@ -34,6 +29,12 @@ const OUTLINE_MARGIN = { ratio: 0.06, minPx: 1.5, maxPx: 4.5 } as const
 export interface PlacedRequest {
   readonly flight: InFlightMessage
   readonly shapes: readonly Shape[]
+}
+
+/** While its lane opens, a line grows from the leader to the lane, and then the request appears there. Both are from 0 to 1. */
+export function measureRequest(timing: SceneTiming, flight: InFlightMessage) {
+  const open = easeInRequest(timing, flight)
+  return { length: Math.min(1, 2 * open), opacity: Math.max(0, 2 * open - 1) }
 }
 
 /** Builds the next request of the followed repair, or returns `null` if none is on its way. */
@@ -47,8 +48,7 @@ export function buildRepairRequest(layout: LogsLayout): PlacedRequest | null {
     return { flight, shapes: buildSnapshotCopy(layout, repair, flight, message) }
   if (message.kind !== 'AppendEntries') return null
   // It does not cross the other rows, because its entries could be taken for theirs.
-  const opacity = timing.flightOf(flight, REQUEST_PHASES.appear)
-  const length = timing.flightOf(flight, REQUEST_PHASES.line)
+  const { length, opacity } = measureRequest(timing, flight)
   const cells = buildRequestCells(layout, message, laneOf(layout, repair), opacity)
   const shapes = [
     buildGuide(layout, repair, { index: Math.max(1, message.prevLogIndex), length, opacity: 1 }),

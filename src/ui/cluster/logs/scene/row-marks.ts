@@ -133,7 +133,7 @@ export const matchIndexMarker = ({ x, y }: Point, height: number): Shape => ({
 })
 
 /** The marker is on the side of the row away from the lane, and gives way to erased entries. */
-function buildLabeledNextIndex(layout: LogsLayout, { server, leader, focus }: Repair): Shape[] {
+function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): Shape[] {
   const { frame, columns, erasures, options, minFontSize: fontSize } = layout
   const peer = frame.servers[leader - 1]?.peers.find(({ id }) => id === server)
   if (peer === undefined || erasures.some((erasure) => erasure.server === server)) return []
@@ -141,7 +141,7 @@ function buildLabeledNextIndex(layout: LogsLayout, { server, leader, focus }: Re
   const space = leader > server ? row.above : row.below
   const index = findNextIndexPosition(layout, peer)
   const center = centerOf(cellBox(layout, space, index))
-  const opacity = focus * columnOpacity(columns, index)
+  const opacity = row.emphasis * columnOpacity(columns, index)
   const height = Math.min(MARKER_EM.max * fontSize, space.height)
   const place = boxAt({ ...center, align: 'center' }, 0, space.height)
   return [

@@ -9,6 +9,7 @@ import { inflate, type Shape } from '../scene/shapes.ts'
 export const findProblemsAtRest = (scene: LogsScene, subject: Subject): string[] => [
   ...findHiddenSubject(scene, subject),
   ...findHalfFaded(scene),
+  ...findEmptyBands(scene),
   ...findOverlaps(scene),
   ...findClipped(scene),
   ...findDroppedValues(scene),
@@ -90,6 +91,24 @@ export function findDroppedValues({ rows }: LogsScene): string[] {
     return (machine?.store ?? [])
       .filter(([key, value]) => !written.includes(`${key}=${value}`))
       .map(([key]) => `S${server.id} drops ${key}`)
+  })
+}
+
+/** Finds the shaded bands that hold nothing but their row. */
+function findEmptyBands(scene: LogsScene): string[] {
+  const contents = listShapes(scene).flatMap((shape) =>
+    shape.kind === 'path' || shape.opacity === 0 || nameOf(shape) === 'card' || nameOf(shape) === 'column'
+      ? []
+      : [shape.box],
+  )
+  return scene.rows.flatMap(({ server, nameBox }) => {
+    const band = scene.marks.find(
+      (shape) => shape.kind === 'rect' && shape.style === 'card' && boxesOverlap(shape.box, nameBox),
+    )
+    if (band?.kind !== 'rect' || band.opacity < 1) return []
+    const row = { ...nameBox, width: scene.width }
+    const isUsed = contents.some((box) => boxesOverlap(box, band.box) && !boxesOverlap(inflate(box, -1), row))
+    return isUsed ? [] : [`the band of S${server.id} is empty`]
   })
 }
 
