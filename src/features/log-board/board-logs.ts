@@ -35,6 +35,8 @@ export function listBoardLogs(
   const { firstIndex, hidden } = getLogBoardNumbering(board)
   const conflicts =
     answers?.board === board && answers.result.kind === 'impossible' ? answers.result.why.cells : []
+  // Where the fills tell what is committed, a tint would claim that an entry is not.
+  const plainLook = answers === null || answers.result.kind === 'impossible' ? 'stored' : 'unknown'
   return board.map(({ log, up, isLeader, currentTerm }, row) => {
     const server = serverId(row + 1)
     const isConflicting = (index: number) => conflicts.some((cell) => isSameCell(cell, { server, index }))
@@ -47,10 +49,11 @@ export function listBoardLogs(
       isInViolation: isConflicting(0),
       entries: log.slice(hidden).map((term, i) => {
         const cell = { server, index: hidden + i + 1 }
+        const status = findCommitStatus(answers, cell, term)
         return {
           index: firstIndex + i,
           term,
-          look: COMMIT_STATUS_LOOKS[findCommitStatus(answers, cell, term) ?? 'no'],
+          look: status === null ? plainLook : COMMIT_STATUS_LOOKS[status],
           outline: isConflicting(cell.index)
             ? 'violation'
             : isSameCell(cell, selected)

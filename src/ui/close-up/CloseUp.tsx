@@ -7,6 +7,7 @@ import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
 import type { Tour } from '#services/tour/tour.ts'
 import { ShapeList } from '../cluster/logs/ShapeDrawing.tsx'
 import { usePlaybackMoment } from '../cluster/scene/use-moment.ts'
+import { createSkipTest } from '../cluster/selectors/skipped-commands.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
@@ -51,6 +52,7 @@ export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
       hasOpenQuestion,
       targets: subject.step.targets,
       servers: moment.frame.servers,
+      isSkipped: createSkipTest(moment),
       serversAtStep: subject.replay?.servers ?? [],
     })
   return (

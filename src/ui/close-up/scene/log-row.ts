@@ -2,7 +2,6 @@
 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLog } from '../../cluster/logs/describe-log.ts'
 import type { Band } from '../../cluster/logs/scene/layout.ts'
@@ -19,7 +18,7 @@ import {
 } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
-import { type CloseUpScene, MARGIN_EM, rectShape } from './scene.ts'
+import { type CloseUpOptions, type CloseUpScene, MARGIN_EM, rectShape } from './scene.ts'
 
 /** Where the log indexes `first` to `last` are. */
 export interface LogGrid {
@@ -74,7 +73,11 @@ export function buildLog(
   server: ServerViewModel,
   grid: LogGrid,
   band: Band,
-  { targets, hasLabels = true }: { targets: readonly HighlightTarget[]; hasLabels?: boolean },
+  {
+    targets,
+    isSkipped,
+    hasLabels = true,
+  }: Pick<CloseUpOptions, 'targets' | 'isSkipped'> & { hasLabels?: boolean },
 ): Shape[] {
   const { id, snapshot } = server
   const shapes: Shape[] = []
@@ -87,7 +90,7 @@ export function buildLog(
     const { index } = entry
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
-    const look = getEntryLook(server, index)
+    const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(server, index)
     shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 2.5)))

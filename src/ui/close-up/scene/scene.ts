@@ -5,6 +5,7 @@ import type { HighlightTarget } from '#core/scenario/tour-step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { clamp, type Shape } from '../../cluster/logs/scene/shapes.ts'
 import type { Box } from '../../cluster/scene/geometry.ts'
+import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
 /** A picture of what a tour step names. */
 export interface CloseUpScene {
@@ -26,6 +27,7 @@ export interface CloseUpOptions {
   readonly servers: readonly ServerViewModel[]
   /** The servers as they will be at the step. The layout makes room for them while playback is on its way. */
   readonly serversAtStep: readonly ServerViewModel[]
+  readonly isSkipped?: SkipTest
 }
 
 /** The text of a blank. */

@@ -8,6 +8,8 @@ import './scene.css'
  * - `command`: a client's command, which has no term until a leader appends it
  * - `stored`: in a log or a message, and not known to be committed (tinted)
  * - `committed`: known to be committed (solid)
+ * - `skipped`: committed, but the state machine did not carry it out (solid, with its command struck through)
+ * - `unknown`: its commit status could not be worked out (hollow, with a solid outline)
  * - `possible`: committed in some of the runs that lead to these logs (tinted, with a solid corner)
  * - `unwritten`: only in memory, waiting for the disk (hollow)
  * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if that fits)
@@ -15,7 +17,16 @@ import './scene.css'
  * - `erased`: removed from a log (struck through)
  */
 export type EntryLook =
-  'command' | 'stored' | 'committed' | 'possible' | 'unwritten' | 'probe' | 'expected' | 'erased'
+  | 'command'
+  | 'stored'
+  | 'committed'
+  | 'skipped'
+  | 'unknown'
+  | 'possible'
+  | 'unwritten'
+  | 'probe'
+  | 'expected'
+  | 'erased'
 
 interface Props {
   readonly look: EntryLook

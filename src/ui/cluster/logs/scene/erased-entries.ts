@@ -68,8 +68,9 @@ function buildConflictOutline(
 function listReasons({ server: id, record: { fact } }: Erasure): string[] {
   const server = formatServerName(id)
   if (fact.kind === 'ServerCrashed') return [t('lost: not yet on {server}’s disk', { server }), t('lost')]
-  if (fact.kind !== 'EntriesErased') return [t('lost by {server}', { server }), t('lost')]
   const plain = [t('erased from {server}', { server }), t('erased')]
+  if (fact.kind === 'SnapshotInstalled') return plain
+  if (fact.kind !== 'EntriesErased') return [t('lost by {server}', { server }), t('lost')]
   if (fact.theirs === null || fact.theirs === fact.mine) return plain
   const values = {
     server,

@@ -12,7 +12,7 @@ const SAME_STORY_MS = 2000
 /** Entries that recently left the end of a log. */
 export interface Erasure {
   readonly server: number
-  /** The leader whose entries replaced them, or `null` if a crash or a disk lost them. */
+  /** The leader whose entries or snapshot replaced them, or `null` if a crash or a disk lost them. */
   readonly leader: number | null
   readonly entries: readonly LogEntry[]
   readonly record: FactRecord
@@ -27,7 +27,7 @@ export function listErasures(timing: SceneTiming): Erasure[] {
     const removal = findRemoval(record)
     if (removal === null || timing.isLeftOut(removal)) continue
     const { server, entries } = removal
-    const leader = fact.kind === 'EntriesErased' ? fact.leader : null
+    const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
     latest.set(server, { server, leader, entries, record, opacity: measureOpacity(timing, record, removal) })
   }
   return [...latest.values()].filter(({ opacity }) => opacity > 0)
@@ -35,9 +35,13 @@ export function listErasures(timing: SceneTiming): Erasure[] {
 
 /** Returns the entries that a fact removes from the end of a log, with the index of the first, or `null` if it removes none. */
 export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entries'>) | null {
-  // A snapshot replaces entries without losing them.
-  if (!('removed' in fact) || fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') return null
-  const { server, removed: entries = [] } = fact
+  if (!('removed' in fact) || fact.kind === 'SnapshotTaken') return null
+  const { server, removed = [] } = fact
+  // A snapshot replaces the entries that it covers without losing them.
+  const entries =
+    fact.kind === 'SnapshotInstalled'
+      ? removed.filter(({ index }) => index > fact.lastIncludedIndex)
+      : removed
   return entries[0] === undefined ? null : { server, index: entries[0].index, entries }
 }
 

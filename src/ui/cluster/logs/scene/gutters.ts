@@ -17,7 +17,7 @@ export interface Gutters {
 
 /** The height of a fully open gutter, in row heights, by what it holds. */
 const HEIGHTS = { request: 1.1, erased: 0.7, marker: 0.45 } as const
-/** Nothing announces that a crash will lose entries, so their gutter opens in this part of its transition. */
+/** Nothing announces that a crash or a snapshot will lose entries, so their gutter opens in this part of its transition. */
 const LOSS_PHASE: Phase = [0, 0.5]
 
 interface Gutter {
@@ -58,8 +58,9 @@ export function measureGutters(
       })
   }
   for (const erasure of erasures) {
-    const { server, leader, record, opacity } = erasure
-    const open = leader === null ? opacity * timing.transitionOf(record, LOSS_PHASE) : opacity
+    const { server, record, opacity } = erasure
+    const open =
+      record.fact.kind === 'EntriesErased' ? opacity : opacity * timing.transitionOf(record, LOSS_PHASE)
     gutters.push({ server, isAbove: leavesUpward(erasure), holds: 'erased', open })
   }
   return frame.servers.map(({ id }) => {

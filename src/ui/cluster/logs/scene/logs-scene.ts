@@ -2,6 +2,7 @@ import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { createSkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
 import { buildErasedEntries } from './erased-entries.ts'
@@ -60,7 +61,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const timing = new SceneTiming(moment, options)
   const layout = layOutLogs(frame, timing, options)
   const { columns, fontSize, minFontSize } = layout
-  const rows = buildRows(layout)
+  const rows = buildRows(layout, createSkipTest(moment))
   const tallies = buildTallies(layout)
   const check = buildConsistencyCheck(layout)
   const scene = {

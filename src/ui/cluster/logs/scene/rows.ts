@@ -5,6 +5,7 @@ import type { Frame, PeerViewModel, ServerViewModel, SnapshotViewModel } from '#
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Box } from '../../scene/geometry.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
+import type { SkipTest } from '../../selectors/skipped-commands.ts'
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../selectors/storage.ts'
 import { logIndexesInViolation, serversInViolation } from '../../selectors/violations.ts'
 import { isLeaderAppend } from './backlogs.ts'
@@ -76,7 +77,7 @@ export interface LogRow {
 }
 
 /** Builds the row of every server. */
-export function buildRows(layout: LogsLayout): LogRow[] {
+export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
   const { frame, options, columns, timing } = layout
   const leaders = listLeaders(frame.servers)
   const violators = frame.violation === null ? [] : serversInViolation(frame.violation)
@@ -96,18 +97,18 @@ export function buildRows(layout: LogsLayout): LogRow[] {
       snapshot: buildSnapshotCell(layout, server, changes),
       cells: server.entries
         .filter(({ index }) => isInView(columns, index))
-        .map((entry) => buildCell(layout, server, entry, changes)),
+        .map((entry) => buildCell(layout, server, entry, { changes, isSkipped })),
       machine: buildStateMachine(layout, server),
     }
   })
 }
 
-/** @param changes What the server reported in the last event. */
+/** @param context.changes What the server reported in the last event. */
 function buildCell(
   layout: LogsLayout,
   server: ServerViewModel,
   entry: LogEntry,
-  changes: readonly FactRecord[],
+  { changes, isSkipped }: { changes: readonly FactRecord[]; isSkipped: SkipTest },
 ): LogCell {
   const { index } = entry
   const status = getStatus(server, index)
@@ -122,7 +123,7 @@ function buildCell(
     entry,
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
-    look: getEntryLook(server, index),
+    look: isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
     previous: findPreviousLook(layout, index, changes),
     status,
     isWritten,

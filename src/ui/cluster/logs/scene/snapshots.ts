@@ -62,7 +62,9 @@ export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerView
   if (snapshot === null) return []
   const record = findSnapshotChange(layout, id)
   if (record === undefined || timing.transitionOf(record) === 1) return []
-  const removed = ('removed' in record.fact && record.fact.removed) || []
+  const removed = (('removed' in record.fact && record.fact.removed) || []).filter(
+    ({ index }) => index <= snapshot.lastIncludedIndex,
+  )
   const isTaken = record.fact.kind === 'SnapshotTaken'
   const progress = timing.transitionOf(record, isTaken ? FOLD_PHASE : PUSH_PHASE)
   const entries = removed.map((entry, i) => {
