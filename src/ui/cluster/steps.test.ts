@@ -69,7 +69,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     ...options,
     ...panes.logs,
     initialLength: measureInitialLength(scenario),
-    plannedLength: estimateLogLength(scenario),
+    plannedLength: estimateLogLength(scenario, step),
     omitted: details?.omits ?? [],
   })
   return [...problems, ...findProblemsAtRest(logs, subject)]

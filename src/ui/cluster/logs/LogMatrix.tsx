@@ -80,11 +80,11 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   )
 }
 
-/** Returns how long the logs of the current step's scene get, or `undefined` outside a tour. */
+/** Returns how long the logs get in the current step, or `undefined` outside a tour. */
 function usePlannedLength(): number | undefined {
   return useTour(({ scenes, entries, index }) => {
     const scene = scenes[entries[index]?.scene ?? -1]
-    return scene && estimateLogLength(scene)
+    return scene && estimateLogLength(scene, entries[index]?.step)
   })
 }
 

@@ -89,7 +89,7 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const pitch = width / visible
   const cellWidth = pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
   const maxOffset = Math.max(0, needed - capacity)
-  const offset = clamp(chooseOffset(inputs, maxOffset, visible), 0, maxOffset)
+  const offset = clamp(chooseOffset(inputs, { head: maxOffset, longest, visible }), 0, maxOffset)
   return {
     ...panes,
     pitch,
@@ -182,12 +182,17 @@ function keepColumns(timing: SceneTiming, record: FactRecord): number {
 }
 
 /** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
-function chooseOffset({ repairs, options, timing }: Inputs, head: number, visible: number): number {
+function chooseOffset(
+  { repairs, options, timing }: Inputs,
+  { head, longest, visible }: Record<'head' | 'longest' | 'visible', number>,
+): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const context = visible >= MANY_COLUMNS ? 3 : 2
   let offset = head
-  for (const { focus, index } of repairs) offset -= focus * (head - clamp(index - context, 0, head))
+  // A repair has no use for the empty columns at the end.
+  for (const { focus, index } of repairs)
+    offset -= focus * (head - clamp(index - context, 0, longest - visible))
   const indexes = timing.subject.entries.map(({ index }) => index)
   // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.
   const isPartlyShown = indexes.some((index) => index > offset && index <= offset + visible)

@@ -1,5 +1,6 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { TourStep } from '#core/scenario/tour-step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Subject } from '../../scene/subject.ts'
@@ -69,12 +70,23 @@ export const measureInitialLength = ({ initial }: Scenario): number =>
   Math.max(0, ...(initial ?? []).map(({ log }) => log.length))
 
 /**
- * Estimates from its script how long a scenario's logs get, without simulating it. The picture adapts if they get
+ * Estimates from its script how long a scenario's logs get, by a step if one is given, without simulating it. The picture adapts if they get
  * longer. Returns `undefined` if a steady workload lets them grow without end.
  */
-export function estimateLogLength(scenario: Scenario): number | undefined {
+export function estimateLogLength(scenario: Scenario, step?: TourStep): number | undefined {
+  if (scenario.settings.clientRate > 0) return undefined
+  const whole = countEntries(scenario)
+  // The user can play on from a goal or a decision.
+  if (step === undefined || step.question?.kind === 'goal' || step.question?.kind === 'decide') return whole
+  const soFar = countEntries({ ...scenario, script: scenario.script.filter(({ at }) => at <= step.at) })
+  return Math.min(whole, Math.max(STEADY_LENGTH, soFar))
+}
+
+/** Logs up to this length keep their size from step to step. */
+const STEADY_LENGTH = 4
+
+function countEntries(scenario: Scenario): number {
   const { script, settings } = scenario
-  if (settings.clientRate > 0) return undefined
   const count = (kind: Intervention['kind']) => script.filter(({ act }) => act.kind === kind).length
   // Joint consensus takes two entries (§6), and each new leader may append a no-op (§8).
   const noOps = settings.noOp ? Math.max(1, count('TimeOut')) : 0
