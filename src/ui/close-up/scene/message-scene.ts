@@ -40,6 +40,9 @@ import {
 /** How far a message has come. */
 export type MessageStatus = 'unsent' | 'sent' | 'lost'
 
+/** The fields that describe only the sender's log. */
+const ABOUT_SENDER: readonly CloseUpField[] = ['leaderCommit', 'conflictIndex', 'lastLogIndex', 'lastLogTerm']
+
 const TITLE_EM = 1.7
 const LABELS_EM = 1.4
 const ROW_EM = { min: 1.5, max: 3.2 } as const
@@ -79,15 +82,19 @@ export function buildMessageScene(
   const sender = rows[isReply ? 1 : 0]
   const findReferents = (name: CloseUpField): Box[] => {
     const range = findLogRange(message, name)
-    // A voter compares the candidate's last entry with its own last entry, wherever that is (§5.4.1).
-    if (name === 'lastLogIndex' || name === 'lastLogTerm')
-      return rows.map(({ server, band }) => {
-        const index = server === sender.server ? (range?.[0] ?? 0) : server.lastIndex
-        return spanBox(columns.grid, band, index, index)
-      })
-    const inBothLogs = name !== 'leaderCommit' && name !== 'conflictIndex'
+    const inBothLogs = !ABOUT_SENDER.includes(name)
     if (range !== null)
-      return (inBothLogs ? rows : [sender]).map(({ band }) => spanBox(columns.grid, band, ...range))
+      return (inBothLogs ? rows : [sender]).map(({ server, band }) => {
+        // A snapshot is one block, so an index inside it refers to all of it.
+        const compacted = server.snapshot?.lastCompactedIndex ?? 0
+        const [from, to] = range
+        return spanBox(
+          columns.grid,
+          band,
+          from > 0 && from <= compacted ? columns.grid.first : from,
+          from > 0 ? Math.max(to, compacted) : to,
+        )
+      })
     const term = columns.boxes.find((box) => box.name === 'currentTerm')
     if (name === 'term' && term !== undefined)
       return rows.map(({ band }) => variableBox(term, band, fontSize))

@@ -15,6 +15,7 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { StaticLogs } from '../logs/StaticLogs.tsx'
+import { clamp } from '../logs/scene/shapes.ts'
 import type { StaticEntry } from '../logs/static-scene.ts'
 import { type Board, buildBoard } from './board.ts'
 import { useDecision } from './use-decision.ts'
@@ -140,14 +141,17 @@ const Heading = ({ title, fields }: Board) => (
   </div>
 )
 
-/** The smallest font's share of the width. The terms under the names can decide the answer, so they are not small print. */
-const FONT_SIZE_PER_WIDTH = 1 / 40
+/** The smallest font's share of the width. The terms under the names can decide the answer, and without entries they do. */
+const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, alone: 1 / 26 } as const
+const MAX_FONT_SIZE_PX = 24
 
 /** The logs, in whatever height the rest of the board leaves them. */
 function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
-  const minFontSize = props.minFontSize ?? Math.max(12, Math.round(FONT_SIZE_PER_WIDTH * width))
+  const share =
+    FONT_SIZE_PER_WIDTH[props.logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone']
+  const minFontSize = props.minFontSize ?? clamp(Math.round(share * width), 12, MAX_FONT_SIZE_PX)
   return (
     <div className="decision-logs" ref={box} style={{ '--rows': props.logs.length } as CSSProperties}>
       <StaticLogs {...props} minFontSize={minFontSize} maxHeight={height || undefined} startsAtEnd />

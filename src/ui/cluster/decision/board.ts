@@ -58,7 +58,10 @@ export function buildBoard(decision: Decision, state: BoardState): Board {
   })
   if (isRevealed && changesLog(decision))
     logs.push({ name: t('Afterward'), entries: listEntries(after.log, after.commitIndex), notes: [] })
-  const hasLabels = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES) && kind === 'append'
+  const hasLabels =
+    logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES) &&
+    (kind === 'append' || kind === 'reply')
+  const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
   const values = { rpc: message.kind.replace(/Reply$/, ''), sender: formatNodeName(message.from) }
   return {
     title: isPlain
@@ -67,7 +70,7 @@ export function buildBoard(decision: Decision, state: BoardState): Board {
         ? t('{rpc} reply from {sender}', values)
         : t('{rpc} from {sender}', values),
     fields: isPlain ? [] : listFields(decision),
-    logs: kind === 'reply' ? [] : hasLabels ? logs : logs.map(withoutCommands),
+    logs: !needsLogs ? [] : hasLabels ? logs : logs.map(withoutCommands),
     ownRow: incoming.length,
     note: isLeaderCommit
       ? t('Followers’ rows show what they have confirmed.')
@@ -107,11 +110,14 @@ const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
 const formatTerm = (term: number): string => t('term {term}', { term })
 
 /** A request's term is beside its row, where it can be compared with the receiver's. */
-function listFields({ kind, message }: Decision): Board['fields'] {
+function listFields({ kind, message, server }: Decision): Board['fields'] {
   switch (message.kind) {
     case 'RequestVote': {
       const { lastLogIndex, lastLogTerm } = message
-      return Object.entries({ lastLogIndex, lastLogTerm })
+      // Two empty logs leave nothing to compare.
+      return lastLogIndex === 0 && server.log.length === 0
+        ? []
+        : Object.entries({ lastLogIndex, lastLogTerm })
     }
     case 'AppendEntries': {
       const { prevLogIndex, prevLogTerm, leaderCommit } = message

@@ -7,6 +7,7 @@ import { Outline } from './RowDrawing.tsx'
 import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import {
   buildStaticLogsScene,
+  getLabel,
   type StaticEntry,
   type StaticLog,
   type StaticLogsOptions,
@@ -164,7 +165,7 @@ const Names = ({ scene: { rows, minFontSize } }: { readonly scene: StaticLogsSce
 )
 
 function Cell({ entry, box, scene }: StaticRow['cells'][number] & { readonly scene: StaticLogsScene }) {
-  const { index, term, isSnapshot = false, label = '', outline = null } = entry
+  const { index, term, isSnapshot = false, outline = null } = entry
   const { look = isSnapshot ? 'committed' : 'stored' } = entry
   const size = { width: box.width, height: box.height, minFontSize: scene.minFontSize }
   const before = box.x - scene.left
@@ -182,7 +183,7 @@ function Cell({ entry, box, scene }: StaticRow['cells'][number] & { readonly sce
           />
         </g>
       )}
-      <EntryGlyph look={look} term={term} label={label} {...size} />
+      <EntryGlyph look={look} term={term} label={getLabel(entry)} {...size} />
       <Outline box={box} outline={outline} isActive={false} />
     </g>
   )

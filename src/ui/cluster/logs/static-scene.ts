@@ -1,5 +1,6 @@
 // Lays out logs that are given as plain data and belong to no run. All sizes are in CSS pixels.
 
+import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
 import { CROWN_WIDTH_EM, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
@@ -44,6 +45,10 @@ export const entriesOfTerms = (
     const index = offset + i + 1
     return { index, term, look: index <= commitIndex ? 'committed' : 'stored' }
   })
+
+/** Returns the text in an entry's cell. A snapshot of one entry has no other place for its title. */
+export const getLabel = ({ index, isSnapshot, label = '' }: StaticEntry): string =>
+  isSnapshot && index === 1 ? t('snapshot') : label
 
 /** The room for the logs. */
 export interface StaticLogsOptions {
@@ -116,10 +121,13 @@ export function buildStaticLogsScene(
 
   const entries = logs.flatMap((log) => log.entries)
   const indexes = listIndexes(entries)
-  const hasLabels = entries.some(({ label = '', look }) => label !== '' && look !== 'expected')
+  const hasLabels = entries.some((entry) => getLabel(entry) !== '' && entry.look !== 'expected')
   const scale = Math.max(1, fontSize / MAX_FONT_SIZE_PX)
   const gap = CELL_GAP_EM * fontSize
-  const texts = [`${indexes.at(-1) ?? ''}`, ...entries.flatMap(({ term, label = '' }) => [`${term}?`, label])]
+  const texts = [
+    `${indexes.at(-1) ?? ''}`,
+    ...entries.flatMap((entry) => [`${entry.term}?`, getLabel(entry)]),
+  ]
   const minWidth = Math.max(minCellSize, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
   const pitch = choosePitch(width - left - MARGIN_PX + gap, indexes.length, {
     min: minWidth + gap,
