@@ -130,7 +130,7 @@ export function buildCard(
 }
 
 function buildTie(field: Box, referent: Box): Shape[] {
-  const outline = inflate(referent, 2.5)
+  const outline = inflate(referent, 3.5)
   const isAbove = outline.y < field.y
   const from = { x: centerOf(field).x, y: isAbove ? field.y : field.y + field.height }
   const inset = 0.3 * outline.width

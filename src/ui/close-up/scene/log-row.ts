@@ -93,7 +93,7 @@ export function buildLog(
     const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(server, index)
     shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
-      shapes.push(rectShape('focus', inflate(box, 2.5)))
+      shapes.push(rectShape('focus', inflate(box, 3.5)))
   }
   const ellipsisAt = (index: number) => {
     const anchor = { ...centerOf(indexBox(grid, band, index)), align: 'center' } as const

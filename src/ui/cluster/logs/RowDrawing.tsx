@@ -9,7 +9,7 @@ import { describeCell, describeLog, describeSnapshot, describeStateMachine } fro
 import { NameGlyph } from './NameGlyph.tsx'
 import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
-import { formatEntryLabel } from './scene/shapes.ts'
+import { clamp, formatEntryLabel, inflate } from './scene/shapes.ts'
 import type { StateMachineBox } from './scene/state-machines.ts'
 
 interface Props {
@@ -189,8 +189,10 @@ function SnapshotDrawing(props: CellProps<SnapshotCell>) {
 /** Draws the frame around a cell whose top left corner is at the origin. The class of the cell colors it. */
 export function Outline({ box, outline, isActive }: { box: Box; outline: CellOutline; isActive: boolean }) {
   if (outline === null && !isActive) return null
-  const rx = Math.min(7, 0.2 * box.height) + 2
-  return <rect className="logs-outline" x={-2} y={-2} width={box.width + 4} height={box.height + 4} rx={rx} />
+  // The gap sets it off from a solid cell, and leaves a dotted border visible.
+  const gap = clamp(0.09 * Math.min(box.width, box.height), 2.5, 4.5)
+  const rx = Math.min(7, 0.2 * box.height) + gap
+  return <rect className="logs-outline" {...inflate({ ...box, x: 0, y: 0 }, gap)} rx={rx} />
 }
 
 interface StateMachineProps {

@@ -91,7 +91,9 @@ export function buildSurvivalNote(
     ...(entry ? [t('Still on disk. {entry} stays committed.', { entry })] : []),
     t('still on disk'),
   ]
-  const cell = cellBox(layout, rowOf(layout, id), lastIndex)
+  // In a column that other logs fill, the words would be taken for an entry.
+  const longest = Math.max(...frame.servers.map((server) => server.lastIndex))
+  const cell = cellBox(layout, rowOf(layout, id), longest)
   const [, anchor] = anchorsBeside(cell, fontSize)
   return texts
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity: timing.transitionOf(crash) }))

@@ -100,7 +100,7 @@ function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateC
   for (const record of timing.facts.toReversed()) {
     const index = findAppliedIndex(record, server)
     if (index === undefined) continue
-    const isLeftOut = timing.isLeftOut({ server: server.id, index })
+    const isLeftOut = timing.isLeftOut({ server: server.id })
     return { record, index, opacity: isLeftOut ? 0 : timing.opacityOf(record, CHANGE_LIFETIME_MS) }
   }
   return undefined
