@@ -42,6 +42,14 @@ test('an image with the answers shows who can win, and what may be committed', (
   expect(image.rows[0]?.log.entries.map(({ look }) => look)).toEqual(['possible', 'stored', 'stored'])
 })
 
+test('an entry whose status is unknown is not drawn as uncommitted', () => {
+  const decoded = decodeClusterLogsFromUrl('1.1')
+  const board = decoded.ok ? decoded.board : expect.unreachable()
+  const result = { kind: 'undecided', candidates: [], commitStatuses: [[null], [null]] } as const
+  const entries = listEntries(layOutBoardImage({ board, result }, true))
+  expect(entries.map(({ look }) => look)).toEqual(['unknown', 'unknown'])
+})
+
 test.for([FIGURE_8, UNREACHABLE])('nothing in the image of %s is cut off or covered', (logs) => {
   const { rows, texts, width, height } = layOut(logs, true)
   const boxes = [...rows.flatMap(({ cells }) => cells), ...texts].map(({ box }) => box)

@@ -5,7 +5,7 @@ import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import { CLOSE_UP_IDS } from '#core/scenario/tour-step.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
-import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
+import { findEmptyBands, findProblemsAtRest } from './logs/testing/scene-problems.ts'
 import { type Box, boxesOverlap } from './scene/geometry.ts'
 import { isSameMessageId } from './selectors/messages.ts'
 import { listCards } from './stage/scene/decision-cards.ts'
@@ -72,7 +72,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     plannedLength: estimateLogLength(scenario, step),
     omitted: details?.omits ?? [],
   })
-  return [...problems, ...findProblemsAtRest(logs, subject)]
+  return [...problems, ...findProblemsAtRest(logs, subject), ...findEmptyBands(logs)]
 }
 
 function* findMissingOnRing(

@@ -53,7 +53,7 @@ const STATUS_LABELS: Readonly<Record<LogCell['status'], string>> = {
 /** Describes one entry of a server's log. */
 export function describeCell(
   server: number,
-  { entry, status, isWritten, isRetained, outline }: LogCell,
+  { entry, look, status, isWritten, isRetained, outline }: LogCell,
 ): string {
   const { index, term } = entry
   const text =
@@ -74,6 +74,7 @@ export function describeCell(
     }),
     term === 0 ? t('term unknown') : t('term {term}', { term: displayTerm(term) }),
     STATUS_LABELS[status],
+    look === 'skipped' && t('skipped by the state machine'),
     !isWritten && t('not on its disk yet'),
     isRetained && t('covered by the snapshot but retained'),
     outline === 'different' && t('differs from the other run'),

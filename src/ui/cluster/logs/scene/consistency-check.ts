@@ -17,7 +17,7 @@ import {
   outlineOf,
 } from './requests.ts'
 import { anchorsBeside, expectedShape, labelShape, rightOf, type Shape } from './shapes.ts'
-import { EASE_MS, type Phase } from './timing.ts'
+import type { Phase } from './timing.ts'
 
 /**
  * The parts of the arrival's transition in which the outcome appears, the request's unused entries fade, and a verdict
@@ -43,9 +43,7 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   if (check === null) return null
   const [next] = repair.requests
   const approach = next === undefined ? 0 : measureRequest(timing, next).length
-  // It has faded before its lane closes.
-  const opacity =
-    repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS - EASE_MS)
+  const opacity = repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS)
   if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [
     ...buildFadingEntries(layout, repair, record),

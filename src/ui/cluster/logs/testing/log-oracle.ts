@@ -15,7 +15,7 @@ interface ReceivedRequest {
 /** Simulates a run a second time and learns what happened by comparing logs, without reading any fact. */
 export class LogOracle {
   readonly world: World
-  /** By server, the entries that last left the end of its log other than through a snapshot. */
+  /** By server, the entries that last left the end of its log and that no snapshot covers. */
   readonly erased = new Map<number, readonly LogEntry[]>()
   /** By server, the AppendEntries requests that have reached it. */
   readonly received = new Map<number, ReceivedRequest[]>()
@@ -49,7 +49,7 @@ export class LogOracle {
 
   private noteErasure(server: number, before: Log): void {
     const log = this.world.hosts[server - 1]?.server.log
-    if (log === undefined || log.base > before.base) return
+    if (log === undefined) return
     const kept = entriesOf(log)
     const erased = before.buffer.filter(
       (entry) => entry.index > log.base && !dequal(kept[entry.index - log.base - 1], entry),

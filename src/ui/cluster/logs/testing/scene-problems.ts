@@ -9,7 +9,6 @@ import { inflate, type Shape } from '../scene/shapes.ts'
 export const findProblemsAtRest = (scene: LogsScene, subject: Subject): string[] => [
   ...findHiddenSubject(scene, subject),
   ...findHalfFaded(scene),
-  ...findEmptyBands(scene),
   ...findOverlaps(scene),
   ...findClipped(scene),
   ...findDroppedValues(scene),
@@ -95,7 +94,7 @@ export function findDroppedValues({ rows }: LogsScene): string[] {
 }
 
 /** Finds the shaded bands that hold nothing but their row. */
-function findEmptyBands(scene: LogsScene): string[] {
+export function findEmptyBands(scene: LogsScene): string[] {
   const contents = listShapes(scene).flatMap((shape) =>
     shape.kind === 'path' || shape.opacity === 0 || nameOf(shape) === 'card' || nameOf(shape) === 'column'
       ? []

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { BUILT_IN_TOURS, listRestingPictures } from '../../testing/resting-pictures.ts'
+import { buildLogsScene } from './logs-scene.ts'
+
+/** Builds the logs on which each step of a lesson rests. */
+function listScenes(lesson: string) {
+  const { scenes } = BUILT_IN_TOURS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  return listRestingPictures(scenes).map(({ name, moment, subject }) => ({
+    name,
+    ...buildLogsScene(moment, { width: 745, height: 420, subject, isAtRest: true }),
+  }))
+}
+
+test('a duplicate and a command of an expired session are struck through once a server has passed them (Thesis §6.3)', () => {
+  const skipped = listScenes('carried-out-twice').flatMap(({ name, rows }) =>
+    rows.flatMap(({ server, cells }) =>
+      cells
+        .filter(({ look }) => look === 'skipped')
+        .map(({ entry }) => `${name}: S${server.id}[${entry.index}]`),
+    ),
+  )
+  expect(skipped).toEqual(['step 3, answered: S1[3]', 'step 5: S2[3]', 'step 5: S3[3]', 'step 7: S1[5]'])
+})
+
+test('an entry that a follower discards beyond a snapshot stays in the picture as erased (§7)', () => {
+  const scene = listScenes('install-snapshot').find(({ name }) => name === 'step 6')
+  const erased = scene?.erasures.flatMap(({ server, shapes }) =>
+    shapes.flatMap((shape) => (shape.kind === 'entry' ? [[server, shape.label]] : [])),
+  )
+  expect(erased).toEqual([[3, 'y←1']])
+})
