@@ -93,6 +93,13 @@ test('a direct switch between configurations can leave two majorities (Figure 10
   expect(describeSides(cluster)).toEqual(['12 majority 2/3', '345 majority 3/5'])
 })
 
+test('a side claims only what holds in the configuration of each of its servers', () => {
+  const cluster = splitWithMembers((id) => [id === 1 ? [1, 2, 3] : id === 5 ? [1, 2, 3, 4, 5] : [1, 2, 3, 4]])
+  expect(describeSides(cluster)).toEqual(['12 disputed', '345 disputed'])
+  const agreeing = splitWithMembers((id) => [id === 5 ? [2, 3, 4, 5] : [1, 2, 3, 4, 5]])
+  expect(describeSides(agreeing)).toEqual(['12 minority 2/5', '345 majority'])
+})
+
 const faultyCluster = fc.integer({ min: 2, max: 7 }).chain((servers) => {
   const id = fc.integer({ min: 1, max: servers })
   return fc.record({

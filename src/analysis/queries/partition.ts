@@ -1,4 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
+import type { Configuration } from '#core/raft/model/configuration.ts'
 import { type ClusterSummary, clusterConfiguration, findServerWithCurrentMembership } from './cluster.ts'
 
 /** A group of servers that has no working link, in either direction, to any server outside it. */
@@ -7,10 +8,11 @@ export interface PartitionSide {
   readonly servers: readonly ServerId[]
   /**
    * Whether the running voters on this side are more or fewer than half of all voters. It is `neither` for
-   * exactly half, and during joint consensus (§6) if the old and new configurations disagree.
+   * exactly half, and during joint consensus (§6) if the old and new configurations disagree. It is `disputed` if
+   * the answer depends on which of its servers' configurations is used.
    */
-  readonly share: 'majority' | 'minority' | 'neither'
-  /** The number of running voters on this side, out of all voters; `null` during joint consensus. */
+  readonly share: 'majority' | 'minority' | 'neither' | 'disputed'
+  /** The number of running voters on this side, out of all voters; `null` during joint consensus or if its servers count differently. */
   readonly voters: { readonly running: number; readonly total: number } | null
 }
 
@@ -31,24 +33,35 @@ export function listPartitionSides({ servers, cuts }: Cluster): readonly Partiti
   if (groups.length < 2) return []
   return groups.flatMap((ids): PartitionSide[] => {
     const side = servers.filter(({ id }) => ids.includes(id))
-    const { voters, next } = findServerWithCurrentMembership(side)?.members ?? clusterConfiguration(servers)
-    const configurations = next === null ? [voters] : [voters, next]
-    const running = side
-      .filter(({ id, state }) => state === 'up' && configurations.some((set) => set.includes(id)))
-      .map(({ id }) => id)
-    const margins = configurations.map(
-      (set) => 2 * running.filter((id) => set.includes(id)).length - set.length,
+    const up = side.filter(({ state }) => state === 'up')
+    const running = up.map(({ id }) => id)
+    const members = findServerWithCurrentMembership(side)?.members ?? clusterConfiguration(servers)
+    const { share, voters } = countVoters(running, members)
+    const voting = running.filter((id) => members.voters.includes(id) || members.next?.includes(id))
+    if (share === 'majority' && voting.some((a) => voting.some((b) => isCut(a, b)))) return []
+    const views = up
+      .filter((server) => server.members.voters.length > 0)
+      .map((server) => countVoters(running, server.members))
+    if (views.some((view) => view.share !== share)) return [{ servers: ids, share: 'disputed', voters: null }]
+    const isSameCount = views.every(
+      (view) => view.voters?.running === voters?.running && view.voters?.total === voters?.total,
     )
-    const isMajority = margins.every((margin) => margin > 0)
-    if (isMajority && running.some((a) => running.some((b) => isCut(a, b)))) return []
-    return [
-      {
-        servers: ids,
-        share: isMajority ? 'majority' : margins.every((margin) => margin < 0) ? 'minority' : 'neither',
-        voters: next === null ? { running: running.length, total: voters.length } : null,
-      },
-    ]
+    return [{ servers: ids, share, voters: isSameCount ? voters : null }]
   })
+}
+
+/** Says what share of a configuration's voters some running servers are. */
+function countVoters(
+  running: readonly ServerId[],
+  { voters, next }: Configuration,
+): Omit<PartitionSide, 'servers'> {
+  const count = (set: readonly ServerId[]) => running.filter((id) => set.includes(id)).length
+  const margins = (next === null ? [voters] : [voters, next]).map((set) => 2 * count(set) - set.length)
+  const isMinority = margins.every((margin) => margin < 0)
+  return {
+    share: margins.every((margin) => margin > 0) ? 'majority' : isMinority ? 'minority' : 'neither',
+    voters: next === null ? { running: count(voters), total: voters.length } : null,
+  }
 }
 
 /** Returns the connected components of an undirected graph, each sorted by ID. */

@@ -15,7 +15,7 @@ export interface SceneSide {
   readonly accessibleName: string
   /** The runs of neighbors on the ring that are shaded together. */
   readonly arcs: readonly (readonly number[])[]
-  /** Says whether the side is a majority. `null` if there is no room. */
+  /** Says whether the side is a majority. `null` if there is no room, or if its servers disagree. */
   readonly placed: PlacedLabel | null
 }
 
@@ -24,6 +24,9 @@ const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither
 /** Describes the sides of a partition, and places their labels. */
 export function placePartitionSides(frame: Frame, layout: StageLayout, space: LabelSpace): SceneSide[] {
   return listPartitionSides(frame).map(({ servers, share, voters }) => {
+    const names = servers.map(formatServerName).join(', ')
+    const arcs = splitIntoArcs(servers, layout.ring)
+    if (share === 'disputed') return { share, accessibleName: names, arcs, placed: null }
     const name = SHARE_LABELS[share]
     const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
     const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
@@ -39,11 +42,8 @@ export function placePartitionSides(frame: Frame, layout: StageLayout, space: La
     })
     return {
       share,
-      accessibleName: t('{servers}. {share}', {
-        servers: servers.map(formatServerName).join(', '),
-        share: counted,
-      }),
-      arcs: splitIntoArcs(servers, layout.ring),
+      accessibleName: t('{servers}. {share}', { servers: names, share: counted }),
+      arcs,
       placed: placeSideLabel(servers, [...longForms, short].map(toLabel), space),
     }
   })
