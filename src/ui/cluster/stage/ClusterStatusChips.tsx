@@ -36,11 +36,13 @@ interface Props {
 
 /**
  * What the picture does not show, in the corner of the stage: a violation, broken rules, unsafe edits, stalled
- * disks and the required majority. "Safe" appears only in the debugger and in comparisons.
+ * disks and, outside lessons, the required majority. "Safe" appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
-  const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
+  const majority = useRunState(({ frame }) =>
+    frame === null || isLesson ? '' : describeRequiredMajority(frame.servers),
+  )
   const isBroken = useRunState(({ frame }) => describeSafety(frame).isBroken)
   const stalled = useRunState(
     useShallow(({ frame }) =>
@@ -68,12 +70,17 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
         </span>
       )}
       {majority !== '' && (
-        <span className="chip majority">{tRich('Majority <b>{majority}</b>', { majority })}</span>
+        <span className="chip majority">
+          {tRich('Majority <b>{majority}</b>', { majority: keepRangesWhole(majority) })}
+        </span>
       )}
       <ScreenReaderSummary />
     </div>
   )
 }
+
+/** Adds word joiners, so that a line does not break inside "S1–S3". */
+const keepRangesWhole = (text: string): string => text.replaceAll('–', '–\u2060')
 
 /** Tells a screen reader what the picture shows at a glance: the highest term, the leaders and the cut links. */
 function ScreenReaderSummary() {
