@@ -71,6 +71,7 @@ function StageContent({ isLesson = false, showsLogs = false, sideBySide = null, 
     <section
       className={isFull ? 'stage full' : 'stage'}
       ref={box}
+      data-invites-cuts={goalAllowsCuts || undefined}
       aria-label={sideBySide?.label ?? t('Cluster')}
       // Receives focus when the focused element is removed.
       tabIndex={-1}

@@ -25,10 +25,11 @@ export const Links = memo(function Links({ layout, down, cuts, wall }: LinksProp
     layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
   )
   return (
-    <g className="links">
+    <g className={cuts.length > 0 ? 'links has-cuts' : 'links'}>
       {pairs.map(({ a, b, from, to }) => {
         const [forward, backward] = [isCut(from, to), isCut(to, from)]
-        const state = forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : ''
+        const state =
+          forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : 'working'
         return (
           <g key={`${from}-${to}`}>
             <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />

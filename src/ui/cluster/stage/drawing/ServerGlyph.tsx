@@ -100,8 +100,8 @@ const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSel
 /** Each timer's arc: how far it is from the edge of the disc, and its line width, in CSS pixels at scale 1. */
 const TIMER_ARCS = {
   election: { offset: 0, width: 7 },
-  lease: { offset: 6, width: 3.6 },
-  quorum: { offset: -3, width: 2.6 },
+  lease: { offset: -1, width: 7 },
+  quorum: { offset: -10, width: 2.6 },
 } as const
 
 /** Draws a timer as a shrinking arc, or a disk write as a growing bar. */
@@ -120,11 +120,16 @@ const Timer = memo(function Timer({ kind, remaining, scale }: SceneTimer & { sca
   const angle = 2 * Math.PI * Math.min(0.995, remaining)
   const end = `${(radius * Math.sin(angle)).toFixed(1)} ${(-radius * Math.cos(angle)).toFixed(1)}`
   return (
-    <path
-      className={`server-timer ${kind}`}
-      strokeWidth={width * scale}
-      d={`M0 ${-radius}A${radius} ${radius} 0 ${Number(remaining > 0.5)} 1 ${end}`}
-    />
+    <>
+      {kind === 'lease' && (
+        <circle className="server-lease-track" r={radius} strokeWidth={(width + 4) * scale} />
+      )}
+      <path
+        className={`server-timer ${kind}`}
+        strokeWidth={width * scale}
+        d={`M0 ${-radius}A${radius} ${radius} 0 ${Number(remaining > 0.5)} 1 ${end}`}
+      />
+    </>
   )
 })
 
