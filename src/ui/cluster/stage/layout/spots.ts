@@ -120,7 +120,6 @@ const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map(
   y: Math.cos(angle),
 }))
 const GAPS_EM = [0.3, 1.7]
-const EDGE_MARGIN_PX = 3
 
 /** Tries boxes all around a node. They cost more the farther away they are, and the more links they are near. */
 function listFreeSpots(layout: StageLayout, node: number, size: Size): Spot[] {
@@ -153,16 +152,16 @@ function moveOut(layout: StageLayout, node: number, size: Size, direction: Stage
   for (let missing = Infinity; missing > 0.5; distance += missing)
     missing = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
   const { x, y } = boxAround(moveBy(center, direction, distance), size)
+  // The outline of a site runs just inside the edge.
+  const margin = layout.sites.length > 0 ? 9 : Math.max(3, 0.3 * layout.fontSize)
+  const clamp = (value: number, max: number) => Math.max(margin, Math.min(max - margin, value))
   return {
-    x: clampToStage(x, layout.width - width),
-    y: clampToStage(y, layout.height - height),
+    x: clamp(x, layout.width - width),
+    y: clamp(y, layout.height - height),
     width,
     height,
   }
 }
-
-const clampToStage = (value: number, max: number): number =>
-  Math.max(EDGE_MARGIN_PX, Math.min(max - EDGE_MARGIN_PX, value))
 
 /** Returns the distance from a box to the edge of a server or client. It is at most 0 if they overlap. */
 export function distanceToNode(layout: StageLayout, node: number, box: Box): number {

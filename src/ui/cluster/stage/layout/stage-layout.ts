@@ -81,7 +81,14 @@ export function computeStageLayout(count: number, pane: StagePane): StageLayout 
     Math.max(MAX_RADIUS_PX, 3 * minFontSize),
   )
   let servers = placeServers(count, pane, radius, fontSize)
-  while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius) {
+  // On a wide pane, shorter links will do if that leaves a disc room for the word "term".
+  const wordRadius = 1.9 * minFontSize
+  const keepsWord = () =>
+    width > 1.5 * height &&
+    radius >= wordRadius &&
+    0.96 * radius < wordRadius &&
+    getShortestLink(servers) > 3 * radius
+  while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius && !keepsWord()) {
     radius *= 0.96
     servers = placeServers(count, pane, radius, fontSize)
   }
@@ -153,7 +160,7 @@ export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, heig
  */
 function placeClients(servers: readonly StagePoint[], radius: number, em: number, pane: Size): CenteredBox[] {
   const margin = Math.min(12, 0.02 * pane.height)
-  const sizes = [{ width: 10 * em, height: 3.3 * em }, getSmallClientSize(em)]
+  const sizes = [...[10, 8].map((width) => ({ width: width * em, height: 3.3 * em })), getSmallClientSize(em)]
   const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
     ...size,
     x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),

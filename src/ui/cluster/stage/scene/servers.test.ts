@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import { logIndex, micros, NEVER, term } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
+import { stepThrough } from '../testing/ring-runs.ts'
+import { buildRingScene } from './ring-scene.ts'
 import { listTimers } from './servers.ts'
 
 const leaderState = { ...IDLE_LEADER_STATE, leaseUntil: micros(375_000), quorumDue: micros(450_000) }
@@ -38,4 +41,10 @@ test.for<[string, Partial<ServerViewModel>, Record<string, number>]>([
 ])('timers at 300 ms: %s', ([, overrides, expected]) => {
   const timers = listTimers({ ...IDLE, ...overrides } as ServerViewModel, SETTINGS, 300_000)
   expect(Object.fromEntries(timers.map(({ kind, remaining }) => [kind, remaining]))).toEqual(expected)
+})
+
+test.for([7, 8, 9])('on a projector, each of %i discs says that its number is a term', (servers) => {
+  const [moment] = stepThrough({ ...DEFAULT_SCENARIO, servers }, 1)
+  const ring = buildRingScene(moment ?? expect.unreachable(), { width: 1280, height: 470, minFontSize: 20 })
+  for (const { disc } of ring.servers) expect(disc.lines[1]?.text).toMatch(/^term \d$/)
 })
