@@ -9,6 +9,7 @@ import './glossary.css'
 export const FamiliarTermsContext = createContext<ReadonlySet<GlossaryEntry>>(new Set())
 
 const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')
+const PREFIX_PATTERN = /[“‘(（]*$/u
 
 /** Renders text in which the first occurrence of each glossary term shows its definition on click. */
 export function GlossaryText({ text }: { text: string }) {
@@ -20,16 +21,25 @@ export function GlossaryText({ text }: { text: string }) {
  */
 export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
   const parts = splitAtGlossaryTerms(text)
-  let tail = ''
+  const isLinked = parts.map(({ entry }) => {
+    if (entry === undefined || seen.has(entry)) return false
+    seen.add(entry)
+    return true
+  })
+  let [head, tail] = ['', '']
   return parts.map(({ text: whole, entry }, i) => {
     const part = whole.slice(tail.length)
     tail = ''
-    if (entry === undefined || seen.has(entry)) return part
-    seen.add(entry)
-    // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
+    // Browsers may wrap on either side of a button, so keep suffixes and punctuation attached: `“log.”`, `leader’s`.
+    if (entry === undefined || !isLinked[i]) {
+      head = isLinked[i + 1] ? (PREFIX_PATTERN.exec(part)?.[0] ?? '') : ''
+      return part.slice(0, part.length - head.length)
+    }
     tail = SUFFIX_PATTERN.exec(parts[i + 1]?.text ?? '')?.[0] ?? ''
+    const prefix = isLinked[i - 1] ? '' : head
     return (
       <span key={i} className="glossary-term-wrapper">
+        {prefix}
         <GlossaryButton entry={entry}>{part}</GlossaryButton>
         {tail}
       </span>

@@ -132,6 +132,10 @@ export function formatMove(act: Intervention): string {
   switch (act.kind) {
     case 'Heal':
       return t('Heal the network')
+    case 'Cut':
+      return t('Cut {link}', { link: formatLink(act) })
+    case 'Mend':
+      return t('Restore {link}', { link: formatLink(act) })
     case 'Partition':
       return t('Split off {servers}', {
         servers: formatPartitionGroups(act.groups.slice(0, Math.max(1, act.groups.length - 1))),
@@ -152,6 +156,9 @@ export function formatMove(act: Intervention): string {
       return formatServerMove(act) ?? describeIntervention(act)
   }
 }
+
+const formatLink = ({ from, to }: Extract<Intervention, { kind: 'Cut' | 'Mend' }>): string =>
+  `${formatNodeName(from)}→${formatNodeName(to)}`
 
 function formatCommandMove(act: Extract<Intervention, { kind: 'Command' }>): string {
   const server = act.server === null ? null : formatNodeName(act.server)
