@@ -118,7 +118,7 @@ describe('a lesson', () => {
     await runCommand('without fsync')
     await expectText(step, getStepText('writes-lost-without-fsync', 1))
     await press('5')
-    await expectText(step, 'C1: get x → there is no x')
+    await expectText(step, getStepText('writes-lost-without-fsync', 5))
     await renderApp('#/learn')
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'cockroach' } })
     await expectText(() => screen.getByLabelText('Search results').firstElementChild, 'A stalled leader disk')

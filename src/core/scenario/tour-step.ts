@@ -34,7 +34,10 @@ export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'his
 /** One of `CLOSE_UP_IDS`. */
 export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
 
-/** Everything that a tour step can ask to show. Links store positions in this list, so only append to it. */
+/**
+ * Everything that a tour step can ask to show. Links store positions in this list, so only append to it. `clients`
+ * has no effect, because the ring always shows the clients.
+ */
 export const TOUR_PANEL_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_UP_IDS] as const
 /** One of `TOUR_PANEL_IDS`. */
 export type TourPanelId = (typeof TOUR_PANEL_IDS)[number]

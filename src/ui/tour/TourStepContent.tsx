@@ -8,7 +8,6 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import { translateStepText } from '#core/scenario/stored-text.ts'
 import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
 import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
@@ -62,22 +61,9 @@ export function TourStepContent({ controls }: { readonly controls?: ReactNode })
           <TourMarkupText text={text} />
         </p>
       )}
-      {step.shows.includes('clients') && <LastClientCommand />}
       {isAnimating ? controls : question !== null && <QuestionForm question={question} controls={controls} />}
     </FamiliarTermsContext>
   )
-}
-
-/** Shows C1's latest command and its reply, which the stage does not. */
-function LastClientCommand() {
-  const text = useRunState(({ frame }) => {
-    const { open = [], done = [] } = frame?.clients[0] ?? {}
-    const last = [...open, ...done].sort((a, b) => a.serial - b.serial).at(-1)
-    if (last === undefined) return ''
-    const { command, result } = last
-    return `${formatCommandAsInLog(command)} → ${result === null ? t('no reply') : formatCommandResult(command, result)}`
-  })
-  return text === '' ? null : <p className="step-client mono">C1: {text}</p>
 }
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
@@ -223,9 +209,11 @@ function Reply({ verdict, lead, text }: { verdict?: 'correct' | 'wrong'; lead?: 
   )
 }
 
-/** Scrolls the feedback on an answer into view, from its first paragraph if it does not all fit. */
+/** Scrolls the feedback on an answer and the rules below it into view, from its first paragraph if they do not fit. */
 function revealReply(element: Element | null): void {
-  element?.scrollIntoView({ block: 'nearest' })
+  const rules = element?.closest('.step-content')?.querySelector('.step-rules')
+  const last = rules ?? element
+  last?.scrollIntoView({ block: 'nearest' })
   element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
 }
 

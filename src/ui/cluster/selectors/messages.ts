@@ -16,16 +16,24 @@ export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
   a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
 
 /** Whether an operation returned a value that was known to have been replaced before it was sent. */
-export function isStaleRead(
+export const isStaleRead = (
   facts: readonly FactRecord[],
   client: ClientId,
-  { cause }: ClientOperation,
-): boolean {
-  for (let i = countLeadingMatches(facts, ({ event }) => event < cause); facts[i]?.event === cause; i++) {
-    const { fact } = facts[i] as FactRecord
-    if (fact.kind === 'ClientAnswered' && fact.client === client) return fact.stale
-  }
-  return false
+  operation: ClientOperation,
+): boolean =>
+  listCauseFacts(facts, operation).some(
+    (fact) => fact.kind === 'ClientAnswered' && fact.client === client && fact.stale,
+  )
+
+/** Whether a client gave up an operation because a server replied that its session had expired (Thesis §6.3). */
+export const wasSessionExpired = (facts: readonly FactRecord[], operation: ClientOperation): boolean =>
+  operation.state === 'given up' &&
+  listCauseFacts(facts, operation).some(({ kind }) => kind === 'ClientLostSession')
+
+/** Lists the facts of the event that put an operation in its current state. */
+function listCauseFacts(facts: readonly FactRecord[], { cause }: ClientOperation) {
+  const countBefore = (end: number) => countLeadingMatches(facts, ({ event }) => event < end)
+  return facts.slice(countBefore(cause), countBefore(cause + 1)).map(({ fact }) => fact)
 }
 
 /** Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
+import { BUILT_IN_TOURS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { formatCommand } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
@@ -57,5 +58,22 @@ test.for([
   const [client] = buildRingScene(moment ?? expect.unreachable(), pane).clients
   const parts = [client?.label, client?.status?.label].flatMap((label) => label?.rows.flat() ?? [])
   const text = parts.flatMap((part) => ('text' in part ? part.text : [])).join(' ')
-  expect(text).toMatch(/done.*2 (earlier: )?waiting/)
+  expect(text).toMatch(/done.*(2 more|\+2) waiting/)
+})
+
+test.for([
+  ['carried-out-twice', 'Client C1, waits for x+1'],
+  ['carried-out-twice', 'Client C1, x+1: expired'],
+  ['stale-follower-read', 'Client C1, x not found: stale'],
+])('in %s, a step shows "%s"', ([lesson, text]) => {
+  const { scenes } = BUILT_IN_TOURS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  const texts = listRestingPictures(scenes).map(({ moment }) => {
+    const [client] = buildRingScene(moment, { width: 935, height: 600 }).clients
+    return client?.label.rows
+      .flat()
+      .flatMap((part) => ('text' in part ? part.text : []))
+      .join(', ')
+  })
+  expect(texts).toContain(text)
+  expect(texts.join()).not.toMatch(/, done/)
 })

@@ -9,7 +9,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ClientViewModel, Frame } from '#engine/protocol/protocol.ts'
 import { type Box, smoothstep } from '../../scene/geometry.ts'
-import { isStaleRead } from '../../selectors/messages.ts'
+import { isStaleRead, wasSessionExpired } from '../../selectors/messages.ts'
 import { boxAround } from '../layout/glyph-metrics.ts'
 import { getTrack, type MessagePath, slicePath } from '../layout/message-paths.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
@@ -42,7 +42,10 @@ export function listClients(
   layout: StageLayout,
   showsFirst = false,
 ): SceneClient[] {
-  return frame.clients.flatMap(({ id, open, done }, i) => {
+  return frame.clients.flatMap((client, i) => {
+    const { id } = client
+    const open = client.open.filter(isOwnCommand)
+    const done = client.done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
     const [at, place = null] = [layout.clients[i], layout.clientPlaces[i]]
     const last = done.at(-1)
     const isIdle = place === null && open.length === 0 && last === undefined
@@ -100,6 +103,13 @@ export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMo
   return done.length === 0 && started >= open.length ? smoothstep(1.5 * transition) : 1
 }
 
+/** A client opens a session only on behalf of another command, which is the one to show. */
+const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
+
+/** Gives an operation the reply that made its client give up, which the client does not keep. */
+const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[]): ClientOperation =>
+  wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
+
 /** Picks the command to show, normally the latest, and lists the others that have had no reply. */
 function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
   if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
@@ -134,11 +144,14 @@ function listBoxLabels({ name, title, status, others, frame }: BoxContents): Lab
   const [other] = others
   if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
   const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
-    firsts.flatMap((first) => seconds.map((second) => ({ rows: [[words(name), first], [second]] })))
+    firsts.flatMap((first) =>
+      seconds.map((second): Label => ({ rows: [[words(name), { kind: 'stretch' }, first], [second]] })),
+    )
   const line = describeOperation(markIfStranded(other, frame), 1, false)
-  const earlier = others.length === 1 ? toParts(line).slice(0, 2) : []
+  // Of two commands, each needs its long form, or a bare outcome would be read as the other's.
+  const earlier = others.length === 1 ? toParts(line).slice(0, 1) : []
   return [
-    ...pair(earlier, latest.slice(0, 2)),
+    ...pair(earlier, latest.slice(0, 1)),
     ...pair(latest.slice(0, 2), toParts(countOthers(others, frame))),
   ]
 }
@@ -153,10 +166,7 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
   if (others.every((operation) => isStranded(operation, frame)))
     return { texts: [t('{count} got no reply', { count })], color: 'refused' }
-  return {
-    texts: [t('{count} earlier: waiting', { count }), t('{count} waiting', { count })],
-    color: 'warning',
-  }
+  return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
 }
 
 /** Whether a write waits for a server that has crashed or does not lead, with no message about it on the way. */
@@ -189,16 +199,10 @@ function describeOperation(operation: ClientOperation, pending: number, isStale:
   const command = formatCommand(operation.command)
   const key = operation.command.kind === 'Get' ? shorten(operation.command.key) : null
   const ended = (outcome: string, color: Label['color']) => ({
-    texts: [
-      t('{command}: {outcome}', {
-        command: result?.kind === 'Found' && key !== null ? key : command,
-        outcome,
-      }),
-      outcome,
-    ],
+    texts: [t('{command}: {outcome}', { command, outcome }), outcome],
     color,
   })
-  if (result?.kind === 'Found' && result.value !== null && key !== null) {
+  if (result?.kind === 'Found' && key !== null) {
     const value = `${key} ${formatResult(result)}`
     return isStale
       ? {
