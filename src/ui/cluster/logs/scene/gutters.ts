@@ -17,7 +17,7 @@ export interface Gutters {
 
 /** The height of a fully open gutter, in row heights, by what it holds. */
 const HEIGHTS = { request: 1.1, erased: 0.7, marker: 0.45 } as const
-/** Nothing announces that a crash or a snapshot will lose entries, so their gutter opens in this part of its transition. */
+/** If no request in a lane announced that entries will go, their gutter opens in this part of the transition. */
 const LOSS_PHASE: Phase = [0, 0.5]
 
 interface Gutter {
@@ -45,22 +45,22 @@ export function measureGutters(
       { server, isAbove: leader < server, holds: 'request', open: focus },
       { server, isAbove: leader > server, holds: 'marker', open: focus },
     )
-  // The gutter for erased entries opens while the request that will erase them is on its way.
+  // The gutter for erased entries opens with the lane of the request that will erase them.
   for (const repair of repairs) {
-    const { server, requests } = repair
+    const { server, requests, focus } = repair
     if (frame.servers[server - 1]?.pendingTruncationIndex == null) continue
     for (const flight of requests)
       gutters.push({
         server,
         isAbove: leavesUpward(repair),
         holds: 'erased',
-        open: easeInRequest(timing, flight),
+        open: Math.min(focus, easeInRequest(timing, flight)),
       })
   }
   for (const erasure of erasures) {
     const { server, record, opacity } = erasure
-    const open =
-      record.fact.kind === 'EntriesErased' ? opacity : opacity * timing.transitionOf(record, LOSS_PHASE)
+    const lane = record.fact.kind === 'EntriesErased' ? lanes.find((one) => one.server === server) : undefined
+    const open = opacity * Math.max(lane?.focus ?? 0, timing.transitionOf(record, LOSS_PHASE))
     gutters.push({ server, isAbove: leavesUpward(erasure), holds: 'erased', open })
   }
   return frame.servers.map(({ id }) => {
