@@ -36,13 +36,11 @@ interface Props {
 
 /**
  * What the picture does not show, in the corner of the stage: a violation, broken rules, unsafe edits, stalled
- * disks and, outside lessons, the required majority. "Safe" appears only in the debugger and in comparisons.
+ * disks and, outside lessons and questions, the required majority. "Safe" appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
-  const majority = useRunState(({ frame }) =>
-    frame === null || isLesson ? '' : describeRequiredMajority(frame.servers),
-  )
+  const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
   const isBroken = useRunState(({ frame }) => describeSafety(frame).isBroken)
   const stalled = useRunState(
     useShallow(({ frame }) =>
@@ -51,7 +49,8 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   )
   const showsSafe = useIsDebuggerOpen() || isSideBySide
   // A lesson may be asking what is about to go wrong.
-  const hidesWarnings = useTour(hasUnrevealedAnswer) && isLesson
+  const isAsking = useTour(hasUnrevealedAnswer)
+  const hidesWarnings = isAsking && isLesson
   const hasBrokenRule = useRunState(({ frame, scenario }) =>
     isAnyRuleBroken(
       frame?.settings ?? scenario.settings,
@@ -69,7 +68,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
           {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
         </span>
       )}
-      {majority !== '' && (
+      {majority !== '' && !isLesson && !isAsking && (
         <span className="chip majority">
           {tRich('Majority <b>{majority}</b>', { majority: keepRangesWhole(majority) })}
         </span>

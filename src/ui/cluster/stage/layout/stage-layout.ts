@@ -81,10 +81,11 @@ export function computeStageLayout(count: number, pane: StagePane): StageLayout 
     Math.max(MAX_RADIUS_PX, 3 * minFontSize),
   )
   let servers = placeServers(count, pane, radius, fontSize)
-  // On a wide pane, shorter links will do if that leaves a disc room for the word "term".
+  // On a wide pane, shorter links will do if that leaves a disc room for the word "term". Nine need more width,
+  // or their tallies would lie across the links.
   const wordRadius = 1.9 * minFontSize
   const keepsWord = () =>
-    width > 1.5 * height &&
+    width > (count < 9 ? 1.3 : 1.5) * height &&
     radius >= wordRadius &&
     0.96 * radius < wordRadius &&
     getShortestLink(servers) > 3 * radius

@@ -43,8 +43,15 @@ test.for<[string, Partial<ServerViewModel>, Record<string, number>]>([
   expect(Object.fromEntries(timers.map(({ kind, remaining }) => [kind, remaining]))).toEqual(expected)
 })
 
-test.for([7, 8, 9])('on a projector, each of %i discs says that its number is a term', (servers) => {
-  const [moment] = stepThrough({ ...DEFAULT_SCENARIO, servers }, 1)
-  const ring = buildRingScene(moment ?? expect.unreachable(), { width: 1280, height: 470, minFontSize: 20 })
-  for (const { disc } of ring.servers) expect(disc.lines[1]?.text).toMatch(/^term \d$/)
-})
+test.for([
+  [7, 688],
+  [8, 688],
+  [9, 1280],
+] as const)(
+  'on a projector, each of %i discs in %i px says that its number is a term',
+  ([servers, width]) => {
+    const [moment] = stepThrough({ ...DEFAULT_SCENARIO, servers }, 1)
+    const ring = buildRingScene(moment ?? expect.unreachable(), { width, height: 470, minFontSize: 20 })
+    for (const { disc } of ring.servers) expect(disc.lines[1]?.text).toMatch(/^term \d$/)
+  },
+)
