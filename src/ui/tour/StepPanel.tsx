@@ -60,12 +60,15 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
 }
 
 /**
- * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option. It is measured
+ * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option or button. It is measured
  * once for each step, so that feedback does not resize the picture. Returns the ref for the panel's content.
  */
 function useNeededHeight(isShown: boolean) {
   const ref = useRef<HTMLDivElement>(null)
   const step = useTour(({ entries, index, isAnimating }) => (isAnimating ? undefined : entries[index]?.step))
+  // A goal's buttons appear once its attempt has been set up.
+  const hasAttempt = useTour(({ attempt }) => attempt !== null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `hasAttempt` changes what is measured.
   useLayoutEffect(() => {
     const content = ref.current
     if (content === null || !isShown || step === undefined) return
@@ -73,13 +76,15 @@ function useNeededHeight(isShown: boolean) {
     measure()
     addEventListener('resize', measure)
     return () => removeEventListener('resize', measure)
-  }, [isShown, step])
+  }, [isShown, step, hasAttempt])
   return ref
 }
 
 function measureNeededHeight(content: HTMLElement): void {
   const panel = content.parentElement
-  const last = [...content.querySelectorAll('.step-text, .question-option, .question-number')].at(-1)
+  const last = [
+    ...content.querySelectorAll('.step-text, .question-option, .question-number, .goal-actions'),
+  ].at(-1)
   if (panel === null || last === undefined) return
   const overflow =
     last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom

@@ -56,7 +56,7 @@ export function GoalBar() {
     <div
       className="action-bar goal-bar"
       data-phase={phase}
-      data-has-buttons={question.buttons.length > 0 || undefined}
+      data-has-instruction={listGoalInstructions(question, picksMessages(question)).length > 0 || undefined}
       aria-live="off"
       data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
