@@ -1,5 +1,6 @@
 // One server's name and log, drawn with the glyphs of the log view.
 
+import { logIndex } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -18,7 +19,7 @@ import {
 } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
-import { type CloseUpOptions, type CloseUpScene, MARGIN_EM, rectShape } from './scene.ts'
+import { type CloseUpOptions, type CloseUpScene, isBlank, MARGIN_EM, rectShape } from './scene.ts'
 
 /** Where the log indexes `first` to `last` are. */
 export interface LogGrid {
@@ -76,10 +77,15 @@ export function buildLog(
   {
     targets,
     isSkipped,
+    hasOpenQuestion,
     hasLabels = true,
-  }: Pick<CloseUpOptions, 'targets' | 'isSkipped'> & { hasLabels?: boolean },
+  }: Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> & { hasLabels?: boolean },
 ): Shape[] {
   const { id, snapshot } = server
+  // Solid entries would give away a commitIndex that the step asks for.
+  const known = isBlank({ targets, hasOpenQuestion }, 'commitIndex')
+    ? { ...server, commitIndex: logIndex(0) }
+    : server
   const shapes: Shape[] = []
   if (snapshot !== null && snapshot.lastCompactedIndex >= grid.first) {
     const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
@@ -90,7 +96,7 @@ export function buildLog(
     const { index } = entry
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
-    const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(server, index)
+    const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(known, index)
     shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 3.5)))

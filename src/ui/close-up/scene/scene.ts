@@ -40,8 +40,10 @@ export const isNamed = ({ targets }: Pick<CloseUpOptions, 'targets'>, name: Clos
   targets.some((target) => (target.kind === 'field' || target.kind === 'blank') && target.name === name)
 
 /** Whether a value is the answer to a question that is still open. */
-export const isBlank = ({ targets, hasOpenQuestion }: CloseUpOptions, name: CloseUpField): boolean =>
-  hasOpenQuestion && targets.some((target) => target.kind === 'blank' && target.name === name)
+export const isBlank = (
+  { targets, hasOpenQuestion }: Pick<CloseUpOptions, 'targets' | 'hasOpenQuestion'>,
+  name: CloseUpField,
+): boolean => hasOpenQuestion && targets.some((target) => target.kind === 'blank' && target.name === name)
 
 /** Returns the servers that a step highlights, or all of them if it highlights none. */
 export function listNamedServers({ servers, targets }: CloseUpOptions): readonly ServerViewModel[] {

@@ -31,7 +31,10 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   // A trace does not record what a leader knows about its followers.
   const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
   return leaders.flatMap((leader) => {
-    const count = countSubjectCopies(layout, leader) ?? chooseCopyCount(layout, leader)
+    // A question about a subject may be asking what an entry still needs.
+    const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isExclusive
+    const count =
+      countSubjectCopies(layout, leader) ?? (isWithheld ? undefined : chooseCopyCount(layout, leader))
     return count === undefined || count.opacity === 0 || isLeftOut(layout, count) ? [] : [count]
   })
 }

@@ -162,7 +162,9 @@ test('the two terms that conflict are compared before the entries go, and explai
   const read = ({ request, erasures }: LogsScene) => {
     const shapes = request?.shapes ?? erasures.find(({ server }) => server === 7)?.shapes ?? []
     const label = shapes.find((shape) => shape.kind === 'text' && shape.style === 'loss')
-    const outline = shapes.find((shape) => shape.kind === 'rect' && shape.style === 'mismatch')
+    const outline = shapes.find(
+      (shape) => shape.kind === 'rect' && ['conflict', 'mismatch'].includes(shape.style),
+    )
     if (label?.kind !== 'text' || outline?.kind !== 'rect') return null
     const inside = shapes.find((shape) => shape.kind === 'entry' && shape.index === 4)
     return [label.text, inside?.kind === 'entry' && boxesOverlap(inside.box, outline.box)]

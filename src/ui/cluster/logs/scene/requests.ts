@@ -108,10 +108,11 @@ function buildConflict(
   const box = outlineOf(layout, theirs.box, cellBox(layout, rowOf(layout, repair.server), own.index))
   const request = enclose(cells.map((cell) => cell.box))
   return [
-    { kind: 'rect', style: 'mismatch', box, opacity },
+    // Red would be read as a refusal, but this request will be accepted.
+    { kind: 'rect', style: 'conflict', box, opacity },
     ...textBeside(describeTermConflict(theirs.term, own.term), request, options, {
       fontSize,
-      style: 'loss',
+      style: 'warning',
       opacity,
     }),
   ]

@@ -87,10 +87,7 @@ export function buildSurvivalNote(
       ? undefined
       : entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
   const entry = committed && nameEntry(layout, committed.index, committed.command)
-  const texts = [
-    ...(entry ? [t('Still on disk. {entry} stays committed.', { entry })] : []),
-    t('still on disk'),
-  ]
+  const texts = [...(entry ? [t('Still on disk. {entry} is committed.', { entry })] : []), t('still on disk')]
   // In a column that other logs fill, the words would be taken for an entry.
   const longest = Math.max(...frame.servers.map((server) => server.lastIndex))
   const cell = cellBox(layout, rowOf(layout, id), longest)

@@ -68,6 +68,7 @@ interface RectShape extends Placed {
     | 'card'
     | 'prefix'
     | 'mismatch'
+    | 'conflict'
     | 'envelope'
     | 'halo'
     | 'solid'

@@ -101,7 +101,7 @@ test.for([
   expect(first).toBe(commitsEarlier)
 })
 
-test('a crashed leader’s entry turns pale, and a note says that it stays committed', () => {
+test('a crashed leader’s entry turns pale, and a note says that it is committed', () => {
   const command = { kind: 'Put', key: 'k', value: '2' } as const
   const acts = [
     [1, { kind: 'TimeOut', server: serverId(3) }],
@@ -117,7 +117,7 @@ test('a crashed leader’s entry turns pale, and a note says that it stays commi
     listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))
       .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))
       .filter((text) => /on disk/.test(text))
-  expect(read(false)).toEqual(['Still on disk. k←2 stays committed.'])
+  expect(read(false)).toEqual(['Still on disk. k←2 is committed.'])
   expect(read(true)).toEqual(['still on disk'])
 })
 

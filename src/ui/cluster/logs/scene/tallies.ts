@@ -84,7 +84,7 @@ function listLabels(
   const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
   if (status === 'held')
     return [
-      t('{entry} is not committed: it is not from the current term, {term}', {
+      t('{entry} is not committed yet: it is not from the current term, {term}', {
         entry,
         term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
       }),
@@ -105,7 +105,7 @@ function listLabels(
     return [
       t('{entry} is too late: another entry is committed there', { entry }),
       t('{entry} is too late', { entry }),
-      short,
+      t('{entry} is too late', { entry: short }),
     ]
   const [tally, second] = tallies
   if (tally === undefined || second !== undefined)

@@ -24,7 +24,7 @@ test('writes to a leader that was deposed are shown to have had no reply', () =>
   const [moment] = [...stepThrough(getLibraryScenario('minority-leader'), 260)].slice(-1)
   const [client] = buildRingScene(moment ?? expect.unreachable(), { width: 620, height: 480 }).clients
   expect(moment?.frame.servers[0]?.role).toBe('follower')
-  expect(client?.label.rows[1]).toMatchObject([{ text: '2 got no reply', color: 'refused' }])
+  expect(client?.label.rows[1]).toMatchObject([{ text: '2 earlier: no reply', color: 'warning' }])
   expect(client?.tether).toBeNull()
 })
 

@@ -165,7 +165,7 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   if (others.every(isLost))
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
   if (others.every((operation) => isStranded(operation, frame)))
-    return { texts: [t('{count} got no reply', { count })], color: 'refused' }
+    return { texts: [t('{count} earlier: no reply', { count })], color: 'warning' }
   return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
 }
 
@@ -214,7 +214,8 @@ function describeOperation(operation: ClientOperation, pending: number, isStale:
   if (isStale && result !== null) return ended(t('stale'), 'refused')
   if (result !== null) return ended(formatResult(result), isSuccess(result) ? 'granted' : 'refused')
   if (isLost(operation)) return ended(t('lost'), 'refused')
-  if (state === 'given up') return ended(t('no reply'), 'refused')
+  // Not red, because the command may still be committed.
+  if (state === 'given up') return ended(t('no reply'), 'warning')
   const several = t('{count} pending', { count: pending })
   const waiting = key === null ? t('waits for {command}', { command }) : t('waits to read {key}', { key })
   return {

@@ -103,7 +103,7 @@ function describeRefusal(refusal: VoteRefusal): Reason {
       return describeStaleTerm(refusal.candidate, term, why.mine)
     case 'AlreadyVoted':
       return {
-        comparison: [words(t('{candidate} is too late', { candidate }))],
+        comparison: [words(t('no vote for {candidate}', { candidate }))],
         results: [
           why.votedFor === refusal.server
             ? t('I voted for myself')

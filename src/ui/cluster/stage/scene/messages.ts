@@ -263,7 +263,7 @@ class Traffic {
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
   }
 
-  private fractionAt({ flight, label, track, shift }: Mover, time: number): number {
+  private fractionAt({ flight, label, size, track, shift }: Mover, time: number): number {
     const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
     const progress = Math.max(0, Math.min(1, messageProgressFraction(flight, time) + shift))
@@ -271,11 +271,12 @@ class Traffic {
     const shown = this.options.reducedMotion
       ? STILL_PROGRESS
       : progress + headStart * (1 - progress) * (1 - 2 * progress)
-    // A cut stops a message halfway in time, wherever the wall crosses its link.
-    const stop = flight.lost === 'Cut' ? findWallCrossing(this.options.wall, track.path) : null
-    return stop === null
-      ? fractionOnTrack(track, shown)
-      : lerp(Math.min(track.first, stop), stop, Math.min(1, 2 * shown))
+    if (flight.lost !== 'Cut') return fractionOnTrack(track, shown)
+    // A cut stops a message halfway in time. It must not cover the wall or the bar, or it would seem to get through.
+    const { start, end } = track.path
+    const reach = Math.hypot(size.width, size.height) / 2 / distanceBetween(start, end)
+    const stop = Math.max(track.first, (findWallCrossing(this.options.wall, track.path) ?? 0.5) - reach)
+    return lerp(track.first, stop, Math.min(1, 2 * shown))
   }
 
   private boxAt(mover: Mover, time: number): Box {

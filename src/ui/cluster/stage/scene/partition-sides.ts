@@ -79,9 +79,8 @@ export function findWall(sides: readonly SceneSide[], layout: StageLayout): Wall
 export function orderServers({ servers }: Frame, facts: readonly FactRecord[], factCount: number): number[] {
   const ids: number[] = servers.map(({ id }) => id)
   const { fact } =
-    facts.findLast(
-      ({ fact }, i) => i < factCount && (fact.kind === 'Partitioned' || fact.kind === 'Healed'),
-    ) ?? {}
+    facts.slice(0, factCount).findLast(({ fact }) => fact.kind === 'Partitioned' || fact.kind === 'Healed') ??
+    {}
   const groups: readonly (readonly number[])[] = fact?.kind === 'Partitioned' ? fact.groups : []
   if (groups.every((group) => splitIntoArcs(group, ids).length <= 1)) return ids
   const firstOfGroup = (id: number) => Math.min(...(groups.find((group) => group.includes(id)) ?? [id]))

@@ -57,7 +57,7 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
   if (isTaken)
     return {
       kind: 'taken',
-      card: `S${from} is too late I voted for ${votedFor === voter.id ? 'myself' : `S${votedFor}`}`,
+      card: `no vote for S${from} I voted for ${votedFor === voter.id ? 'myself' : `S${votedFor}`}`,
       reply: 'already voted',
     }
   const order = Math.sign(lastLogTerm - lastTerm(log)) || Math.sign(lastLogIndex - lastIndex(log))
