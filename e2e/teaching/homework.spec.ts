@@ -61,6 +61,8 @@ async function answerPractice(page: Page, link: string, student: string, verdict
     await expect(page.getByText(`${i + 1} / 2`)).toBeVisible()
     await button(page, isGranted === verdicts[i] ? 'Grant the vote' : 'Refuse the vote').click()
     await button(page, 'Check answer').click()
+    // The simulator would give away the answer.
+    await expect(button(page, 'Open in simulator')).toHaveCount(0)
   }
   await button(page, 'Back to the assignment').last().click()
 }

@@ -41,7 +41,7 @@ export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
           <CommandMenuItem command="whatIf.start" label={t('What if…')} />
           <Menu.Separator className="menu-separator" />
           <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
-          <CommandMenuItem command="dialog.export" />
+          {allowsSolutions && <CommandMenuItem command="dialog.export" />}
         </>
       )}
       {allowsSolutions && (

@@ -226,19 +226,22 @@ function TourLayout(props: ActiveTourProps) {
       home={home}
       title={title}
       status={exercise ? exercise.status : `${index + 1} / ${count}`}
+      // Each of the tools would give away the answer to an assigned exercise.
       tools={
-        <>
-          <BackToExperimentButton />
-          <LessonMenu
-            hasCluster={hasCluster}
-            allowsSolutions={!requiresAnswer && !props.exercise}
-            open={open}
-          />
-          <Button variant="quiet" onClick={open.onSelect}>
-            {open.label}
-          </Button>
-          {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
-        </>
+        !(exercise && requiresAnswer) && (
+          <>
+            <BackToExperimentButton />
+            <LessonMenu
+              hasCluster={hasCluster}
+              allowsSolutions={!requiresAnswer && !props.exercise}
+              open={open}
+            />
+            <Button variant="quiet" onClick={open.onSelect}>
+              {open.label}
+            </Button>
+            {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
+          </>
+        )
       }
     >
       {hasCluster ? (

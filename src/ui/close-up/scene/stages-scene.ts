@@ -90,6 +90,7 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
     const band = { y: y - cellHeight / 2, height: cellHeight }
     const log = buildLog(server, grid, band, {
       targets: isCurrent ? options.targets : [],
+      hasOpenQuestion: options.hasOpenQuestion,
       hasLabels: isCurrent,
     })
     const cross = textShape('✕', { x: x + 0.85 * fontSize, y, align: 'center' }, { fontSize, style: 'loss' })

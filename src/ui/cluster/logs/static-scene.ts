@@ -126,7 +126,8 @@ export function buildStaticLogsScene(
   const gap = CELL_GAP_EM * fontSize
   const texts = [
     `${indexes.at(-1) ?? ''}`,
-    ...entries.flatMap((entry) => [`${entry.term}?`, getLabel(entry)]),
+    // A probe has a short form, which is better than hiding entries.
+    ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getLabel(entry)]),
   ]
   const minWidth = Math.max(minCellSize, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
   const pitch = choosePitch(width - left - MARGIN_PX + gap, indexes.length, {

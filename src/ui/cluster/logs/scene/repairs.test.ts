@@ -161,7 +161,7 @@ test('a repair that ended while another had the focus is not shown afterwards', 
 test('the two terms that conflict are compared before the entries go, and explain why they went (§5.3)', () => {
   const read = ({ request, erasures }: LogsScene) => {
     const shapes = request?.shapes ?? erasures.find(({ server }) => server === 7)?.shapes ?? []
-    const label = shapes.find((shape) => shape.kind === 'text' && shape.style === 'loss')
+    const label = shapes.find((shape) => shape.kind === 'text' && ['warning', 'loss'].includes(shape.style))
     const outline = shapes.find(
       (shape) => shape.kind === 'rect' && ['conflict', 'mismatch'].includes(shape.style),
     )

@@ -82,8 +82,11 @@ export function buildSurvivalNote(
   const crash = timing.facts.findLast(({ fact }) => fact.kind === 'ServerCrashed' && fact.server === id)
   // A trace does not record what is on a disk.
   if (crash?.fact.kind !== 'ServerCrashed' || crash.fact.unwritten === null) return []
+  const { hasHadUnsafeSetting, hasUnsafeEdit, brokenAssumption } = frame.safety
+  const mayBeLost =
+    hasHadUnsafeSetting || hasUnsafeEdit || brokenAssumption !== null || frame.program !== undefined
   const committed =
-    options.hasOpenQuestion || omits(options, 'commitment')
+    mayBeLost || options.hasOpenQuestion || omits(options, 'commitment')
       ? undefined
       : entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
   const entry = committed && nameEntry(layout, committed.index, committed.command)

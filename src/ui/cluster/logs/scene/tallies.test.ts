@@ -101,25 +101,28 @@ test.for([
   expect(first).toBe(commitsEarlier)
 })
 
-test('a crashed leader’s entry turns pale, and a note says that it is committed', () => {
-  const command = { kind: 'Put', key: 'k', value: '2' } as const
-  const acts = [
-    [1, { kind: 'TimeOut', server: serverId(3) }],
-    [70, { kind: 'Command', server: serverId(3), command }],
-    [200, { kind: 'Crash', server: serverId(3) }],
-  ] as const
-  const script = acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act }))
-  const settings = { ...DEFAULT_SCENARIO.settings, noOp: false }
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 3, settings, script })
-  playback.frameAt({ kind: 'time', at: millis(900), skip: null })
-  const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(900) }))
-  const read = (hasOpenQuestion: boolean) =>
-    listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))
-      .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))
-      .filter((text) => /on disk/.test(text))
-  expect(read(false)).toEqual(['Still on disk. k←2 is committed.'])
-  expect(read(true)).toEqual(['still on disk'])
-})
+test.for([false, true])(
+  'a note says that a crashed leader’s pale entry is committed, unless a rule is broken (%s)',
+  (voteTwice) => {
+    const command = { kind: 'Put', key: 'k', value: '2' } as const
+    const acts = [
+      [1, { kind: 'TimeOut', server: serverId(3) }],
+      [70, { kind: 'Command', server: serverId(3), command }],
+      [200, { kind: 'Crash', server: serverId(3) }],
+    ] as const
+    const script = acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act }))
+    const settings = { ...DEFAULT_SCENARIO.settings, noOp: false, voteTwice }
+    const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 3, settings, script })
+    playback.frameAt({ kind: 'time', at: millis(900), skip: null })
+    const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(900) }))
+    const read = (hasOpenQuestion: boolean) =>
+      listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))
+        .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))
+        .filter((text) => /on disk/.test(text))
+    expect(read(false)).toEqual([voteTwice ? 'still on disk' : 'Still on disk. k←2 is committed.'])
+    expect(read(true)).toEqual(['still on disk'])
+  },
+)
 
 test('a deposed leader’s tally says so once another entry is committed at its index', () => {
   const run = libraryRun('minority-leader')

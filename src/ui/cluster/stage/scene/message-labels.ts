@@ -62,7 +62,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'InstallSnapshotReply':
       if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
       return message.done
-        ? reply('granted', t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }))
+        ? notice(t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }), message.term)
         : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
     case 'TimeoutNow':
       return [
@@ -236,8 +236,9 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
   }
   const leader = servers[message.to - 1]
   const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
+  // A check mark on one copy would be read as a commit.
   if (lastVouchedIndex > Math.min(index, peer?.matchIndex ?? index))
-    return reply('granted', t('has #{index}', { index: displayIndex(lastVouchedIndex) }))
+    return notice(t('has #{index}', { index: displayIndex(lastVouchedIndex) }), message.term)
   return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
 }
 

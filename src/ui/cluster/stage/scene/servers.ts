@@ -57,7 +57,9 @@ export function describeDisc(
   const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
   const small = Math.max(minFontSize, 0.29 * radius)
   const large = Math.max(minFontSize, Math.min(0.56 * radius, (1.5 * radius) / estimateLabelWidth(name, 1)))
-  const texts = state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), termText]
+  // A number alone could be read as an index.
+  const texts =
+    state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), `T${termText}`]
   const height = 0.75 * (large + small) + 0.3 * small
   // The disc is narrower at the baseline of the second line than in its middle.
   const chord = Math.sqrt(4 * radius ** 2 - height ** 2)
