@@ -109,22 +109,21 @@ function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount
   return waiting && recedeDuringRepair(layout, { ...waiting, opacity: 2 * change - 1 })
 }
 
-/** Counts the first waiting entry of the leader's term, unless an earlier one is all that is making progress. */
+/**
+ * Counts the first waiting entry of the leader's term, unless it has no copies yet and an earlier one is held on a
+ * majority. Before that, a count of the earlier one would promise that enough copies commit it (§5.4.2).
+ */
 function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
   const own = waiting.find(({ term }) => term === leader.currentTerm)
   const current = own && countCopies(layout, leader, own.index)
   if (current !== undefined && countGranted(current) > current.tallies.length) return current
-  const earlier = waiting
+  const held = waiting
     // An earlier leader may have committed an entry without this one knowing.
     .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.committed)
     .map(({ index }) => countCopies(layout, leader, index))
-  const held = earlier.findLast(hasMajority)
-  if (held !== undefined) return { ...held, status: 'held' }
-  const last = earlier.at(-1)
-  return current === undefined || (last !== undefined && countGranted(last) > countGranted(current))
-    ? last
-    : current
+    .findLast(hasMajority)
+  return held === undefined ? current : { ...held, status: 'held' }
 }
 
 /** A tally that is still waiting gives way to a repair, until the repair has added the followed server to its count. */

@@ -143,3 +143,12 @@ test('a deposed leader’s tally says so once another entry is committed at its 
   }
   expect(tooLate).toBeGreaterThan(0)
 })
+
+test('no tally says how many copies an entry from an earlier term needs (§5.4.2)', () => {
+  const run = libraryRun('figure-8-overwritten')
+  const statuses = new Set<string>()
+  for (const moment of playRun(run, 200))
+    for (const { leader, tallies, status } of buildRunScene(run, moment).tallies)
+      if (tallies[0]?.term !== moment.frame.servers[leader - 1]?.currentTerm) statuses.add(status)
+  expect([...statuses]).toEqual(['held'])
+})

@@ -165,7 +165,10 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   if (others.every(isLost))
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
   if (others.every((operation) => isStranded(operation, frame)))
-    return { texts: [t('{count} earlier: no reply', { count })], color: 'warning' }
+    return {
+      texts: [t('{count} earlier: no reply', { count }), t('{count} unanswered', { count })],
+      color: 'warning',
+    }
   return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
 }
 
