@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
@@ -51,4 +52,12 @@ test('seeds give every order of the options about equally often, and only lesson
   for (const order of ['012', '021', '102', '120', '201', '210'])
     expect(orders.filter((other) => other === order).length).toBeGreaterThan(150)
   expect(getOptionOrder(question, undefined, 7)).toEqual([0, 1, 2])
+})
+
+// Saved answers and result files refer to these IDs, and moving a step by a millisecond changes one.
+test('the graded questions of the course keep their IDs', async () => {
+  const lines = COURSE_LESSONS.flatMap((lesson) =>
+    listGradedQuestions(lesson).map(({ id, stepIndex }) => `${lesson.id} ${stepIndex + 1} ${id}\n`),
+  )
+  await expect(lines.join('')).toMatchFileSnapshot('testing/question-ids.txt')
 })
