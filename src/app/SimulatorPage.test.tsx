@@ -355,7 +355,7 @@ describe('membership', () => {
     await clickButton('Promote S4')
     await seekTo(run, 900)
     expect(server(4).ariaLabel).toContain('follower')
-    await expectText(() => region('Cluster'), '3 of S1–S4')
+    await expectText(() => region('Cluster'), /3 of S1–\u2060?S4/)
     expect(screen.queryByRole('button', { name: 'Promote S4' })).toBeNull()
   })
 
