@@ -123,7 +123,7 @@ function buildCell(
     entry,
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
-    look: isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
+    look: isWritten && isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
     previous: findPreviousLook(layout, index, changes),
     status,
     isWritten,
