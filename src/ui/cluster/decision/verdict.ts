@@ -23,13 +23,13 @@ export function findVerdict(decision: Decision): Verdict {
   if (stale !== null) return stale
   switch (decision.kind) {
     case 'vote':
-      return judgeVote(decision)
+      return explainVote(decision)
     case 'append':
-      return judgeEntries(decision)
+      return explainEntries(decision)
     case 'commit':
       return decision.message.kind === 'AppendEntries'
-        ? judgeFollowerCommit(decision)
-        : judgeLeaderCommit(decision)
+        ? explainFollowerCommit(decision)
+        : explainLeaderCommit(decision)
     case 'reply':
       return {
         checks: [compareTerms(decision.message.term, decision)],
@@ -68,7 +68,7 @@ function findStaleTerm(decision: Decision): Verdict | null {
   return { checks: [check], reason: t('The request is from an earlier term'), isPassed: false }
 }
 
-function judgeVote(decision: Decision): Verdict {
+function explainVote(decision: Decision): Verdict {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   if (rival !== null)
     return {
@@ -120,15 +120,15 @@ function compareEntries(index: number, term: number, ownTerm: number | null): Ve
 }
 
 /** The consistency check. It compares nothing at the start of the log, or inside a snapshot. */
-function judgePreviousEntry(decision: Decision): Verdict {
+function explainPreviousEntry(decision: Decision): Verdict {
   const { prevLogIndex, prevLogTerm, ownTerm, lastIndex } = getRuleValues(decision, 'appendEntries.prevLog')
   if (prevLogIndex === 0 || (ownTerm === null && prevLogIndex <= lastIndex))
     return { checks: [], reason: t('There is no earlier entry to check'), isPassed: true }
   return compareEntries(prevLogIndex, prevLogTerm, ownTerm)
 }
 
-function judgeEntries(decision: Decision): Verdict {
-  const previous = judgePreviousEntry(decision)
+function explainEntries(decision: Decision): Verdict {
+  const previous = explainPreviousEntry(decision)
   const erased = findEvaluation(decision, 'appendEntries.truncate')?.values.erased
   if (!previous.isPassed) return previous
   if (erased == null) return { ...previous, reason: t('No entry conflicts with yours') }
@@ -136,8 +136,8 @@ function judgeEntries(decision: Decision): Verdict {
   return { ...conflict, checks: [...previous.checks, ...conflict.checks], isPassed: true }
 }
 
-function judgeFollowerCommit(decision: Decision): Verdict {
-  const previous = judgePreviousEntry(decision)
+function explainFollowerCommit(decision: Decision): Verdict {
+  const previous = explainPreviousEntry(decision)
   if (!previous.isPassed) return previous
   const { leaderCommit, lastNewIndex, commitIndex, to } = getRuleValues(decision, 'appendEntries.commit')
   if (leaderCommit < commitIndex)
@@ -157,7 +157,7 @@ function judgeFollowerCommit(decision: Decision): Verdict {
   }
 }
 
-function judgeLeaderCommit(decision: Decision): Verdict {
+function explainLeaderCommit(decision: Decision): Verdict {
   const { server, after } = decision
   const { index: onMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
   const index = Math.max(onMajority, commitIndex + 1)
