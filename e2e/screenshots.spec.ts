@@ -10,7 +10,7 @@ import {
   dialogByTitle,
   failurePanel,
   HEADER_DIALOGS,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openHeaderDialog,
   openPanelTab,
@@ -38,11 +38,11 @@ const mid = { selection: { kind: 'server', server: serverId(3) } } as const
 /** Each entry has a name and a URL fragment. */
 const STATES = [
   ['empty', await scenarioLinkAt(scenarioWithServers(5), 1)],
-  ['mid-flight', await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 360, mid)],
+  ['mid-flight', await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 360, mid)],
   ['partition', await scenarioLinkAt(halves, 300)],
   ['one server', await scenarioLinkAt(scenarioWithServers(1, { clientRate: 20 }), 900)],
   ['nine servers', await scenarioLinkAt(scenarioWithServers(9, { clientRate: 20 }), 900)],
-  ['figure 7', await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180)],
+  ['figure 7', await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 180)],
   ['long logs', await scenarioLinkAt(busy, 5400)],
 ] as const
 

@@ -1,10 +1,10 @@
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickLastTourStep,
+  clickLastStep,
   dialogByTitle,
   expectPaused,
   HEADER_DIALOGS,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openHeaderDialog,
   openPanelTab,
@@ -13,7 +13,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { showLabFailure } from '../support/lab-smoke.ts'
@@ -23,7 +23,7 @@ const PANELS = ['Algorithm', 'Queue', 'Details', 'Safety', 'Clients'] as const
 
 test.describe('no axe violations in either theme', () => {
   test('on the main screen and in presentation mode', async ({ page }) => {
-    await openPaused(page, libraryScenarioWithoutTour('minority-leader'), 900)
+    await openPaused(page, libraryScenarioWithoutSteps('minority-leader'), 900)
     await expectNoAxeViolations(page, 'the first screen')
     await press(page, '1')
     await expect(serverButton(page, 1)).toHaveAttribute('aria-pressed', 'true')
@@ -37,7 +37,7 @@ test.describe('no axe violations in either theme', () => {
   })
 
   test('with the server menu and the membership editor open', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 700))
+    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('leader-crash'), 700))
     await expectPaused(page)
     await press(page, 'm')
     await expect(page.getByRole('button', { name: 'Add S6' })).toBeVisible()
@@ -52,7 +52,7 @@ test.describe('no axe violations in either theme', () => {
   })
 
   test('in dialogs', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 100))
+    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 100))
     for (const dialog of HEADER_DIALOGS) {
       const { title } = dialog
       await openHeaderDialog(page, dialog)
@@ -69,8 +69,8 @@ test.describe('no axe violations in either theme', () => {
     await expect(finder).toBeVisible()
     await expectNoAxeViolations(page, 'before a search', '[role=dialog]')
     await finder.getByRole('button', { name: 'Start' }).click()
-    await expect(tourBar(page)).toBeVisible({ timeout: 60_000 })
-    await clickLastTourStep(page)
+    await expect(stepPanel(page)).toBeVisible({ timeout: 60_000 })
+    await clickLastStep(page)
     await expect(page.getByText(sourceText('runStops'))).toBeVisible()
     await expectNoAxeViolations(page, 'the steps')
     await press(page, 'p')
@@ -86,7 +86,7 @@ test.describe('no axe violations in either theme', () => {
   test.describe('on a phone', () => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
     test('with an invalid link and a selected server', async ({ page }) => {
-      await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900))
+      await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900))
       await serverButton(page, 1).tap()
       await page.evaluate(() => {
         location.hash = '#w9.AAAA'

@@ -7,7 +7,7 @@ import {
   dialogByTitle,
   HEADER_DIALOGS,
   jumpTo,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   logGrid,
   openApp,
   openDebugger,
@@ -25,7 +25,7 @@ import {
 import { showLabFailure } from '../support/lab-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
-const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
+const link = await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900)
 
 /** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
 async function expectFitsWidth(page: Page, width: number): Promise<void> {

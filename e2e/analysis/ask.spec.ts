@@ -1,7 +1,7 @@
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
   debuggerPanel,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   logGrid,
   openPanelTab,
   openPaused,
@@ -17,7 +17,7 @@ import { expect, test } from '../support/test.ts'
 
 test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
   await page.clock.install()
-  await openPaused(page, libraryScenarioWithoutTour('figure-8'), 350)
+  await openPaused(page, libraryScenarioWithoutSteps('figure-8'), 350)
   await openPanelTab(page, 'Ask')
   const panel = debuggerPanel(page, 'Ask')
 

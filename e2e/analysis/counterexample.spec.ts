@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
-  clickLastTourStep,
+  clickLastStep,
   clusterStage,
   dialogByTitle,
   expectPaused,
@@ -16,7 +16,7 @@ import {
   runEndAlert,
   scenarioWithServers,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { playToNextStep } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -53,22 +53,22 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
     sourceText('searchTarget', { properties: 'Leader Completeness or State Machine Safety' }),
   )
   await finishSearch()
-  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(searchDialog(page)).toBeHidden()
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
   const savedToast = page.getByText(sourceText('workSaved', { name: 'Fresh cluster' }))
   await expect(savedToast).toBeVisible()
   expect(new URL(page.url()).hash).toMatch(/^#w/)
 
-  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter', { scenarios: /[\d,]+/ }))
+  await expect(stepPanel(page)).toContainText(sourcePattern('foundAfter', { scenarios: /[\d,]+/ }))
   await expectPaused(page)
-  const count = await clickLastTourStep(page)
+  const count = await clickLastStep(page)
   expect(count).toBeGreaterThan(3)
   await expect(runEndAlert(page)).toBeVisible()
-  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
+  await expect(stepPanel(page).getByRole('button', { name: 'The end' })).toBeDisabled()
   const at = await readTimeMs(page)
-  const last = (await tourBar(page).locator('.step-text').textContent()) ?? ''
-  await tourBar(page).getByRole('button', { name: 'Back' }).click()
+  const last = (await stepPanel(page).locator('.step-text').textContent()) ?? ''
+  await stepPanel(page).getByRole('button', { name: 'Back' }).click()
   await expect(runEndAlert(page)).toBeHidden()
   await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
   await playToNextStep(page)
@@ -87,27 +87,27 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect.poll(() => readTimeMs(other)).toBe(at)
   await openPanelTab(other, 'Safety')
   await other.getByRole('button', { name: 'Walk through it' }).click()
-  await expect(tourBar(other)).toContainText('How it happened')
-  expect(await clickLastTourStep(other)).toBe(count - 1)
+  await expect(stepPanel(other)).toContainText('How it happened')
+  expect(await clickLastStep(other)).toBe(count - 1)
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
-  await expect(tourBar(other).locator('.step-text')).toHaveText(last)
+  await expect(stepPanel(other).locator('.step-text')).toHaveText(last)
   // An edit closes the tour. Escape clears the selection that came with the link.
-  await click(tourBar(other).getByRole('button', { name: 'Step 1', exact: true }))
+  await click(stepPanel(other).getByRole('button', { name: 'Step 1', exact: true }))
   await press(other, 'Escape', '1', 'x')
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()
-  await expect(tourBar(other)).toBeHidden()
+  await expect(stepPanel(other)).toBeHidden()
 
   await reloadApp(page)
   await expect(runEndAlert(page)).toHaveText(alertText, INNER_TEXT)
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
-  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeVisible()
+  await expect(stepPanel(page).getByRole('button', { name: 'The end' })).toBeVisible()
 
   await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = page.getByRole('region', { name: 'Your earlier work' })
   await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
   await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
   await expect(serverButton(page, 5)).toBeVisible()
-  await expect(tourBar(page)).toBeHidden()
+  await expect(stepPanel(page)).toBeHidden()
 })
 
 test('without sessions, a command that is applied twice is found', async ({ page }) => {
@@ -115,9 +115,9 @@ test('without sessions, a command that is applied twice is found', async ({ page
   await press(page, 'f')
   await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly-Once Semantics')
   await start(page)
-  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(page).toHaveTitle(/^A command applied twice/)
-  await clickLastTourStep(page)
+  await clickLastStep(page)
   await expect(
     page
       .getByRole('status')
@@ -131,27 +131,27 @@ test('in presentation mode, the tour uses large text and follows a clicker', asy
   await openPaused(page, scenarioWithServers(3, { countMinority: true }), 1)
   await press(page, 'f')
   await start(page)
-  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await press(page, 'p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
+  await expect(stepPanel(page)).toContainText(sourcePattern('foundAfter'))
   // The second press must come during the transition, which cannot end while the page's clock is paused.
   await page.clock.pauseAt(3_600_000)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: 'Skip ahead' })).toBeVisible()
   await page.keyboard.press('PageDown')
   await page.clock.resume()
-  await expect(tourBar(page)).not.toContainText(sourcePattern('foundAfter'))
+  await expect(stepPanel(page)).not.toContainText(sourcePattern('foundAfter'))
   await press(page, 'PageUp')
-  await expect(tourBar(page)).toContainText(sourcePattern('foundAfter'))
-  const stepText = tourBar(page).locator('.step-text')
+  await expect(stepPanel(page)).toContainText(sourcePattern('foundAfter'))
+  const stepText = stepPanel(page).locator('.step-text')
   const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   expect(size).toBeGreaterThanOrEqual(19)
-  const below = await tourBar(page).boundingBox()
+  const below = await stepPanel(page).boundingBox()
   const stage = await clusterStage(page).boundingBox()
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
   await page.getByRole('button', { name: 'Leave present mode' }).click()
-  await expect(tourBar(page).getByRole('button', { name: 'Close the tour' })).toBeVisible()
+  await expect(stepPanel(page).getByRole('button', { name: 'Close the tour' })).toBeVisible()
 })
 
 test('a run that does not recover is found, and its tour ends at the time limit', async ({ page }) => {
@@ -159,10 +159,10 @@ test('a run that does not recover is found, and its tour ends at the time limit'
   await press(page, 'f')
   await expect(searchDialog(page).getByRole('combobox', { name: 'Look for' })).toHaveValue('recovery')
   await start(page)
-  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(page).toHaveTitle(/No recovery in \d+ s/)
-  await clickLastTourStep(page)
-  await expect(tourBar(page)).toContainText(sourcePattern('recoveryUnstableLeader'))
+  await clickLastStep(page)
+  await expect(stepPanel(page)).toContainText(sourcePattern('recoveryUnstableLeader'))
   await expect.poll(() => readTimeMs(page)).toBeGreaterThan(10_000)
   await expect(runEndAlert(page)).toBeHidden()
 })

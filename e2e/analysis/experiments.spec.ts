@@ -7,7 +7,7 @@ import { measureSeries, summarizeSeries } from '#features/experiments/model/expe
 import { encodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickLastTourStep,
+  clickLastStep,
   findTextSmallerThan,
   leaderButton,
   openApp,
@@ -15,7 +15,7 @@ import {
   readTimeMs,
   reloadApp,
   settled,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep } from '../support/lessons.ts'
@@ -49,15 +49,15 @@ function computeMedians(definition: ExperimentDefinition): number[] {
 
 /** Checks that the simulator's own clock shows `value` ms between a moment without a leader and the next leader. */
 async function expectRunWithoutLeaderFor(page: Page, value: number): Promise<void> {
-  await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
+  await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
   await expect(
     page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: /^S\d,.*crashed/ }),
   ).toHaveCount(1)
   await expect(leaderButton(page)).toHaveCount(0)
   await settled(page)
   const start = await readTimeMs(page)
-  await clickLastTourStep(page)
-  await expect(tourBar(page)).toContainText(sourcePattern('measurementEnds'))
+  await clickLastStep(page)
+  await expect(stepPanel(page)).toContainText(sourcePattern('measurementEnds'))
   await expect(leaderButton(page)).toHaveCount(1)
   // The clock and the value are each rounded.
   await expect.poll(async () => Math.abs((await readTimeMs(page)) - start - value)).toBeLessThanOrEqual(0.2)
@@ -88,7 +88,7 @@ test('a point, a key press and the worst run each open a run with the plotted va
   const picked = Number(await plot(page).getAttribute('aria-valuenow'))
   await press(page, 'Enter')
   await expectRunWithoutLeaderFor(page, picked)
-  await tourBar(page).getByRole('button', { name: 'Back to the experiment' }).last().click()
+  await stepPanel(page).getByRole('button', { name: 'Back to the experiment' }).last().click()
 
   const worst = parseNumber(await page.locator('td[data-statistic=Max]').first().textContent())
   await page.getByRole('button', { name: 'Worst run of 150–175 ms' }).click()

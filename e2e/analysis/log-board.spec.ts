@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickLastTourStep,
+  clickLastStep,
   clusterStage,
   openApp,
   openTool,
@@ -10,7 +10,7 @@ import {
   reloadApp,
   serverButton,
   speedUp,
-  tourBar,
+  stepPanel,
   waitForCluster,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
@@ -44,11 +44,11 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
 
   await test.step('the generated run ends with these logs', async () => {
     await answers(page).getByRole('button', { name: 'Watch how' }).click()
-    await expect(tourBar(page)).toContainText(sourceText('boardTourStart'))
-    await clickLastTourStep(page)
-    await expect(tourBar(page)).toContainText(sourceText('boardTourEnd'))
+    await expect(stepPanel(page)).toContainText(sourceText('boardStepsStart'))
+    await clickLastStep(page)
+    await expect(stepPanel(page)).toContainText(sourceText('boardStepsEnd'))
     await expect(serverButton(page, 5, 'crashed')).toBeVisible()
-    await tourBar(page).getByRole('button', { name: 'Back to the logs' }).first().click()
+    await stepPanel(page).getByRole('button', { name: 'Back to the logs' }).first().click()
   })
 
   await test.step('the entry gets lost', async () => {

@@ -6,7 +6,7 @@ import {
   expectPaused,
   findTextSmallerThan,
   leaderButton,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openPaused,
   press,
   readLeaderId,
@@ -32,7 +32,7 @@ const crashAt = (time: string | RegExp, id: number) =>
 
 /** Opens a paused cluster that has a leader. */
 const openWithLeader = async (page: Page) => {
-  await openPaused(page, libraryScenarioWithoutTour('first-election'), 500)
+  await openPaused(page, libraryScenarioWithoutSteps('first-election'), 500)
 }
 
 test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   playheadSlider,
   scenarioLinkAt,
@@ -15,7 +15,7 @@ import { expect, test } from '../support/test.ts'
 
 const CHINESE = compileCatalog(await readFile('src/content/locales/zh-CN.po', 'utf8'))
 const CATALOG_URL = '**/assets/zh-CN-*.js'
-const partitioned = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
+const partitioned = await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900)
 
 const chinese = (message: string): string => CHINESE[message] ?? `no translation of ${message}`
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })

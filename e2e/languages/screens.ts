@@ -6,7 +6,7 @@ import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import {
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   press,
   scenarioLinkAt,
   scenarioWithServers,
@@ -114,7 +114,7 @@ const DIALOG_COMMANDS = [
 ]
 
 const LESSON_ID = 'two-leaders'
-const partitioned = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
+const partitioned = await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900)
 
 /** Independent walks that together reach the pages, dialogs, tabs and menus. */
 export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<void>>> = {
@@ -165,11 +165,11 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
     await walker.command('Find a violation')
     await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
-    const tour = walker.page.getByRole('region', { name: walker.text('Current step') })
-    await expect(tour).toBeVisible({ timeout: 60_000 })
+    const state = walker.page.getByRole('region', { name: walker.text('Current step') })
+    await expect(state).toBeVisible({ timeout: 60_000 })
     await walker.visit('first step')
     // Not a click, because a phone has no room for the steps' buttons.
-    await tour.locator('li button').last().dispatchEvent('click')
+    await state.locator('li button').last().dispatchEvent('click')
     await walker.visit('violation')
     await walker.press('d', 'debugger')
     await walker.tabs('violation')

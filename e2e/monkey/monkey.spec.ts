@@ -1,5 +1,5 @@
 import type { BrowserContextOptions, CDPSession, Page } from '@playwright/test'
-import { libraryScenarioWithoutTour, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import { libraryScenarioWithoutSteps, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 import { MonkeyTester } from './monkey-tester.ts'
 
@@ -28,8 +28,8 @@ test('random input causes no errors, freezes or data loss', async ({ newIsolated
   test.setTimeout(1000 * (2 * SECONDS + 90))
   const far = { ...scenarioWithServers(5), name: 'Far' }
   const links = [
-    await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 400),
-    await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 0),
+    await scenarioLinkAt(libraryScenarioWithoutSteps('leader-crash'), 400),
+    await scenarioLinkAt(libraryScenarioWithoutSteps('figure-8'), 0),
     await scenarioLinkAt(far, 100_000),
     await scenarioLinkAt(far, 1e9),
     '#/learn',

@@ -8,7 +8,7 @@ import {
   crashServers,
   dialogByTitle,
   expectPaused,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   playheadSlider,
@@ -93,7 +93,7 @@ const scenarioName = (page: Page, name: string) => page.getByRole('button', { na
 
 test.describe('a reload', () => {
   test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 400))
+    await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('leader-crash'), 400))
     const stepForward = async (key: string) => {
       const from = await readTimeMs(page)
       await press(page, key)
@@ -109,7 +109,7 @@ test.describe('a reload', () => {
     await expect(page.locator('.presentation')).toBeVisible()
     expect(await readDisplayedState(page)).toEqual(before)
     await press(page, 'p')
-    await expect(scenarioName(page, libraryScenarioWithoutTour('leader-crash').name)).toBeVisible()
+    await expect(scenarioName(page, libraryScenarioWithoutSteps('leader-crash').name)).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
   })
 
@@ -151,7 +151,7 @@ test('a reload restores the time of a fresh cluster, but a new visit starts over
 test.describe('Back and Forward', () => {
   test('restore each history entry’s scenario and edits, even after a reload', async ({ page }) => {
     const state = await openEdited(page)
-    const minority = libraryScenarioWithoutTour('minority-leader')
+    const minority = libraryScenarioWithoutSteps('minority-leader')
     const link = await scenarioLinkAt(minority, 900)
     await openApp(page, link)
     await expect(scenarioName(page, minority.name)).toBeVisible()

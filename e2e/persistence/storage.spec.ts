@@ -3,7 +3,7 @@ import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import {
   crashServers,
   dialogByTitle,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
@@ -103,7 +103,7 @@ for (const [fault, script] of [
     context,
   }) => {
     await page.addInitScript(script)
-    await visit(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 1))
+    await visit(page, await scenarioLinkAt(libraryScenarioWithoutSteps('split-vote'), 1))
     await expect(button(page, 'Scenarios: A split vote')).toBeVisible()
     await crash(page, 2)
     await page.close()

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import {
   crashServers,
   dialogByTitle,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openPaused,
   playbackControls,
   scenarioLinkAt,
@@ -40,7 +40,7 @@ test('navigating before the main chunk loads shows only the new route', async ({
 
 test('the default cluster does not flash before a linked scenario', async ({ page }) => {
   const release = await delayChunks(page, 'main')
-  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)}`, {
+  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 0)}`, {
     waitUntil: 'commit',
   })
   await expect(page.locator('#root')).toHaveText('Loading…')
@@ -64,7 +64,7 @@ test('the default cluster does not flash before a saved scenario', async ({ page
 
 test('a link’s caption keeps its place until the sentences have loaded', async ({ page }) => {
   const release = await delayChunks(page, 'caption-text')
-  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 300)}`)
+  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutSteps('figure-8'), 300)}`)
   const caption = page.getByRole('region', { name: 'Now' })
   await expect(serverButton(page, 5)).toBeVisible()
   await expect(caption.locator('[aria-busy=true]')).toBeEmpty()

@@ -3,14 +3,14 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
-import { getStepText, getTourText } from '#content/lessons/testing/lesson-text.ts'
+import { getScenarioStepText, getStepText } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   dialogByTitle,
   expectStable,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openPaused,
   readTimeMs,
   scenarioLinkAt,
@@ -102,12 +102,12 @@ test.describe('a host that does not match the embed’s host parameter', () => {
     const frame = page.frameLocator('iframe')
     await expect(next(frame)).toBeVisible()
     const caption = frame.getByRole('region', { name: 'Now' })
-    await expect(caption).toContainText(getTourText('figure-8', 1))
+    await expect(caption).toContainText(getScenarioStepText('figure-8', 1))
     await page.evaluate(() =>
       document.querySelector('iframe')?.contentWindow?.postMessage({ whitewater: 'seek', ms: 0 }, '*'),
     )
     await expectStable(page, 500, async () =>
-      expect(await caption.textContent()).toContain(getTourText('figure-8', 1)),
+      expect(await caption.textContent()).toContain(getScenarioStepText('figure-8', 1)),
     )
   })
 })
@@ -118,7 +118,7 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   visitHost,
 }) => {
   // Without a tour, nothing but scrolling pauses playback.
-  const link = await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)
+  const link = await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 0)
   const cluster = `<raft-scenario src="${link}" style="height: 600px" autoplay></raft-scenario>`
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(8)}`)
   const first = page.frameLocator('iframe').first()
@@ -147,7 +147,7 @@ test('an embed that is scrolled away while it loads waits to be seen', async ({
   visitHost,
 }) => {
   const release = await holdWorkerMessages(page, 'response')
-  const link = await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)
+  const link = await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 0)
   const embed = `<raft-scenario src="${link}" style="height: 600px; margin-bottom: 3000px" autoplay></raft-scenario>`
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${embed}`)
   const frame = page.frameLocator('iframe')
@@ -204,7 +204,7 @@ test('the Share dialog provides working embed code and a preview', async ({ page
 })
 
 test("an embed shows its link's note, and plays the lead-in up to the shared moment", async ({ page }) => {
-  const scenario = libraryScenarioWithoutTour('first-election')
+  const scenario = libraryScenarioWithoutSteps('first-election')
   const view = { ...scenario.view, at: millis(200) }
   const options = { title: 'An election', note: 'Watch S4.', leadIn: millis(60), autoRate: 4 }
   await page.goto(`/embed.html${await encodeScenarioLink({ ...scenario, view }, null, options)}`)

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import {
   dialogByTitle,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openExport,
   scenarioLinkAt,
@@ -40,7 +40,7 @@ const measureImage = (page: Page, type: string, file: Buffer) =>
 
 test('the current view exports as self-contained images', async ({ page }) => {
   // A candidate has asked for votes, and there is a partition.
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 372))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 372))
   const exportDialog = await openExport(page)
 
   const light = (await download(page)).toString()

@@ -8,7 +8,7 @@ import {
   dialogByTitle,
   expectPaused,
   leaderButton,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
@@ -24,7 +24,7 @@ import {
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
-const minority = libraryScenarioWithoutTour('minority-leader')
+const minority = libraryScenarioWithoutSteps('minority-leader')
 const validLink = await scenarioLinkAt(minority, 900)
 
 test('a shared link restores the edits, time, name and selection @journey', async ({
@@ -111,7 +111,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
 })
 
 test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 200))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('figure-8'), 200))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Export the event history').click()
   for (const [name, text] of [

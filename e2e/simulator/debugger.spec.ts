@@ -6,7 +6,7 @@ import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { MAX_PAST_EVENT_ROWS_WHEN_BUSY } from '#ui/cluster/events/rows.ts'
 import {
   eventList,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   logGrid,
   openApp,
   openDebugger,
@@ -18,7 +18,7 @@ import {
   runEndAlert,
   scenarioWithServers,
   speedUp,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
@@ -29,7 +29,7 @@ const heading = (page: Page) => panel(page).getByRole('heading', { level: 2 })
 const decidingRule = (page: Page) => panel(page).locator('[aria-current=step]')
 const rule = (page: Page, text: string) => panel(page).getByRole('listitem').filter({ hasText: text })
 
-const FIGURE_7 = libraryScenarioWithoutTour('figure-7')
+const FIGURE_7 = libraryScenarioWithoutSteps('figure-7')
 
 test.use({ viewport: { width: 1366, height: 650 } })
 
@@ -85,7 +85,7 @@ test('a rule’s demonstration plays to its outcome, and there are two ways back
     // The toast would expire while the demonstration plays, but it stays under the pointer.
     await page.getByRole('button', { name: 'Go back' }).hover()
     await runClockUntilVisible(page, runEndAlert(page))
-    await expect(tourBar(page)).toContainText(
+    await expect(stepPanel(page)).toContainText(
       sourcePattern('demonstratedViolation', { property: 'Election Safety' }),
     )
     await goBack()
@@ -111,7 +111,7 @@ test('for a trace, the panel marks only the violated rule', async ({ page }) => 
 })
 
 test('a lost committed entry is outlined in the logs and marked on the timeline', async ({ page }) => {
-  const { settings, ...figure8 } = libraryScenarioWithoutTour('figure-8-overwritten')
+  const { settings, ...figure8 } = libraryScenarioWithoutSteps('figure-8-overwritten')
   await openPaused(page, { ...figure8, settings: { ...settings, commitOldTerms: true } }, 2000)
   const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
   await expect(cell.locator('.logs-outline')).toHaveCSS('stroke-width', '3.5px')
@@ -121,7 +121,7 @@ test('a lost committed entry is outlined in the logs and marked on the timeline'
 })
 
 test('after a long seek, the event list is scrolled to the current event', async ({ page }) => {
-  await openPaused(page, libraryScenarioWithoutTour('figure-7'), 180)
+  await openPaused(page, libraryScenarioWithoutSteps('figure-7'), 180)
   await openPanelTab(page, 'Clients')
   await openPaused(page, scenarioWithServers(5, { clientRate: 200 }), 5400)
   await openPanelTab(page, 'Events')

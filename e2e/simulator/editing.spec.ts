@@ -9,7 +9,7 @@ import {
   dialogByTitle,
   expectPaused,
   findTextSmallerThan,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openPaused,
   press,
   readShareLink,
@@ -134,7 +134,7 @@ test('a setting’s slider warns while it moves, and commits its value on releas
 test('the forms for sites, latencies and a forced configuration pass the accessibility checks', async ({
   page,
 }) => {
-  await openPaused(page, libraryScenarioWithoutTour('two-data-centers'), 1000)
+  await openPaused(page, libraryScenarioWithoutSteps('two-data-centers'), 1000)
   await runCommand(page, 'Edit link latencies')
   await expect(page.getByRole('textbox', { name: 'S4 and S5' })).toBeFocused()
   await press(page, '0', 'Enter')

@@ -8,7 +8,7 @@ import {
   debuggerToggle,
   dialogByTitle,
   finishAnimations,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   playbackControls,
@@ -200,7 +200,7 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
 test('a broken rule and its violation stay visible later on, on a phone and when presenting', async ({
   page,
 }) => {
-  await openPaused(page, libraryScenarioWithoutTour('stale-read'), 800)
+  await openPaused(page, libraryScenarioWithoutSteps('stale-read'), 800)
   const [rule, violation] = [
     clusterStage(page).getByText('1 rule broken'),
     clusterStage(page).getByText('1 violated'),
@@ -222,7 +222,7 @@ test('in present mode, a violation fits its banner, and the majority chip gives 
   await page.addInitScript(() => {
     Element.prototype.requestFullscreen = () => Promise.resolve()
   })
-  await openPaused(page, libraryScenarioWithoutTour('disjoint-majorities'), 1500)
+  await openPaused(page, libraryScenarioWithoutSteps('disjoint-majorities'), 1500)
   await expect(runEndAlert(page)).toBeVisible()
   await press(page, 'p')
   const banner = page.locator('.presentation-caption .run-end')

@@ -3,7 +3,7 @@ import {
   clusterStage,
   debuggerToggle,
   jumpTo,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   logGrid,
   openApp,
   openDebugger,
@@ -17,7 +17,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -95,7 +95,7 @@ test('a long caption is not cut off beside the debugger', async ({ page }) => {
 
 test('every entry of Figure 7 is visible on a laptop', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
-  await openPaused(page, libraryScenarioWithoutTour('figure-7'), 1)
+  await openPaused(page, libraryScenarioWithoutSteps('figure-7'), 1)
   await openDebugger(page)
   const entries = logGrid(page).locator('.logs-cell')
   await expect(entries).toHaveCount(10 + 9 + 4 + 11 + 12 + 7 + 11)
@@ -171,8 +171,8 @@ test.describe('on a phone', () => {
 
   test('a tour fits on the screen, and the menu leads to the other pages', async ({ page }) => {
     await openApp(page, '#/scenario/unwritten/1')
-    await expect(tourBar(page)).not.toBeFocused()
-    await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({
+    await expect(stepPanel(page)).not.toBeFocused()
+    await expect(stepPanel(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({
       ratio: 1,
     })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)

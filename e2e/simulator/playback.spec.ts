@@ -5,7 +5,7 @@ import {
   click,
   expectPaused,
   leaderButton,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openPanelTab,
   openPaused,
   openTimeline,
@@ -24,7 +24,7 @@ import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const END_MS = 800
-const SCENARIO = libraryScenarioWithoutTour('minority-leader')
+const SCENARIO = libraryScenarioWithoutSteps('minority-leader')
 const HEAL_MS = (SCENARIO.script.find(({ act }) => act.kind === 'Heal')?.at ?? Infinity) / 1000
 
 const repairMark = (page: Page): Locator =>

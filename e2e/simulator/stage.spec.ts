@@ -8,7 +8,7 @@ import {
   expectPaused,
   findTextSmallerThan,
   finishAnimations,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   playbackControls,
@@ -170,7 +170,7 @@ test.describe('messages', () => {
 
 test('a whole site can be crashed and disconnected, by keyboard and in present mode', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await openPaused(page, libraryScenarioWithoutTour('two-data-centers'), 1000)
+  await openPaused(page, libraryScenarioWithoutSteps('two-data-centers'), 1000)
   await site(page, 'East').press('Enter')
   const actions = page.getByRole('toolbar', { name: 'Site East' })
   await actions.getByRole('button', { name: 'Restart East' }).press('Enter')

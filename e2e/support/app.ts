@@ -23,7 +23,8 @@ export const eventList = (page: Page): Locator => page.getByRole('list', { name:
 /** Locates the grid of all servers' log entries. */
 export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
 /** Locates the panel with the steps of a tour, or in present mode the caption that shows them. */
-export const tourBar = (page: Page): Locator => page.getByRole('region', { name: /^(Tour|Current step)$/ })
+export const stepPanel = (page: Page): Locator =>
+  page.getByRole('region', { name: /^(LessonState|Current step)$/ })
 /** Locates the panel that replaces the page when the simulation has failed. */
 export const failurePanel = (page: Page): Locator =>
   page.getByRole('alert').filter({ hasText: sourceText('simulationFailed') })
@@ -130,10 +131,10 @@ export async function scenarioLinkAt(
  * Returns a library scenario without its tour.
  * @throws if `id` is unknown.
  */
-export const libraryScenarioWithoutTour = (id: string): Scenario => {
+export const libraryScenarioWithoutSteps = (id: string): Scenario => {
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) throw new Error(`there is no scenario ${id}`)
-  return { ...found.scenario, stops: [] }
+  return { ...found.scenario, steps: [] }
 }
 
 /** Returns the default scenario with the given server count and setting overrides. */
@@ -213,8 +214,8 @@ export async function readDisplayedState(page: Page): Promise<readonly string[]>
 }
 
 /** Jumps to the last step of the open tour and returns the number of steps. */
-export async function clickLastTourStep(page: Page): Promise<number> {
-  const steps = tourBar(page).getByRole('listitem')
+export async function clickLastStep(page: Page): Promise<number> {
+  const steps = stepPanel(page).getByRole('listitem')
   const count = await steps.count()
   await steps
     .nth(count - 1)

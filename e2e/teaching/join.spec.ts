@@ -1,17 +1,22 @@
 import type { Page } from '@playwright/test'
-import { getLesson, getStepText, getTourText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
+import {
+  getLesson,
+  getScenarioStepText,
+  getStepText,
+  listLessonSteps,
+} from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   click,
   dialogByTitle,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
   readTimeMs,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption } from '../support/lessons.ts'
@@ -73,11 +78,11 @@ test('a phone joins a library scenario at its step, and an edited one at the sam
   await expect(qrCode(page)).toBeHidden()
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(url)
-  await expect(tourBar(phone)).toContainText(getTourText('figure-7', 3))
+  await expect(stepPanel(phone)).toContainText(getScenarioStepText('figure-7', 3))
   await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
 
   await press(page, 'p')
-  await openPaused(page, libraryScenarioWithoutTour('leader-crash'), 300)
+  await openPaused(page, libraryScenarioWithoutSteps('leader-crash'), 300)
   await press(page, '1', 'x')
   await click(page.getByRole('button', { name: 'Share', exact: true }))
   await click(dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }))
@@ -99,7 +104,7 @@ test('a link too long for a readable QR code shows a warning and offers the orig
     },
   }))
   await page.setViewportSize(PROJECTOR)
-  await openPaused(page, { ...libraryScenarioWithoutTour('leader-crash'), script }, 100)
+  await openPaused(page, { ...libraryScenarioWithoutSteps('leader-crash'), script }, 100)
   await press(page, 'q')
   const joinDialog = dialogByTitle(page, 'The leader crashes')
   await expect(joinDialog).toContainText(sourcePattern('qrCodeTooDense'))

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
-import { encodeLectureLink } from '#core/scenario/lecture.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
+import { encodeLectureLink } from '#services/compatibility/lecture-format.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp, press, tourBar } from '../support/app.ts'
+import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
@@ -52,14 +52,14 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
   await test.step('watch a run, and step off its end or its start to return', async () => {
     const typical = page.getByRole('button', { name: /^Typical run/ }).first()
     await typical.click()
-    await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
+    await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
     await playToNextStep(page)
-    await expect(tourBar(page)).toContainText(
+    await expect(stepPanel(page)).toContainText(
       sourceText('measurementEnds', { metric: 'Time without a leader', value: median }),
     )
     await press(page, 'PageDown')
     await typical.click()
-    await expect(tourBar(page)).toContainText(sourcePattern('measurementStarts'))
+    await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
     await press(page, 'PageUp')
     await expect(position(page)).toHaveText(/My timeouts1 \//)
   })

@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
-import { encodeLectureLink } from '#core/scenario/lecture.ts'
+import { encodeLectureLink } from '#services/compatibility/lecture-format.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
   clusterStage,
   dialogByTitle,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
   reloadApp,
   runCommand,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep, runClockUntilVisible } from '../support/lessons.ts'
@@ -30,7 +30,7 @@ test('a lecture of a lesson and a saved scenario is put together, presented and 
   newIsolatedPage,
 }) => {
   const lesson = getLesson('who-decides-who-leads')
-  await openPaused(page, libraryScenarioWithoutTour('leader-crash'), 245)
+  await openPaused(page, libraryScenarioWithoutSteps('leader-crash'), 245)
   await runCommand(page, 'Add a tour step here')
   await dialogByTitle(page, 'Your tour').getByLabel('Step text').fill('S3 leads.')
   await press(page, 'Escape')
@@ -49,7 +49,7 @@ test('a lecture of a lesson and a saved scenario is put together, presented and 
   await expect(heading(page)).toHaveText('Raft, week 5')
   await expect(page.getByRole('main')).toContainText('How servers agree.')
   await press(page, 'PageDown')
-  await expect(tourBar(page)).toContainText('S3 leads.')
+  await expect(stepPanel(page)).toContainText('S3 leads.')
   const firstSlide = await readSlide(page)
   const speaker = await openSpeakerWindow(page)
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
@@ -59,8 +59,8 @@ test('a lecture of a lesson and a saved scenario is put together, presented and 
   await test.step('experiment live and return to the step', async () => {
     await press(page, 'x')
     await serverButton(page, 1).click()
-    await expect(tourBar(page)).toContainText(sourceText('leftTour'))
-    await expect(notes).toContainText(sourceText('speakerLeftTour'))
+    await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
+    await expect(notes).toContainText(sourceText('speakerLeftLesson'))
     await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
     await press(page, 'PageUp')
     expect(await readSlide(page)).toEqual(firstSlide)
@@ -82,9 +82,9 @@ test('a lecture of a lesson and a saved scenario is put together, presented and 
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
     const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')
-    await expect(tourBar(phone)).toContainText(getStepText(lesson.id, 1))
-    await tourBar(phone).getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(tourBar(phone)).toContainText('S3 leads.')
+    await expect(stepPanel(phone)).toContainText(getStepText(lesson.id, 1))
+    await stepPanel(phone).getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(stepPanel(phone)).toContainText('S3 leads.')
     await expect(clusterStage(phone)).toBeVisible()
   })
 })
@@ -110,7 +110,7 @@ test('a lecture’s link opens with its title, and a clicker leads through its p
   await playToNextStep(page)
   await expect(heading(page)).toHaveText(`${last.title}${firstCount + 1} / ${count}`)
   await press(page, ...`${count}`, 'Enter', 'PageDown', 'PageDown', 'PageDown')
-  await expect(tourBar(page)).toContainText('The end')
+  await expect(stepPanel(page)).toContainText('The end')
   await expect(heading(page)).toContainText(`${count} / ${count}`)
 })
 
@@ -137,7 +137,7 @@ test('a ready lecture starts with one click, and its outline, search and clicker
 
   const speaker = await openSpeakerWindow(page)
   await speaker.getByRole('button', { name: 'Outline', exact: true }).click()
-  await dialogByTitle(speaker, 'Outline').locator('.tour-outline-link').first().click()
+  await dialogByTitle(speaker, 'Outline').locator('.lesson-outline-link').first().click()
   await expect(heading(page)).toHaveText(/\D1 \/ \d+$/)
   await speaker.close()
 

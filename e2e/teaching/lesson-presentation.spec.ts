@@ -10,7 +10,7 @@ import {
   reloadApp,
   serverButton,
   settled,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
@@ -34,14 +34,14 @@ test('a typed number jumps to its step wherever the focus is, and a reload stays
   await presentLesson(page, 'two-leaders', 3)
   await press(page, 'x')
   await serverButton(page, 3).click()
-  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
+  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
   // Any other key discards the digits before it.
   await press(page, '2', 'PageUp')
   await serverButton(page, 3).press('7')
   await expect(page.getByRole('status')).toContainText(['Go to step 7'])
   await press(page, 'Enter')
   await expect(heading(page)).toHaveText(/7 \/ \d+$/)
-  await expect(tourBar(page)).not.toContainText(sourceText('leftTour'))
+  await expect(stepPanel(page)).not.toContainText(sourceText('leftLesson'))
   const before = await readSlide(page)
   await reloadApp(page)
   expect(await readSlide(page)).toEqual(before)
@@ -55,7 +55,7 @@ test('two clicks drop a message or compare runs without it, and one key returns 
   const before = await readSlide(page)
   await clickVoteRequest(page)
   await actionBar(page).getByRole('button', { name: 'Drop' }).click()
-  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
+  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
   // Playback resumes to show the consequences.
   await runClockUntilVisible(page, serverButton(page, 4, 'leader'))
   await press(page, 'PageDown')
@@ -74,18 +74,18 @@ test('two clicks drop a message or compare runs without it, and one key returns 
 test('clicking a server answers a question about servers', async ({ page }) => {
   await presentLesson(page, 'is-a-majority-enough', 4)
   await serverButton(page, 2).click()
-  await expect(tourBar(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
+  await expect(stepPanel(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
     'aria-pressed',
     'true',
   )
   await expectNoAxeViolations(page, 'a question', '.presentation-caption')
   await press(page, 'PageDown')
-  await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
+  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(4)
   await expectNoAxeViolations(page, 'its answer')
   // Once the answer is revealed, a click selects the server as usual.
   await serverButton(page, 2).click()
   await actionBar(page).getByRole('button', { name: 'Crash S2' }).click()
-  await expect(tourBar(page)).toContainText(sourceText('leftTour'))
+  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
   await press(page, 'Space')
   await expectNoAxeViolations(page, 'a live experiment', '.presentation-caption')
 })

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises'
-import { LESSON_TEMPLATE } from '#features/lesson-editor/template.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { openApp, reloadApp } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'

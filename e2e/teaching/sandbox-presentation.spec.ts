@@ -4,7 +4,7 @@ import {
   actionBar,
   clusterStage,
   findTextSmallerThan,
-  libraryScenarioWithoutTour,
+  libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
@@ -75,7 +75,7 @@ test('the simulator’s tools work in present mode', async ({ page }) => {
 
 test('all text about a partition or Figure 7 is at least 20 px', async ({ page }) => {
   for (const id of ['minority-leader', 'figure-7']) {
-    await openPaused(page, libraryScenarioWithoutTour(id), 900)
+    await openPaused(page, libraryScenarioWithoutSteps(id), 900)
     await press(page, 'p')
     await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
     await press(page, 'p')

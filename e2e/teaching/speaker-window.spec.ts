@@ -8,7 +8,7 @@ import {
   playheadSlider,
   scenarioWithServers,
   serverButton,
-  tourBar,
+  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
@@ -29,13 +29,13 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   const speaker = await presentWithSpeakerWindow(page)
   const answer = speaker.getByRole('region', { name: 'Answer' })
   await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), sourcePattern('canWin')))
-  await expect(tourBar(page).getByRole('listitem')).toHaveCount(0)
+  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(0)
   await expectNoAxeViolations(speaker, 'the speaker window')
   const predicted = await answer.getByRole('listitem').allTextContents()
 
   await speaker.getByRole('button', { name: 'Show answer', exact: true }).click()
-  await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
-  for (const result of await tourBar(page).getByRole('listitem').allTextContents())
+  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(4)
+  for (const result of await stepPanel(page).getByRole('listitem').allTextContents())
     expect(predicted).toContain(result.replace(/^S\d/, '$& '))
   await expect(answer).not.toContainText(sourceText('answerNotShown'))
 })

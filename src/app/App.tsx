@@ -63,12 +63,6 @@ const TracePage = lazyComponent(() =>
 const BuildRoute = lazyComponent(() =>
   import('#features/build/BuildRoute.tsx').then((module) => module.BuildRoute),
 )
-const LectureRoute = lazyComponent(() =>
-  import('#features/lecture/LectureRoute.tsx').then((module) => module.LectureRoute),
-)
-const LessonEditorRoute = lazyComponent(() =>
-  import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),
-)
 const HomeworkRoute = lazyComponent(() =>
   import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
@@ -131,7 +125,7 @@ function AppRouter() {
 
 /**
  * Renders any page but the simulator. `key` changes with each navigation, so that a link to another step of
- * the open lesson or lecture remounts the page.
+ * the open lesson remounts the page.
  */
 function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {
@@ -141,11 +135,9 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
       return <LessonRoute key={key} route={route} />
     case 'practice':
       return <PracticePage key={key} route={route} />
-    case 'lectures':
-    case 'talk':
-      return <LectureRoute key={key} route={route} />
+    case 'teach':
     case 'lessonEditor':
-      return <LessonEditorRoute key={key} route={route} />
+      return <CoursePage key={key} route={{ kind: 'course', part: 'lessons' }} />
     case 'homework':
     case 'assignment':
     case 'grading':

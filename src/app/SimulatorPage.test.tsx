@@ -193,12 +193,12 @@ describe('settings', () => {
 })
 
 describe('scenarios', () => {
-  const tour = () => region(/^(Tour|Current step)$/)
-  const stepsOf = (id: string) => SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.stops ?? []
+  const state = () => region(/^(LessonState|Current step)$/)
+  const stepsOf = (id: string) => SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.steps ?? []
   /** Waits for the text of a 1-based step, up to its first subscript or citation. */
   function expectStep(id: string, number: number): Promise<void> {
     const { text } = stepsOf(id)[number - 1] ?? expect.unreachable()
-    return expectText(tour, text.replaceAll('**', '').replace(/(_|§|Thesis).*/s, ''))
+    return expectText(state, text.replaceAll('**', '').replace(/(_|§|Thesis).*/s, ''))
   }
 
   test('the library lists every scenario, and opens one paused at its first step', async () => {
@@ -232,10 +232,10 @@ describe('scenarios', () => {
     await renderApp('#/scenario/unwritten/1')
     await press('d')
     await press('2x')
-    await expectText(tour, sourceText('isDown', { server: 'S2' }))
-    expect(within(tour()).queryAllByRole('listitem').length).toBeLessThanOrEqual(1)
+    await expectText(state, sourceText('isDown', { server: 'S2' }))
+    expect(within(state()).queryAllByRole('listitem').length).toBeLessThanOrEqual(1)
     await press('{Control>}z{/Control}')
-    expect(within(tour()).getAllByRole('listitem')).toHaveLength(stepsOf('unwritten').length)
+    expect(within(state()).getAllByRole('listitem')).toHaveLength(stepsOf('unwritten').length)
   })
 
   test('the form for a new cluster sets the size and validates the seed', async () => {

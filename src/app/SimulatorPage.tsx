@@ -2,38 +2,40 @@ import { Presentation } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { getTourStore, isAtOrSeekingTourStep } from '#services/tour/tour.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useRunState } from '#ui/hooks/run-context.ts'
-import { useTour } from '#ui/hooks/use-tour.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
-import { TOUR_STEP_BINDINGS } from '#ui/tour/step-keys.ts'
+import { STEP_BINDINGS } from '#ui/lesson/step-keys.ts'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { Workbench, type WorkbenchLayout } from '#ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
-import { useTourEndAction } from './caption-bar/end-actions.ts'
+import { useLessonEndAction } from './caption-bar/end-actions.ts'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { WelcomePrompt } from './WelcomePrompt.tsx'
 import './forced-colors.css'
 
-const ScenarioTour = lazyComponent(() => import('./ScenarioTour.tsx').then((module) => module.ScenarioTour))
+const ScenarioLesson = lazyComponent(() =>
+  import('./ScenarioLesson.tsx').then((module) => module.ScenarioLesson),
+)
 const ScenarioStepPanel = lazyComponent(() =>
-  import('./ScenarioTour.tsx').then((module) => module.ScenarioStepPanel),
+  import('./ScenarioLesson.tsx').then((module) => module.ScenarioStepPanel),
 )
 
 /**
  * The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode.
  */
 export function SimulatorPage() {
-  const endAction = useTourEndAction()
-  const hasTour = useTour((tour) => tour.entries.length > 0)
+  const endAction = useLessonEndAction()
+  const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   useFocusRecovery()
   useScenarioTitle()
   return (
@@ -43,10 +45,10 @@ export function SimulatorPage() {
         note={<LinkNote />}
         stage={<Stage />}
         actions={<ActionBar />}
-        caption={<Caption hasTour={hasTour} />}
-        layout={hasTour ? TOUR_LAYOUT : undefined}
+        caption={<Caption hasSteps={hasSteps} />}
+        layout={hasSteps ? LESSON_LAYOUT : undefined}
         timeline={<TimelinePane />}
-        prompt={hasTour ? null : <WelcomePrompt />}
+        prompt={hasSteps ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
     </DisplayModeRouter>
@@ -98,22 +100,22 @@ function RunEndBanner() {
 }
 
 /** Whether keys move through the tour. Away from its steps, and with a tool in use, they control the simulator. */
-function isFollowingTour(run: Run): boolean {
-  const tour = getTourStore(run).getState()
-  return (tour.isAnimating || isAtOrSeekingTourStep(run, tour)) && run.state.getState().tool === 'select'
+function isFollowingSteps(run: Run): boolean {
+  const state = getLessonStore(run).getState()
+  return (state.isAnimating || isAtOrSeekingStep(run, state)) && run.state.getState().tool === 'select'
 }
 
-const TOUR_LAYOUT: WorkbenchLayout = {
+const LESSON_LAYOUT: WorkbenchLayout = {
   render: (parts) => (
-    <PanelErrorBoundary name={t('Tour')}>
-      <ScenarioTour parts={parts} banner={<RunEndBanner />} />
+    <PanelErrorBoundary name={t('Steps')}>
+      <ScenarioLesson parts={parts} banner={<RunEndBanner />} />
     </PanelErrorBoundary>
   ),
-  bindings: TOUR_STEP_BINDINGS.map((binding) => ({ ...binding, enabled: isFollowingTour })),
+  bindings: STEP_BINDINGS.map((binding) => ({ ...binding, enabled: isFollowingSteps })),
 }
 
-function Caption({ hasTour }: { hasTour: boolean }) {
-  return hasTour ? (
+function Caption({ hasSteps }: { hasSteps: boolean }) {
+  return hasSteps ? (
     <ToastErrorBoundary>
       <ScenarioStepPanel />
     </ToastErrorBoundary>

@@ -11,7 +11,7 @@ import { qrCodeFeatureModule } from '#features/qr-code/feature.ts'
 import { scenariosFeatureModule } from '#features/scenarios/feature.ts'
 import { settingsFeatureModule } from '#features/settings/feature.ts'
 import { shareFeatureModule } from '#features/share/feature.ts'
-import { tourEditorFeatureModule } from '#features/tour-editor/feature.ts'
+
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 
@@ -20,7 +20,6 @@ import type { FeatureModule } from '#ui/extensions/registry.ts'
  * order.
  */
 export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
-  tourEditorFeatureModule,
   editStateFeatureModule,
   whatIfFeatureModule,
   clusterQuestionsFeatureModule,

@@ -1,12 +1,10 @@
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
-import { isLectureFile } from '#core/scenario/lecture.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { importLectureFile } from '#features/lecture/import-lecture.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { addOwnLesson } from '#services/lessons/own-lessons.ts'
+import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
@@ -44,11 +42,8 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   const text = await file.text().catch(() => null)
   if (text !== null && isLesson) {
     // The editor shows any mistake with its line.
-    navigate(lessonEditorUrlFragment(addOwnLesson(text.replace(/\r\n?/g, '\n'))))
+    navigate(lessonEditorUrlFragment(addLesson(text.replace(/\r\n?/g, '\n'))))
     return true
-  }
-  if (text !== null && isLectureFile(text)) {
-    return importLectureFile(text)
   }
   if (text !== null && isExperimentFile(text)) return openExperiment(text)
   const checked = text === null ? null : parseScenarioFile(text)

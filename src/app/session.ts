@@ -63,8 +63,8 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
 
 /** Saves every edit immediately, so that a crash cannot lose it. */
 function enableAutosave(run: Run): void {
-  run.state.subscribe(({ edited, steps }, before) => {
-    if (!edited || steps === before.steps) return
+  run.state.subscribe(({ edited, operations }, before) => {
+    if (!edited || operations === before.operations) return
     // After an edit, the link in the URL no longer describes the scenario.
     if (getScenarioLink(currentRoute()) !== null) {
       cancelNavigation()

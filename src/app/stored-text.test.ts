@@ -37,7 +37,7 @@ test('built-in content is stored identically in every language', () => {
 
 test('a library scenario that was shared in one language is recognized in the other', async () => {
   for (const { id, scenario } of english.SCENARIO_LIBRARY.filter(
-    ({ scenario }) => scenario.stops.length > 0,
+    ({ scenario }) => scenario.steps.length > 0,
   )) {
     const decoded = await chinese.decodeScenarioLink(await english.encodeScenarioLink(scenario, null))
     expect(decoded.ok && (await chinese.findBuiltInScenarioUrlFragment(decoded.scenario))).toContain(id)
@@ -53,7 +53,7 @@ test('stored names and tours are shown in the reader’s language', () => {
     ...Object.values(SITE_PRESETS).flatMap(({ layout }) => layout.sites.map(({ name }) => name)),
   ]
   for (const name of names) expect(chinese.translateStoredName(name)).toMatch(HAN)
-  for (const { text } of scenarios.flatMap(({ stops }) => stops)) {
+  for (const { text } of scenarios.flatMap(({ steps }) => steps)) {
     expect(english.translateStepText(text)).toBe(text)
     expect(chinese.translateStepText(text)).toMatch(HAN)
     expect(chinese.translateStepText(text)).not.toMatch(/Watch|Count/)
@@ -67,8 +67,8 @@ test('text that a user wrote is shown as it is', () => {
 
 test('Chinese names and tours of the maximum length survive links and files', async () => {
   const { scenario: original } = english.SCENARIO_LIBRARY[1] ?? expect.unreachable()
-  const stops = original.stops.map((step) => ({ ...step, text: '“领导者”𠮷。'.repeat(75) }))
-  const scenario = { ...original, name: '选举（一）'.repeat(16), stops }
+  const steps = original.steps.map((step) => ({ ...step, text: '“领导者”𠮷。'.repeat(75) }))
+  const scenario = { ...original, name: '选举（一）'.repeat(16), steps }
   const link = await chinese.encodeScenarioLink(scenario, null)
   expect(await english.decodeScenarioLink(link)).toMatchObject({ ok: true, scenario })
   expect(english.parseScenarioFile(chinese.serializeScenario(scenario))).toEqual({ ok: true, scenario })

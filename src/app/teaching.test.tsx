@@ -17,7 +17,7 @@ import {
 } from '#content/lessons/testing/lesson-text.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
-import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { type GradedQuestion, listGradedQuestions } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
@@ -39,7 +39,7 @@ import { readTexts } from './testing/simulator.ts'
 const INTRODUCTION = 'raft-in-ten-minutes'
 const FIGURE_8 = getLesson('is-a-majority-enough')
 
-const step = () => region(/^(Current step|Tour)$/)
+const step = () => region(/^(Current step|LessonState)$/)
 const speedUp = () => press(']]')
 const goalBar = () =>
   document.querySelector<HTMLElement>('.goal-bar') ?? expect.unreachable('There is no goal.')

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs'
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { uneval } from 'devalue'
 import { rolldown } from 'rolldown'
 
 /**
@@ -87,9 +88,8 @@ export const compiledContentPlugin = (root) => ({
     async handler(id) {
       if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
       const exports = Object.entries(await importFreshModule(root, `tooling/content/${basename(id, '.ts')}`))
-      return exports
-        .map(([name, data]) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(data))})`)
-        .join('\n')
+      // Unlike JSON, this keeps the scene that several steps share one object.
+      return exports.map(([name, data]) => `export const ${name} = ${uneval(data)}`).join('\n')
     },
   },
 })

@@ -13,10 +13,10 @@ import {
 } from '#features/experiments/model/definition.ts'
 import { findRunAtQuantile, summarizeSeries } from '#features/experiments/model/experiment.ts'
 import { decodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { explainRun } from '#features/experiments/model/explain-run.ts'
 import { findPaperResult, isFigure16Setup } from '#features/experiments/model/figure-16.ts'
 import { getWorstQuantile, METRIC_TEXT } from '#features/experiments/model/metric-text.ts'
 import { METRICS, type Measurement } from '#features/experiments/model/metrics.ts'
-import { buildRunTour } from '#features/experiments/model/run-tour.ts'
 import { TrialMeasurer } from '#features/experiments/model/trial-measurer.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -37,7 +37,7 @@ async function main(args: readonly string[]): Promise<void> {
   const results = experiment.series.map((series, i, { length }) => {
     const measurements = trials.filter((_, trial) => trial % length === i)
     const run = findRunAtQuantile(measurements, getWorstQuantile(experiment.metric))
-    const worst = buildRunTour(experiment, series, run, measurements[run] as Measurement)
+    const worst = explainRun(experiment, series, run, measurements[run] as Measurement)
     return { summary: summarizeSeries(series.label, measurements), worst }
   })
   if (args.includes('--json'))

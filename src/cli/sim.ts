@@ -167,11 +167,11 @@ function hashAtView(scenario: Scenario): number {
   return hashWorldState(world)
 }
 
-function parseEndTime(input: string | undefined, { view, stops, script }: Scenario): Micros {
+function parseEndTime(input: string | undefined, { view, steps, script }: Scenario): Micros {
   if (input === undefined)
     return Math.max(
       Math.max(view.at, script.at(-1)?.at ?? 0) + 1_000_000,
-      stops.at(-1)?.at ?? 0,
+      steps.at(-1)?.at ?? 0,
       2_000_000,
     ) as Micros
   const until = parseTypedNumber(input, 1000)

@@ -16,7 +16,7 @@ test.for<{ id: string; scenario: Scenario }>([
   ...OUTAGES.map((lesson) => ({ id: lesson.id, scenario: getOutageRuns(lesson).outage })),
   ...Object.entries(cases).map(([id, scenario]) => ({ id, scenario })),
 ])('the page, `sim` and experiments agree about $id', ({ scenario }) => {
-  const at = (Math.max(scenario.view.at, scenario.stops.at(-1)?.at ?? 0) + 1_000_000) as Micros
+  const at = (Math.max(scenario.view.at, scenario.steps.at(-1)?.at ?? 0) + 1_000_000) as Micros
   const position = { kind: 'time', at, skip: null } as const
   const session = new SimulationWorkerSession(() => 0)
   session.load({ scenario, epoch: 1 })

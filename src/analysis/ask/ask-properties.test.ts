@@ -88,12 +88,12 @@ function listMoments(seed: number): Moment[] {
   const { setup, events: length } = planRun(seed)
   const history = createSafetyCheckedHistory(setup)
   const { world } = history
-  const stops = [0.4, 0.7, 1].map((share) => Math.floor(share * length))
+  const steps = [0.4, 0.7, 1].map((share) => Math.floor(share * length))
   const moments: Moment[] = []
   let isSafe = !isUnsafe(setup.settings)
   for (let events = 1; events <= length && history.seek(events) === events && !history.hasEnded(); events++) {
     isSafe &&= !isUnsafe(world.settings)
-    if (stops.includes(events))
+    if (steps.includes(events))
       moments.push({ setup, state: world.snapshot(), isIntact: isSafe && !world.hosts.some(wasTamperedWith) })
   }
   return moments

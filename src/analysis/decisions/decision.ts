@@ -17,7 +17,7 @@ import {
 } from '#core/raft/model/rules.ts'
 import { copyServer, currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { RaftSettings } from '#core/raft/model/settings.ts'
-import type { DecisionKind } from '#core/scenario/tour-step.ts'
+import type { DecisionKind } from '#core/scenario/step.ts'
 import {
   APPEND_ANSWERS,
   acceptAndErase,

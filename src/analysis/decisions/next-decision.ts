@@ -2,7 +2,7 @@ import { isServer, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { RuleReporter } from '#core/raft/model/rules.ts'
 import { copyServer } from '#core/raft/model/server.ts'
-import type { DecisionKind, DecisionQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { DecisionKind, DecisionQuestion, Step } from '#core/scenario/step.ts'
 import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -12,7 +12,7 @@ import { World } from '#core/simulation/world.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import { type Decision, decide } from './decision.ts'
 
-type StepPosition = Pick<TourStep, 'at' | 'skip'>
+type StepPosition = Pick<Step, 'at' | 'skip'>
 
 /** Which decision to look for. */
 export interface DecisionQuery {

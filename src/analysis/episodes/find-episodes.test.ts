@@ -156,7 +156,7 @@ function observeLibrary(id: string) {
   const entry = SCENARIO_LIBRARY.find((other) => other.id === id)
   if (entry === undefined) throw new Error(`there is no scenario ${id}`)
   const { scenario } = entry
-  return observe(scenario, { ms: (scenario.stops.at(-1)?.at ?? 0) / 1000 + 100 })
+  return observe(scenario, { ms: (scenario.steps.at(-1)?.at ?? 0) / 1000 + 100 })
 }
 
 /** Lists the episodes other than commands as their kind and the servers that they are about. */

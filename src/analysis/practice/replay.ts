@@ -1,7 +1,7 @@
 import { assert } from '#core/base/assert.ts'
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
-import type { DecisionKind, DecisionQuestion } from '#core/scenario/tour-step.ts'
+import type { DecisionKind, DecisionQuestion } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { InitialServerState, SimulationConfig } from '#core/simulation/model/script.ts'
 import { buildInitialCommand } from '#core/simulation/model/script-builders.ts'

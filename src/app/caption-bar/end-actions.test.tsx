@@ -9,7 +9,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { openDefaultScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
-import { useOpenInSimulator } from '#ui/tour/use-open-in-simulator.ts'
+import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 import { useBackToPreviousPageAction } from './end-actions.ts'
 
 test('the way back to a page survives edits, but not the opening of another scenario', async () => {

@@ -4,15 +4,15 @@ import { getOpenScenarioId, openScenario } from '#services/persistence/open-scen
 import { navigate } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
-import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
+import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
+import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { useLibraryPosition } from './use-library-position.ts'
 
 /**
  * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go
  * back to the previous page. `null` if neither applies.
  */
-export function useTourEndAction(): TourEndAction | null {
+export function useLessonEndAction(): LessonEndAction | null {
   const run = useRun()
   const back = useBackToPreviousPageAction()
   const { next } = useLibraryPosition()
@@ -27,7 +27,7 @@ export function useTourEndAction(): TourEndAction | null {
  * Returns an action that goes back to the lesson, log board or experiment that opened the scenario, or `null` if
  * none did.
  */
-export function useBackToPreviousPageAction(): TourEndAction | null {
+export function useBackToPreviousPageAction(): LessonEndAction | null {
   const run = useRun()
   const { from, scenarioId } = useStore(simulatorBackLinkStore)
   const isLinkedScenario = useRunState(() => getOpenScenarioId(run) === scenarioId)

@@ -9,7 +9,7 @@ import { useRunState } from '#ui/hooks/run-context.ts'
  */
 export function useLibraryPosition(): Partial<Record<'current' | 'next', LibraryEntry | undefined>> {
   const name = useRunState(({ scenario, undoable }) =>
-    undoable.length > 0 || scenario.stops.length === 0 ? null : scenario.name,
+    undoable.length > 0 || scenario.steps.length === 0 ? null : scenario.name,
   )
   const [library, setLibrary] = useState<readonly LibraryEntry[]>([])
   useEffect(() => {

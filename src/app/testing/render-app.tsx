@@ -2,6 +2,7 @@
 // Importing this file takes seconds, so prefer adding to a test file that already does.
 // Avoid `…ByLabelText` on a whole page: jsdom searches the document once for each control.
 
+import { savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import 'fake-indexeddb/auto'
 import { act, cleanup, configure, render, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
@@ -14,7 +15,6 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { setSettledListener } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '#services/actions/playback.ts'
-import { lectureStore } from '#services/lectures/lectures.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import * as navigation from '#services/routing/navigation.ts'
 import { debuggerVisibilityStore } from '#services/ui-state/debugger-visibility.ts'
@@ -24,7 +24,7 @@ import { uiStore } from '#services/ui-state/ui-store.ts'
 import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { resetFocusHistory } from '#ui/keyboard/focus.ts'
-import { simulatorBackLinkStore } from '#ui/tour/use-open-in-simulator.ts'
+import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { App } from '../App.tsx'
 import { APP_FEATURE_MODULES } from '../features.ts'
 import { runAnimationFrame, stubBrowserApis } from './browser-stubs.ts'
@@ -44,7 +44,7 @@ const SHARED_STORES = [
   paneStore,
   preferencesStore,
   courseProgressStore,
-  lectureStore,
+  savedLessonStore,
   simulatorBackLinkStore,
 ] as StoreApi<unknown>[]
 

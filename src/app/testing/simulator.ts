@@ -25,7 +25,7 @@ const PLAYBACK_SPEED = 32
 /** Returns a library scenario without its tour, with some settings changed. Throws if `id` is unknown. */
 export function libraryScenario(id: string, settings: Partial<Settings> = {}): Scenario {
   const { scenario } = SCENARIO_LIBRARY.find((entry) => entry.id === id) ?? expect.unreachable(id)
-  return { ...scenario, settings: { ...scenario.settings, ...settings }, stops: [] }
+  return { ...scenario, settings: { ...scenario.settings, ...settings }, steps: [] }
 }
 
 /** Returns three servers whose leader S1 has committed a no-op and x←1 by 300 ms. `script` follows that. */

@@ -1,6 +1,6 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
 import { listHighlightedIndexes } from '../narration/fact-highlights.ts'
 import type { DecidingRule } from './deciding-rule.ts'

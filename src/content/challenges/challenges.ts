@@ -14,8 +14,7 @@ export interface CourseChallenge extends Lesson {
 
 /** The challenges in the Markdown files of this folder, in display order and in the active language. */
 export const COURSE_CHALLENGES: readonly CourseChallenge[] = challenges.map(translateLesson).map((lesson) => {
-  const scenario = lesson.scenes[0]?.scenario
-  const question = scenario?.stops[0]?.question
-  assert(scenario !== undefined && question?.kind === 'goal', 'a challenge starts with a goal')
+  const { scene: scenario, question } = lesson.steps[0] ?? {}
+  assert(scenario != null && question?.kind === 'goal', 'a challenge starts with a goal')
   return { ...lesson, scenario, question }
 })

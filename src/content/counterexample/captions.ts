@@ -1,6 +1,6 @@
 import type { CausalEvent, CausalSubject } from '#analysis/causes/causal-events.ts'
 import { unreachable } from '#core/base/assert.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { findHighlightTargetsForFact } from '../narration/fact-highlights.ts'

@@ -11,8 +11,8 @@ import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { World } from '#core/simulation/world.ts'
+import { captionsToSteps } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
-import { captionsToTourSteps } from './tour-steps.ts'
 
 /** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
@@ -43,7 +43,7 @@ export function buildCounterexampleScenario(
   const captions = captionCausalEvents(
     findEventsBehindViolation(new SimulationHistory(setup, () => NULL_CHECKER), finding),
   )
-  const stops = captionsToTourSteps(captions)
+  const steps = captionsToSteps(captions)
   const scenario = {
     engine: ENGINE_VERSION,
     name,
@@ -53,7 +53,7 @@ export function buildCounterexampleScenario(
     initial,
     script,
     view,
-    stops,
+    steps,
   }
   return { scenario, captions }
 }

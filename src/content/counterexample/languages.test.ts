@@ -25,13 +25,13 @@ test.for(['vote-twice', 'truncate-always', 'read-locally'])(
 
     const opened = chinese.buildCounterexampleScenario(minimized, '')
     const { scenario } = opened
-    for (const text of [scenario.name, ...scenario.stops.map((step) => step.text)])
+    for (const text of [scenario.name, ...scenario.steps.map((step) => step.text)])
       expect(text).toMatch(/\p{Script=Han}/u)
     const english = buildCounterexampleScenario(minimized, '').scenario
     expect(scenario).toEqual({
       ...english,
       name: expect.any(String),
-      stops: english.stops.map((step) => ({ ...step, text: expect.any(String) })),
+      steps: english.steps.map((step) => ({ ...step, text: expect.any(String) })),
     })
     expect(validateScenario(scenario)).toMatchObject({ ok: true })
     const link = await chinese.encodeCounterexampleLink(minimized, opened)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type RecoveryOptions, reproduceRecoveryFailure } from '#analysis/search/recovery.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { highlightServers } from '#core/scenario/tour-step.ts'
+import { highlightServers } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
@@ -28,7 +28,7 @@ function build(changes: Partial<Settings>, script: readonly ScriptItem[] = [], o
   if (found === null) throw new Error('the cluster recovered')
   const { scenario } = buildRecoveryScenario(found, '')
   expect(validateScenario(scenario)).toMatchObject({ ok: true })
-  return { scenario, failure: found.failure, text: scenario.stops.map(({ text }) => text).join('\n') }
+  return { scenario, failure: found.failure, text: scenario.steps.map(({ text }) => text).join('\n') }
 }
 
 test('opens where the faults stop, and ends with the follower that is stuck', () => {
@@ -39,7 +39,7 @@ test('opens where the faults stop, and ends with the follower that is stuck', ()
   ])
   expect(scenario.script.slice(3).map(({ act }) => act.kind)).toEqual(['Restart', 'Command'])
   expect(scenario.view).toMatchObject({ at: millis(500), skip: 3 })
-  expect(scenario.stops.at(-1)).toMatchObject({
+  expect(scenario.steps.at(-1)).toMatchObject({
     at: millis(500) + failure.timeLimit,
     targets: highlightServers(1, 2),
   })

@@ -5,10 +5,11 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
-import { highlightServers, MAX_TOUR_STEPS, type TourStep } from '#core/scenario/tour-step.ts'
+import { highlightServers, MAX_SCENARIO_STEPS, type Step } from '#core/scenario/step.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { World } from '#core/simulation/world.ts'
+import { captionsToSteps } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
 import {
   type CounterexampleScenario,
@@ -21,7 +22,6 @@ import {
   describeRecoveryObstacle,
   describeRecoveryTimeout,
 } from './recovery-text.ts'
-import { captionsToTourSteps } from './tour-steps.ts'
 
 /**
  * Turns a run that did not recover into a scenario that opens where the faults have just stopped, so that playing it
@@ -36,7 +36,7 @@ export function buildRecoveryScenario(
   const captions = captionInterventions(failure)
   const stopped = { at: stoppedAt, skip: replayUntilFaultsStop(failure).eventsNow }
   const step = { targets: [], shows: [], question: null, notes: '' }
-  const ending: TourStep[] = [
+  const ending: Step[] = [
     {
       ...step,
       ...stopped,
@@ -68,7 +68,7 @@ export function buildRecoveryScenario(
     script,
     view: { ...stopped, selection: null },
     // The page adds an introduction.
-    stops: [...captionsToTourSteps(captions), ...ending].slice(-MAX_TOUR_STEPS + 1),
+    steps: [...captionsToSteps(captions), ...ending].slice(-MAX_SCENARIO_STEPS + 1),
   }
   return { scenario, captions }
 }

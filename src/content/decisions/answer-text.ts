@@ -8,7 +8,7 @@ import {
   VOTE_ANSWERS,
 } from '#analysis/decisions/answers.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { DecisionKind } from '#core/scenario/tour-step.ts'
+import type { DecisionKind } from '#core/scenario/step.ts'
 
 /** The answers that are offered as buttons, in display order. A new commitIndex is chosen in the log instead. */
 export const DECISION_OPTIONS: Readonly<Record<DecisionKind, readonly DecisionAnswer[]>> = {

@@ -6,7 +6,7 @@ import {
 } from '#analysis/decisions/next-decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { DecisionQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { DecisionQuestion, Step } from '#core/scenario/step.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
@@ -15,7 +15,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
  */
 export function buildDecisionQuestion(
   setup: SimulationConfig,
-  start: Pick<TourStep, 'at' | 'skip'>,
+  start: Pick<Step, 'at' | 'skip'>,
   { text, reply, ...query }: DecisionQuery & Pick<DecisionQuestion, 'text' | 'reply'>,
 ): DecisionQuestion | string {
   const { server, decision } = query
@@ -39,12 +39,12 @@ export function buildDecisionQuestion(
  * Moves a step that asks for a decision forward to its message, which it highlights unless it has other targets. It
  * also shows the logs' pane, in which the user answers. Returns any other step as it is.
  */
-export function moveStepToDecision(setup: SimulationConfig, step: TourStep): TourStep {
+export function moveStepToDecision(setup: SimulationConfig, step: Step): Step {
   const { question, shows, targets } = step
   const found = question?.kind === 'decide' ? findNextDecision(setup, step, question) : null
   if (found === null) return step
   const { to, from } = found.message
-  const exchange: TourStep['targets'] = [
+  const exchange: Step['targets'] = [
     { kind: 'server', server: to },
     { kind: 'server', server: from },
     { kind: 'message', message: found.messageId },

@@ -1,27 +1,25 @@
 import { t } from '#core/i18n/translate.ts'
-import type { Lecture, LecturePart } from '#core/scenario/lecture.ts'
+import { COURSE_LESSONS } from '../lessons/course/course.ts'
+import { includeSteps } from '../lessons/include.ts'
+import { BLANK_LESSON, type Lesson, type LessonStep } from '../lessons/lesson.ts'
 
-/** A built-in lecture, which can be presented without saving it. */
-export interface ReadyLecture {
-  /** Must never change: `#/talk/ID` presents the lecture. */
-  readonly id: string
-  /** The duration that the name promises. A test compares it with the estimate from the content. */
-  readonly minutes: number
-  /** The cluster on the lecture's card, in the notation of `Lesson.thumbnail`. */
-  readonly thumbnail: string
-  readonly lecture: Lecture
-}
+/** Includes a whole lesson of the course, with speaker notes for its first step. */
+const lesson = (id: string, notes = ''): LessonStep[] =>
+  COURSE_LESSONS.filter((lesson) => lesson.id === id)
+    .flatMap((lesson) => includeSteps(lesson))
+    .map((step, i) => (i === 0 && notes !== '' ? { ...step, notes } : step))
 
-const lesson = (id: string, notes = ''): LecturePart => ({ kind: 'lesson', id, notes })
-
+/** @param minutes The duration that the title promises. A test compares it with the estimate from the content. */
 const defineLecture = (
   minutes: number,
-  { thumbnail, ...content }: Omit<Lecture, 'name'> & { thumbnail: string },
-): ReadyLecture => ({
+  { lessons, ...card }: Pick<Lesson, 'description' | 'thumbnail'> & { lessons: readonly LessonStep[][] },
+): Lesson => ({
+  ...BLANK_LESSON,
+  ...card,
   id: `raft-in-${minutes}-minutes`,
+  title: t('Raft in {minutes} minutes', { minutes }),
   minutes,
-  thumbnail,
-  lecture: { name: t('Raft in {minutes} minutes', { minutes }), ...content },
+  steps: lessons.flat(),
 })
 
 const OPENING_NOTES = t('Start by asking, “Who has lost data because one machine failed?”')
@@ -32,27 +30,29 @@ const FIGURE_8 = lesson(
   t('This is Figure 8 of the paper, and a common exam question.'),
 )
 
-/** The built-in lectures, shortest first. */
-export const READY_LECTURES: readonly ReadyLecture[] = [
+/** The built-in lessons for a hall, shortest first. */
+export const READY_LECTURES: readonly Lesson[] = [
   defineLecture(15, {
-    about: t('How several servers keep the same log, even when some of them crash.'),
+    description: t('How several servers keep the same log, even when some of them crash.'),
     thumbnail: 'L1 f1 f1',
     // With an audience, the introduction alone takes longer than this.
-    parts: [
+    lessons: [
       lesson('replicated-state-machine', OPENING_NOTES),
       lesson('who-decides-who-leads'),
       lesson('when-is-a-command-safe'),
     ],
   }),
   defineLecture(45, {
-    about: t('How Raft works, and why a committed entry survives every change of leader.'),
+    description: t('How Raft works, and why a committed entry survives every change of leader.'),
     thumbnail: 'x L2 f2 f2 f2',
-    parts: [INTRODUCTION, ELECTION_RESTRICTION, FIGURE_8, lesson('leader-completeness')],
+    lessons: [INTRODUCTION, ELECTION_RESTRICTION, FIGURE_8, lesson('leader-completeness')],
   }),
   defineLecture(90, {
-    about: t('The whole algorithm, from elections and the log to clients, snapshots and membership changes.'),
+    description: t(
+      'The whole algorithm, from elections and the log to clients, snapshots and membership changes.',
+    ),
     thumbnail: 'L2 f2 f3 L3 f3 | 1 2',
-    parts: [
+    lessons: [
       INTRODUCTION,
       lesson('append-entries', t('Ask the audience for a show of hands before you reveal the answer.')),
       ELECTION_RESTRICTION,
@@ -66,7 +66,3 @@ export const READY_LECTURES: readonly ReadyLecture[] = [
     ],
   }),
 ]
-
-/** Returns the built-in lecture with this ID, if there is one. */
-export const findReadyLecture = (id: string): ReadyLecture | undefined =>
-  READY_LECTURES.find((lecture) => lecture.id === id)

@@ -2,6 +2,7 @@ import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [
@@ -13,9 +14,12 @@ export const LESSON_CHAPTERS = [
   msg('Snapshots and membership'),
 ] as const
 
-/** A guided lesson: one or more scenarios with narrated steps and questions. It is written in Markdown (docs/lessons.md). */
+/** A sequence of steps, which can be read, presented, printed, shared and assigned. It is written in Markdown (docs/lessons.md). */
 export interface Lesson {
-  /** The lesson's unique ID. Must never change: URLs and saved progress refer to it. */
+  /**
+   * What follows `#/learn/` in the lesson's link. That of a built-in lesson must never change, because saved progress
+   * refers to it too. It is empty if the lesson only explains the open scenario.
+   */
   readonly id: string
   /** The IDs of the lessons that this one has replaced. They still open it, and count as progress. */
   readonly formerIds?: readonly string[]
@@ -35,8 +39,7 @@ export interface Lesson {
   readonly thumbnail: string
   /** The mistaken belief that the lesson corrects. */
   readonly misconception: string
-  /** The lesson's scenarios, in playing order. Later ones usually repeat the first with one thing changed. */
-  readonly scenes: readonly LessonScene[]
+  readonly steps: readonly LessonStep[]
   /** Two to four sentences that sum up the lesson. They are shown with the score and may use step markup. */
   readonly recap: readonly string[]
   /** Search terms that the lesson's text does not contain, such as synonyms. */
@@ -45,6 +48,10 @@ export interface Lesson {
   readonly experiment?: string
   /** The ID under which this browser has saved the lesson's text, if the user wrote it. */
   readonly savedId?: string
+  /** If set, an unfinished attempt at the lesson's only goal is kept under this name for as long as the tab is open. */
+  readonly attemptName?: string
+  /** What to tell the reader on opening it, such as that an included step no longer exists. */
+  readonly notice?: string
   /** The reports that an outage is modeled on, the main one first. */
   readonly sources?: readonly LessonSource[]
 }
@@ -69,11 +76,29 @@ export interface LessonSource {
   readonly url: string
 }
 
-/** One scenario within a lesson. Its tour holds the lesson's steps. */
-export interface LessonScene {
-  readonly scenario: Scenario
-  /** What the lesson adds to each of the tour's steps, in step order. */
-  readonly steps: readonly LessonStepDetails[]
+/** A step of a lesson. It shows a moment of a run, an experiment, or only its text. */
+export interface LessonStep extends Step, StepDetails {
+  /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
+  readonly scene: Scenario | null
+  /** The ID or encoding of the experiment that the step shows. */
+  readonly experiment?: string
+  /** Set if the lesson includes a built-in step by reference. */
+  readonly origin?: StepOrigin
+  /** Whether the run has been edited before this step's moment, and the author has not looked at the step since. */
+  readonly needsReview?: boolean
+}
+
+/** Names a built-in lesson or a scenario of the library. The two can have the same ID. */
+export interface BuiltInId {
+  readonly kind: 'lesson' | 'scenario'
+  readonly id: string
+}
+
+/** Where an included step comes from. */
+export interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources'> {
+  /** The step as it is there, and its 1-based number. */
+  readonly step: LessonStep
+  readonly stepNumber: number
 }
 
 /**
@@ -83,13 +108,13 @@ export interface LessonScene {
 export const OMITTABLE_DETAILS = ['crown', 'terms', 'timers', 'commitment', 'names', 'warnings'] as const
 export type OmittableDetail = (typeof OMITTABLE_DETAILS)[number]
 
-/** The parts of a lesson's step that a scenario's tour does not store. */
-export interface LessonStepDetails {
+/** What Markdown can say about a step, and a scenario's link cannot. */
+export interface StepDetails {
   /** Unique within the lesson. Translations, links and the FAQ refer to it. */
   readonly id: string
-  /** A few words that name the step in an outline. */
+  /** Heads the step's slide, and names it in an outline. */
   readonly title: string
-  /** The title of the part of a long lesson that the step is in, or an empty string. */
+  /** The title of the section of a long lesson that the step is in, or an empty string. */
   readonly section: string
   readonly claims: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
@@ -111,3 +136,57 @@ export interface LessonStepAssertions extends ClusterConditions {
   /** The expected state at the end of the alternative run, if the step asks a what-if question. */
   readonly afterWhatIf?: LessonStepAssertions
 }
+
+/** A lesson without a title or steps, from which to build one. */
+export const BLANK_LESSON: Lesson = {
+  id: '',
+  title: '',
+  description: '',
+  chapter: null,
+  order: 0,
+  minutes: 0,
+  thumbnail: '',
+  misconception: '',
+  steps: [],
+  recap: [],
+}
+
+/** A text step without any text, from which to build a step. */
+export const BLANK_STEP: LessonStep = {
+  id: '',
+  title: '',
+  section: '',
+  scene: null,
+  at: 0 as Step['at'],
+  skip: null,
+  text: '',
+  targets: [],
+  shows: [],
+  question: null,
+  notes: '',
+  claims: {},
+  rules: [],
+  teaches: [],
+  isPrediction: false,
+}
+
+/** Lists the runs that a lesson shows, in the order in which they first appear. */
+export const listScenes = ({ steps }: Pick<Lesson, 'steps'>): Scenario[] => [
+  ...new Set(steps.flatMap(({ scene }) => scene ?? [])),
+]
+
+/** Whether a step shows neither a run nor an experiment. */
+export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
+  scene === null && experiment === undefined
+
+/** Returns `id`, with a number after it if one of `steps` has it already. */
+export function makeUniqueStepId(id: string, steps: readonly Pick<LessonStep, 'id'>[]): string {
+  const taken = new Set(steps.map((step) => step.id))
+  const stem = id.replace(/-\d+$/, '').slice(0, 55)
+  let unique = id
+  for (let number = 2; taken.has(unique); number++) unique = `${stem}-${number}`
+  return unique
+}
+
+/** Whether a lesson's address works in other browsers. That of a saved lesson that is too long for a link does not. */
+export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId

@@ -3,7 +3,7 @@
 
 import { tInContext } from '#core/i18n/translate.ts'
 import { splitTermList } from '../narration/terms.ts'
-import type { Lesson, LessonScene, LessonStepDetails } from './lesson.ts'
+import type { Lesson, LessonStep, StepDetails } from './lesson.ts'
 
 /** Returns the catalog context of the text of one step. That of the rest of the lesson is the lesson's ID. */
 export const getStepContext = (lessonId: string, stepId = ''): string => `${lessonId}/${stepId}`
@@ -21,21 +21,22 @@ export function translateLesson(lesson: Lesson): Lesson {
     ...(keywords && {
       keywords: [...new Set([...splitTermList(translate(keywords.join(', '))), ...keywords])],
     }),
-    scenes: lesson.scenes.map((scene) => translateScene(id, scene)),
+    steps: lesson.steps.map((step) => translateStep(id, step)),
   }
 }
 
 /** Returns a step's title and section in the active language. */
-export function translateStepDetails(lessonId: string, step: LessonStepDetails): LessonStepDetails {
+export function translateStepDetails(lessonId: string, step: StepDetails): StepDetails {
   const context = getStepContext(lessonId, step.id)
   return { ...step, title: tInContext(context, step.title), section: tInContext(context, step.section) }
 }
 
-function translateScene(lessonId: string, { scenario, steps }: LessonScene): LessonScene {
-  const stops = scenario.stops.map((step, i) => translateFields(getStepContext(lessonId, steps[i]?.id), step))
+function translateStep(lessonId: string, step: LessonStep): LessonStep {
+  const { text, question, notes } = step
   return {
-    scenario: { ...scenario, stops },
-    steps: steps.map((step) => translateStepDetails(lessonId, step)),
+    ...step,
+    ...translateStepDetails(lessonId, step),
+    ...translateFields(getStepContext(lessonId, step.id), { text, question, notes }),
   }
 }
 

@@ -1,7 +1,7 @@
 import { msg } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
-import type { LessonStepDetails } from '../lessons/lesson.ts'
+import type { StepDetails } from '../lessons/lesson.ts'
 
 /** The scenario library's chapter titles, in recommended order. Show them with `t`. */
 export const SCENARIO_LIBRARY_CHAPTERS = [
@@ -41,7 +41,7 @@ export interface ScenarioLibraryEntry {
   readonly violatesSafety: boolean
   readonly scenario: Scenario
   /** The IDs, titles and claims of the tour's steps, in step order. */
-  readonly steps: readonly LessonStepDetails[]
+  readonly steps: readonly StepDetails[]
 }
 
 /** Library scenarios that are meant to be compared, such as a problem and its fix. */

@@ -156,7 +156,7 @@ describe('variant groups', () => {
       if (first === undefined) throw new Error(`no ${group.baselineId}`)
       expect(first.variantGroup).toEqual(group)
       // Ignore the tour, which differs for every variant.
-      const baseline = { ...first.scenario, stops: scenario.stops }
+      const baseline = { ...first.scenario, steps: scenario.steps }
       expect({ ...scenario.settings, ...pick(baseline.settings, group.settings) }).toEqual(baseline.settings)
       expect({ ...scenario, name: baseline.name }).not.toEqual(baseline)
       expect({

@@ -1,5 +1,5 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 

@@ -24,7 +24,7 @@ const questionsOf = (kind: PracticeKind) =>
 /** Opens a question's lesson at its step, and checks that the logs are those of the question. */
 function open(question: PracticeQuestion) {
   const scenario = buildPracticeLesson(question).scenes[0]?.scenario ?? expect.unreachable()
-  const step = scenario.stops[0] ?? expect.unreachable()
+  const step = scenario.steps[0] ?? expect.unreachable()
   expect(validateScenario(scenario)).toMatchObject({ ok: true })
   const world = new World(scenario)
   advanceWorldTo(world, step.at, step.skip)

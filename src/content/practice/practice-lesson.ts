@@ -4,9 +4,9 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { moveStepToDecision } from '../decisions/decision-step.ts'
-import type { Lesson } from '../lessons/lesson.ts'
+import { BLANK_LESSON, BLANK_STEP, type Lesson } from '../lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
 
 /** Builds the lesson whose only step asks a generated question, so that it is played and explained like any other. */
@@ -21,37 +21,22 @@ export function buildPracticeLesson(question: PracticeQuestion): Lesson {
     ...ask(question),
   })
   const view = { at: step.at, skip: step.skip, selection: null }
-  const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, stops: [step] }
+  const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, steps: [] }
   const details = {
     id: kind,
-    title: '',
-    section: '',
     claims: decision === null ? { winners: solution } : {},
     rules: decision === null ? (['requestVote.upToDate'] as const) : findDecidingRules(decision),
-    teaches: [],
-    isPrediction: false,
   }
   return {
-    ...UNLISTED,
+    ...BLANK_LESSON,
     id: kind,
     title: PRACTICE_KIND_LABELS[kind],
-    scenes: [{ scenario, steps: [details] }],
+    steps: [{ ...BLANK_STEP, ...step, ...details, scene: scenario }],
   }
-}
-
-/** The fields that only a lesson in the course's list needs. */
-const UNLISTED = {
-  description: '',
-  chapter: null,
-  order: 0,
-  minutes: 1,
-  thumbnail: '',
-  misconception: '',
-  recap: [],
 }
 
 /** The wording does not depend on the situation, which would give the answer away. */
-function ask({ decision }: PracticeQuestion): Pick<TourStep, 'text' | 'question'> {
+function ask({ decision }: PracticeQuestion): Pick<Step, 'text' | 'question'> {
   if (decision === null)
     return {
       text: t(

@@ -89,7 +89,7 @@ test('every title and common question finds its lesson', () => {
 
 test('the text of a step leads to that step', () => {
   for (const lesson of COURSE_LESSONS) {
-    const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
+    const steps = lesson.scenes.flatMap(({ scenario }) => scenario.steps)
     const found = searchCourse(steps.at(-1)?.text ?? '').find((result) => result.lesson === lesson)
     expect(found?.step, lesson.id).toBe(steps.length)
   }

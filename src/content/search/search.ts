@@ -8,8 +8,8 @@ import { RAFT_FAQ } from '../lessons/faq.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../library/library.ts'
 import { GLOSSARY } from '../narration/glossary.ts'
+import { FIGURE_CITATION } from '../narration/markup.ts'
 import { createTermPattern, listSearchTerms, UNSPACED_CHARACTER } from '../narration/terms.ts'
-import { FIGURE_CITATION } from '../narration/tour-markup.ts'
 
 /** The place in a lesson that best matches a search. */
 export interface CourseSearchResult {
@@ -129,7 +129,7 @@ const toLibraryDocument = (entry: LibraryEntry): SearchDocument => ({
 })
 
 function listDocuments(lesson: Lesson): SearchDocument[] {
-  const { id, title, description, chapter, keywords = [], sources = [], recap = [], scenes } = lesson
+  const { id, title, description, chapter, keywords = [], sources = [], recap = [], steps } = lesson
   const names = [title, t(chapter ?? ''), ...keywords, ...sources.map(({ publisher }) => publisher)]
   return [
     { lesson, step: 1, text: description, heading: names.join(' ') },
@@ -139,14 +139,12 @@ function listDocuments(lesson: Lesson): SearchDocument[] {
       text,
       heading: text,
     })),
-    ...scenes
-      .flatMap(({ scenario, steps }) =>
-        scenario.stops.map(({ text }, i) => ({
-          text: stripMarkup(text),
-          heading: citeSections(steps[i]?.rules ?? []),
-        })),
-      )
-      .map((step, i) => ({ lesson, step: i + 1, ...step })),
+    ...steps.map(({ text, rules }, i) => ({
+      lesson,
+      step: i + 1,
+      text: stripMarkup(text),
+      heading: citeSections(rules),
+    })),
     ...recap.map((text) => ({ lesson, step: 1, text: stripMarkup(text), heading: '' })),
   ]
 }

@@ -1,8 +1,8 @@
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
 
-/** A step of a lesson. `step` is 1-based, and counted across all of its scenes. */
+/** A step of a lesson. `step` is 1-based. */
 export interface LessonStepAddress {
   readonly id: string
   readonly step: number
@@ -13,12 +13,12 @@ export interface LessonStepAddress {
  * has it in bold, as a definition does, or else the first that mentions it. Terms that no step mentions are left out.
  */
 export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<GlossaryEntry, LessonStepAddress> {
-  const steps = lessons.flatMap(({ id, scenes }) =>
-    scenes
-      .flatMap(({ scenario, steps }) =>
-        scenario.stops.map((step, i) => ({ text: joinStepText(step), teaches: steps[i]?.teaches ?? [] })),
-      )
-      .map((step, i) => ({ ...step, address: { id, step: i + 1 } })),
+  const steps = lessons.flatMap(({ id, steps }) =>
+    steps.map((step, i) => ({
+      text: joinStepText(step),
+      teaches: step.teaches,
+      address: { id, step: i + 1 },
+    })),
   )
   const candidates = [
     ...steps.map(({ address, teaches }) => ({ address, terms: teaches.flatMap(findWholeTerm) })),
@@ -32,7 +32,7 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
 }
 
 /** Some terms are defined only in the reply to a question. */
-function joinStepText({ text, question }: TourStep): string {
+function joinStepText({ text, question }: Step): string {
   const parts = question === null ? [] : question.kind === 'choice' ? question.options : [question]
   return [text, ...parts.map((part) => ('reply' in part ? part.reply : ''))].join('\n')
 }

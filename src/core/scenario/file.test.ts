@@ -17,7 +17,7 @@ describe('a scenario file', () => {
   it('lists only non-default settings, and one intervention per line', () => {
     const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'leader-crash')?.scenario as Scenario
     expect(
-      serializeScenario({ ...scenario, stops: [], settings: { ...BASIC_CLUSTER_SETTINGS, loss: 5 } }).split(
+      serializeScenario({ ...scenario, steps: [], settings: { ...BASIC_CLUSTER_SETTINGS, loss: 5 } }).split(
         '\n',
       ),
     ).toEqual([
@@ -68,7 +68,7 @@ describe('a scenario file', () => {
     const anything = fc.oneof(odd, fc.jsonValue())
     const { scenario = DEFAULT_SCENARIO } =
       SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8-overwritten') ?? {}
-    const given: unknown = JSON.parse(serializeScenario({ ...scenario, stops: [] }))
+    const given: unknown = JSON.parse(serializeScenario({ ...scenario, steps: [] }))
     fc.assert(
       fc.property(
         fc.constantFrom(...pathsIn(given)),

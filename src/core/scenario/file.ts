@@ -17,7 +17,7 @@ export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
  * omitted.
  */
 export function serializeScenario(scenario: Scenario): string {
-  const { engine, name, seed, servers, settings, initial, script, view, stops } = scenario
+  const { engine, name, seed, servers, settings, initial, script, view, steps } = scenario
   const lines = [
     `"whitewater": ${FILE_VERSION}`,
     field('engine', engine),
@@ -28,7 +28,7 @@ export function serializeScenario(scenario: Scenario): string {
     ...(initial === null ? [] : [list('initial', initial)]),
     list('script', script),
     field('view', view),
-    ...(stops.length === 0 ? [] : [list('stops', stops)]),
+    ...(steps.length === 0 ? [] : [list('steps', steps)]),
   ]
   return `{\n  ${lines.join(',\n  ')}\n}\n`
 }
@@ -54,7 +54,9 @@ export function scenarioFromJson(json: unknown): ScenarioValidationResult {
     return failure(
       t(/* id: fileLacksVersion */ 'This file is not a scenario: its first field should be "whitewater": 1.'),
     )
-  const { whitewater, ...fields } = json
+  // Earlier files call the steps "stops".
+  const { whitewater, stops, ...rest } = json
+  const fields: typeof json = { steps: stops, ...rest }
   if (whitewater > FILE_VERSION || isNewer(fields['engine']))
     return failure(
       t(
@@ -69,7 +71,7 @@ export function scenarioFromJson(json: unknown): ScenarioValidationResult {
 const isNewer = (engine: unknown): boolean => typeof engine === 'number' && engine > ENGINE_VERSION
 
 function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
-  const { settings = {}, view = {}, script = [], stops = [] } = fields
+  const { settings = {}, view = {}, script = [], steps = [] } = fields
   return {
     engine: ENGINE_VERSION,
     ...SCENARIO_FORMAT_DEFAULTS,
@@ -77,7 +79,7 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
     settings: isJsonObject(settings) ? { ...SCENARIO_FORMAT_DEFAULTS.settings, ...settings } : settings,
     view: isJsonObject(view) ? { ...SCENARIO_FORMAT_DEFAULTS.view, ...view } : view,
     script: Array.isArray(script) ? script.map(withSkip) : script,
-    stops: fillMissingSpeakerNotes(stops),
+    steps: fillMissingSpeakerNotes(steps),
   }
 }
 

@@ -1,7 +1,7 @@
 // What links, lectures and assignments need to know about a user's Markdown lesson, without loading its parser.
 
 /** The size limit of a lesson that a user wrote, in UTF-16 code units. */
-export const MAX_LESSON_FILE_LENGTH = 60_000
+export const MAX_LESSON_FILE_LENGTH = 200_000
 
 /** Removes a lesson's speaker notes, which links never contain. */
 export const removeSpeakerNotes = (text: string): string => text.replace(/^ {0,3}<!--.*?-->/gms, '')

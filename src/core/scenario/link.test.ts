@@ -173,7 +173,7 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
         .map((changed) => ({ ...BASIC_CLUSTER_SETTINGS, ...changed })),
       initial: fc.option(arbitraryDisks(servers)),
       script: arbitraryScript(servers),
-      stops: fc.array(arbitraryStep(servers), { maxLength: 5 }),
+      steps: fc.array(arbitraryStep(servers), { maxLength: 5 }),
       view: fc.record({
         at: times,
         skip: fc.option(fc.nat(100)),
@@ -391,7 +391,7 @@ describe('link length in characters', () => {
     '%s: at most 300 unless its script is long, and 800 with its tour',
     { tags: 'slow' },
     async (_, scenario) => {
-      const bare = await encodeScenarioLink({ ...scenario, stops: [] }, 0xdead_beef)
+      const bare = await encodeScenarioLink({ ...scenario, steps: [] }, 0xdead_beef)
       expect(bare.length).toBeLessThanOrEqual(Math.max(300, 100 + 10 * scenario.script.length))
       expect((await encodeScenarioLink(scenario, 0xdead_beef)).length).toBeLessThanOrEqual(800)
     },
@@ -437,7 +437,7 @@ describe('link length in characters', () => {
       const limit = BUGS[rule].number < 128 ? 6 : 8
       for (const entry of SCENARIO_LIBRARY) {
         // Drop the tour, because how well its text compresses depends on the preceding bytes.
-        const scenario = { ...entry.scenario, stops: [] }
+        const scenario = { ...entry.scenario, steps: [] }
         const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }
         const link = await encodeScenarioLink(broken, 1)
         expect(link.length - (await encodeScenarioLink(scenario, 1)).length).toBeLessThanOrEqual(limit)

@@ -52,13 +52,13 @@ import {
   MAJORITY_SUBJECTS,
   MAX_HIGHLIGHT_TARGETS,
   MAX_QUESTION_OPTIONS,
-  MAX_TOUR_STEP_NOTES_LENGTH,
-  MAX_TOUR_STEP_TEXT_LENGTH,
-  MAX_TOUR_STEPS,
-  TOUR_PANEL_IDS,
-  type TourQuestion,
-  type TourStep,
-} from './tour-step.ts'
+  MAX_SCENARIO_STEPS,
+  MAX_STEP_NOTES_LENGTH,
+  MAX_STEP_TEXT_LENGTH,
+  PICTURE_IDS,
+  type Question,
+  type Step,
+} from './step.ts'
 
 /**
  * The numeric tag that precedes each scenario field in a share URL. Fields with default values are omitted.
@@ -73,7 +73,7 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
   initial: 6,
   script: 7,
   view: 8,
-  stops: 10,
+  steps: 10,
 }
 const STATE_HASH_TAG = 9
 /** Precedes one number for each server in `initial`: twice its commitIndex, plus 1 for the leader. */
@@ -195,14 +195,14 @@ const withStatusAndName = (disk: object, status: number, name: string): object =
   ...(name !== '' && { name }),
 })
 
-const stepText = visibleTextCodec(MAX_TOUR_STEP_TEXT_LENGTH)
+const stepText = visibleTextCodec(MAX_STEP_TEXT_LENGTH)
 
 /**
  * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
  * URLs.
  */
 const notes: Codec<string> = {
-  ...visibleTextCodec(MAX_TOUR_STEP_NOTES_LENGTH),
+  ...visibleTextCodec(MAX_STEP_NOTES_LENGTH),
   write: () => {},
   read: () => '',
 }
@@ -225,7 +225,7 @@ const target = taggedUnionCodec<HighlightTarget>('target', {
 const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
 const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
-const question = taggedUnionCodec<TourQuestion>('question', {
+const question = taggedUnionCodec<Question>('question', {
   goal: [20, createGoalFieldCodecs(stepText)],
   choice: [
     1,
@@ -251,17 +251,17 @@ const question = taggedUnionCodec<TourQuestion>('question', {
   do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }],
 })
 
-const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
-  objectCodec<TourStep>({
+const stepsCodec: Codec<readonly Step[]> = arrayCodec(
+  objectCodec<Step>({
     at: timestampCodec,
     skip: nullableIntegerCodec(nonNegativeIntegerCodec),
     text: stepText,
     targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
-    shows: arrayCodec(enumCodec(TOUR_PANEL_IDS), TOUR_PANEL_IDS.length),
+    shows: arrayCodec(enumCodec(PICTURE_IDS), PICTURE_IDS.length),
     question: nullableCodec(question),
     notes,
   }),
-  MAX_TOUR_STEPS,
+  MAX_SCENARIO_STEPS,
 )
 
 const MAX_TERM = 1_000_000
@@ -390,5 +390,5 @@ export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
   },
   script,
   view,
-  stops: tourStepsCodec,
+  steps: stepsCodec,
 }

@@ -7,7 +7,7 @@ import {
   type SimulationConfig,
 } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/model/settings.ts'
-import type { TourStep } from './tour-step.ts'
+import type { Step } from './step.ts'
 
 /**
  * The version of the simulator's behavior. Increment it when a change alters the history of existing
@@ -58,13 +58,13 @@ export interface ScenarioViewState {
   readonly selection: SelectedServerOrMessage | null
 }
 
-/** The document that users save and share: everything that determines a run, plus its initial view and tour. */
+/** The document that users save and share: everything that determines a run, plus its initial view. */
 export interface Scenario extends SimulationConfig {
   readonly engine: number
   readonly name: string
   readonly view: ScenarioViewState
-  /** The steps of the guided tour, in presentation order. */
-  readonly stops: readonly TourStep[]
+  /** The steps with which Whitewater explains the run, as in a counterexample. Users write lessons instead. */
+  readonly steps: readonly Step[]
 }
 
 /**
@@ -78,7 +78,7 @@ export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   initial: null,
   script: [],
   view: { at: 0 as Micros, skip: null, selection: null },
-  stops: [],
+  steps: [],
 }
 
 /** Returns the total number of servers in a scenario, including those that its script adds. */
@@ -102,7 +102,7 @@ export const DEFAULT_SCENARIO: Scenario = {
   initial: null,
   script: [],
   view: { at: millis(0), skip: null, selection: null },
-  stops: [],
+  steps: [],
 }
 
 /**

@@ -66,14 +66,14 @@ interface Inconsistency {
 }
 
 function locateInconsistency(scenario: Scenario): Inconsistency | null {
-  const { servers, initial, script, view, stops } = scenario
+  const { servers, initial, script, view, steps } = scenario
   const problem = (initial && checkInitialState(initial, servers)) ?? checkScript(script, servers)
   if (problem !== null) return problem
   const count = countScenarioServers(scenario)
   const selected = checkServersExist(SCENARIO_FIELD_CODECS.view.referencedServers(view), count)
   if (selected !== null) return { path: ['view'], location: 'view.selection', sentence: selected }
-  const highlighted = checkServersExist(SCENARIO_FIELD_CODECS.stops.referencedServers(stops), count)
-  return highlighted === null ? null : { path: ['stops'], location: 'stops', sentence: highlighted }
+  const highlighted = checkServersExist(SCENARIO_FIELD_CODECS.steps.referencedServers(steps), count)
+  return highlighted === null ? null : { path: ['steps'], location: 'steps', sentence: highlighted }
 }
 
 function checkInitialState(initial: readonly InitialServerState[], servers: number): Inconsistency | null {

@@ -130,7 +130,7 @@ export function openWhatIfScriptComparison(
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
   const past = scenario.script.slice(0, frame.scriptDone)
-  const future = { ...scenario, script: [...past, ...script], stops: [] }
+  const future = { ...scenario, script: [...past, ...script], steps: [] }
   startComparison({ scenario: future, title, until })
 }
 

@@ -33,7 +33,7 @@ export async function decodeBuildLink(encoded: string): Promise<BuildLink | stri
   if (!isStage || !isSource || typeof scenario !== 'string')
     return t('This link is damaged. Check that it was copied correctly.')
   const decoded = await decodeScenarioLink(scenario)
-  return decoded.ok ? { stage, scenario: { ...decoded.scenario, stops: [] }, source } : decoded.sentence
+  return decoded.ok ? { stage, scenario: { ...decoded.scenario, steps: [] }, source } : decoded.sentence
 }
 
 function parseObject(payload: Uint8Array): Record<string, unknown> {

@@ -20,8 +20,8 @@ export function ExplainViolationButton({ event }: { event: number }) {
   const run = useRun()
   const [isUnavailable, setUnavailable] = useState(false)
   const showExplanation = async () => {
-    const module = await import('#services/tour/violation-tour.ts').catch(notifyChunkLoadError)
-    if (module) setUnavailable(!(await module.startViolationTour(run, event)))
+    const module = await import('#services/lesson-player/explain-violation.ts').catch(notifyChunkLoadError)
+    if (module) setUnavailable(!(await module.explainViolation(run, event)))
   }
   return (
     <Button small disabled={isUnavailable} onClick={() => void showExplanation()}>

@@ -24,7 +24,7 @@ async function crash(index: number, message: string): Promise<void> {
 }
 
 /** Returns the text of the opened counterexample's first step. */
-const firstStepText = () => run.state.getState().scenario.stops[0]?.text
+const firstStepText = () => run.state.getState().scenario.steps[0]?.text
 
 let workers: FakeSearcher[]
 const worker = (workerIndex: number) => workers[workerIndex] as FakeSearcher
@@ -48,7 +48,7 @@ const found: CounterexampleScenario = {
       skip: 1,
       selection: { kind: 'server', server: serverId(2) },
     },
-    stops: [
+    steps: [
       {
         at: micros(400_000),
         skip: 1,
@@ -181,7 +181,7 @@ describe('counterexample search', () => {
     expect(uiStore.getState().dialog).toBeNull()
     expect(scenario).toEqual({
       ...found.scenario,
-      stops: [expect.objectContaining({ at: 0, skip: 0 }), ...found.scenario.stops],
+      steps: [expect.objectContaining({ at: 0, skip: 0 }), ...found.scenario.steps],
       view: { ...found.scenario.view, at: 0, skip: 0, selection: null },
     })
     expect([selection, playing]).toEqual([null, false])

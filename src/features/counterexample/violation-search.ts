@@ -310,12 +310,12 @@ function openCounterexample(
     found === null || input === null
       ? ''
       : formatIntroduction(tried, found, input, describeDifferences(input, scenario))
-  const stops = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.stops]
+  const steps = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.steps]
   closeDialog()
   pausePlayback(run)
   return openScenario(
     run,
-    { ...scenario, stops, view: { ...scenario.view, ...start, selection: null } },
+    { ...scenario, steps, view: { ...scenario.view, ...start, selection: null } },
     link,
   )
 }

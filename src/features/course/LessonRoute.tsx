@@ -1,16 +1,12 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
+import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
-import {
-  findLesson,
-  isEncodedLesson,
-  lessonToTourPart,
-  loadLesson,
-  resolveLessonStep,
-} from '#services/lessons/lesson-parts.ts'
+import { loadLesson, resolveLessonStep, withCourseNumber } from '#services/lessons/load-lesson.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
@@ -20,30 +16,32 @@ import {
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
   type RouteOfKind,
+  TEACH_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
 import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
-import { TourPage } from '#ui/tour/TourPage.tsx'
-import { ChallengeTour } from './ChallengeTour.tsx'
+import { LessonPage } from '#ui/lesson/LessonPage.tsx'
+import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
+import { ChallengeRoute } from './ChallengeRoute.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 
 /** Plays the route's lesson from its step, or shows a not-found page. */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
-  const linked = useEncodedLesson(route.id)
+  const written = useWrittenLesson(route.id)
   const challenge = COURSE_CHALLENGES.find(({ id }) => id === route.id)
-  if (challenge !== undefined) return <ChallengeTour key={route.id} challenge={challenge} />
-  const lesson = isEncodedLesson(route.id) ? linked : (findLesson(route.id) ?? UNKNOWN_LESSON_MESSAGE)
+  if (challenge !== undefined) return <ChallengeRoute key={route.id} challenge={challenge} />
+  const lesson = findLesson(route.id) ?? written
   if (lesson === undefined) return <div className="lesson" aria-busy="true" />
   if (typeof lesson === 'string') return <LessonNotFound reason={lesson} />
   const { stepNumber, notice } = resolveLessonStep(lesson, route)
-  return <LessonTour key={lesson.id} lesson={lesson} step={stepNumber} notice={notice} />
+  return <ScoredLesson key={lesson.id} lesson={lesson} step={stepNumber} notice={notice} />
 }
 
-/** Returns the lesson that a user wrote into a link, or why it cannot be opened. Undefined until it is decoded. */
-function useEncodedLesson(id: string): Lesson | string | undefined {
+/** Returns the saved or encoded lesson with this ID, or why it cannot be opened. Undefined until it is loaded. */
+function useWrittenLesson(id: string): Lesson | string | undefined {
   const [found, setFound] = useState<Lesson | string>()
   useEffect(() => {
-    if (isEncodedLesson(id)) loadLesson(id).then(setFound, () => setFound(CHUNK_LOAD_ERROR_MESSAGE))
+    if (findLesson(id) === undefined) loadLesson(id).then(setFound, () => setFound(CHUNK_LOAD_ERROR_MESSAGE))
   }, [id])
   return found
 }
@@ -53,14 +51,15 @@ const EXERCISES_ACTION = {
   onSelect: () => navigate(EXERCISES_URL_FRAGMENT),
 }
 
-function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
-  const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
+function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
+  const numbered = useMemo(() => withCourseNumber(lesson), [lesson])
+  const isInCourse = COURSE_LESSONS.includes(lesson)
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)
   const isDone = hasReachedEnd && gradeLesson(lesson, answers).questions.every(({ isAnswered }) => isAnswered)
   useEffect(() => {
-    if (isDone && !isEncodedLesson(lesson.id)) markCourseItemDone(lesson.id)
-  }, [isDone, lesson])
+    if (isDone && isInCourse) markCourseItemDone(lesson.id)
+  }, [isDone, isInCourse, lesson])
   const onStepChange = useCallback(
     (step: number, isLast: boolean) => {
       replaceUrlFragment(lessonUrlFragment(lesson.id, step))
@@ -72,8 +71,8 @@ function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; no
   const series = COURSE_LESSONS.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
   const next = series[series.indexOf(lesson) + 1]
   return (
-    <TourPage
-      parts={parts}
+    <LessonPage
+      lesson={numbered}
       initialStep={step}
       notice={notice}
       onStepChange={onStepChange}
@@ -83,15 +82,9 @@ function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; no
         clearLessonAnswers(lesson.id)
         setAnswers({})
       }}
-      home={
-        lesson.savedId !== undefined
-          ? { label: t('Back to your lesson'), fragment: lessonEditorUrlFragment(lesson.savedId) }
-          : isOutage
-            ? { label: t('All outages'), fragment: OUTAGES_URL_FRAGMENT }
-            : { label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }
-      }
+      home={getHomeLink(lesson)}
       endAction={
-        isEncodedLesson(lesson.id)
+        !isInCourse
           ? null
           : next === undefined
             ? EXERCISES_ACTION
@@ -104,9 +97,14 @@ function LessonTour({ lesson, step, notice }: { lesson: Lesson; step: number; no
   )
 }
 
-const UNKNOWN_LESSON_MESSAGE = t(
-  'The link may be incomplete or out of date. You can find every lesson on the course page.',
-)
+function getHomeLink(lesson: Lesson): HomeLink {
+  if (lesson.savedId !== undefined)
+    return { label: t('Back to your lesson'), fragment: lessonEditorUrlFragment(lesson.savedId) }
+  if (READY_LECTURES.includes(lesson)) return { label: t('All lectures'), fragment: TEACH_URL_FRAGMENT }
+  return lesson.chapter === 'Outages'
+    ? { label: t('All outages'), fragment: OUTAGES_URL_FRAGMENT }
+    : { label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }
+}
 
 const LessonNotFound = ({ reason }: { reason: string }) => (
   <NotFoundPage

@@ -1,12 +1,11 @@
 import { Hasher } from '#core/base/hash.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
-import { isEncodedLesson } from '#services/lessons/lesson-parts.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 /** The ID of a lesson from a link is thousands of characters long. */
 const storageKey = (lessonId: string) =>
-  `whitewater.answers.${isEncodedLesson(lessonId) ? new Hasher().string(lessonId).value() : lessonId}`
+  `whitewater.answers.${lessonId.includes('.') ? new Hasher().string(lessonId).value() : lessonId}`
 
 /** Returns the answers that the user has submitted in a lesson. Damaged ones are left out. */
 export function loadLessonAnswers(lessonId: string): LessonAnswers {

@@ -12,9 +12,9 @@ import { setDebuggerTab } from '#ui/debugger/debugger-state.ts'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useShowsTourStep, useTour } from '#ui/hooks/use-tour.ts'
-import { TourNavigation } from '#ui/tour/TourNavigation.tsx'
-import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
+import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { StepContent } from '#ui/lesson/StepContent.tsx'
+import { StepNavigation } from '#ui/lesson/StepNavigation.tsx'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
@@ -31,7 +31,7 @@ interface Props {
  * playback controls.
  */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
-  const hasTour = useTour((tour) => tour.entries.length > 0)
+  const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   const run = useRun()
   const hasDebugger = useDebuggerTab() !== null
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
@@ -64,7 +64,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         <ToastRegion />
         {options.hasControls && (
           <footer className="embed-footer">
-            {hasTour ? <TourNavigation endAction={null} /> : <PlaybackButtons />}
+            {hasSteps ? <StepNavigation endAction={null} /> : <PlaybackButtons />}
             <DebuggerButton />
             <a
               className="button quiet icon"
@@ -84,7 +84,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
 }
 
 function EmbedCaption(): ReactNode {
-  const showsStep = useShowsTourStep()
+  const showsStep = useShowsStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
     <section
@@ -92,7 +92,7 @@ function EmbedCaption(): ReactNode {
       aria-label={tInContext('heading', 'Now')}
       aria-live={showsStep ? 'polite' : 'off'}
     >
-      {showsStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
+      {showsStep ? <StepContent /> : !isLoading && <DebuggerCaption />}
     </section>
   )
 }

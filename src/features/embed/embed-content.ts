@@ -1,21 +1,23 @@
+import { listScenes } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
+import type { LessonPosition } from '#services/lesson-player/lesson-state.ts'
 import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { describeMissingComparison } from '#services/sharing/link-notices.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
-import type { TourPartWithScenarios } from '#services/tour/tour.ts'
 import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
 import type { EmbedOptions } from './options.ts'
 
 /** The scenario, lesson or comparison shown in an embed iframe. */
 export interface EmbedContent {
   readonly scenario: Scenario
-  /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
-  readonly lesson: { readonly parts: readonly TourPartWithScenarios[]; readonly stepIndex: number } | null
+  /** The lesson and its initial step, or `null` for a plain scenario. */
+  readonly lesson: LessonPosition | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
   /** The link's title, note, speed and lead-in. */
@@ -40,11 +42,9 @@ export async function loadEmbedContent(
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind !== 'scenario') {
-    const { parts, stepNumber, notice } = content
-    const scenario = parts[0]?.scenes[0]
-    return scenario === undefined
-      ? NO_SCENARIO
-      : { scenario, lesson: { parts, stepIndex: stepNumber - 1 }, comparison: null, linkOptions: {}, notice }
+    const { lesson, stepNumber, notice } = content
+    const scenario = listScenes(lesson)[0] ?? DEFAULT_SCENARIO
+    return { scenario, lesson: { lesson, index: stepNumber - 1 }, comparison: null, linkOptions: {}, notice }
   }
   const { scenario, link, options, notice } = content
   const other = link.comparison && (await loadLinkedScenario(link.comparison))

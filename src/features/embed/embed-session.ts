@@ -4,13 +4,13 @@ import { t } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { type FrameSourcePort, startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { startLesson } from '#services/lesson-player/lesson-state.ts'
 import {
   adoptLinkSpeed,
   getLinkIntroduction,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from '#services/sharing/link-introduction.ts'
-import { startTour } from '#services/tour/tour.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { setToast, showToast } from '#services/ui-state/ui-store.ts'
 import { type EmbedContent, loadEmbedContent } from './embed-content.ts'
@@ -133,7 +133,7 @@ function startPausedRun(
   adoptLinkSpeed(run, linkOptions)
   showLinkIntroduction(run, introduction)
   if (leadIn !== null) playUpToSharedMoment(run, leadIn.to, { startsPaused: true })
-  if (lesson !== null) void startTour(run, lesson.parts, lesson.stepIndex)
+  if (lesson !== null) void startLesson(run, lesson.lesson, lesson.index)
   return run
 }
 

@@ -9,7 +9,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
-import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { OPAQUE_ORIGIN } from './options.ts'
 
 /** A command from the embedding page, such as `{ whitewater: 'play' }`. */
@@ -55,13 +55,14 @@ const MAX_POSTED_EVENTS = 200
  * function.
  */
 export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
-  const tour = getTourStore(run)
+  const state = getLessonStore(run)
   let isReady = false
   let lastStep = -1
   const postStep = () => {
-    const tourState = tour.getState()
-    const step = isAtTourStep(run, tourState) ? tourState.index : -1
-    if (step !== lastStep && step >= 0) post('stop', { number: step + 1, of: tourState.entries.length })
+    const lessonState = state.getState()
+    const step = isAtStep(run, lessonState) ? lessonState.index : -1
+    if (step !== lastStep && step >= 0)
+      post('stop', { number: step + 1, of: lessonState.lesson.steps.length })
     lastStep = step
   }
   const onStateChange = (
@@ -70,13 +71,13 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
   ) => {
     if (frame === null) return
     if (!isReady)
-      post('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
+      post('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.steps.length })
     if (isReady && frame !== before.frame) postEvents(run, frame, before.frame, post)
     isReady = true
     if (playing !== before.playing) post(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
     postStep()
   }
-  const cleanups = [run.state.subscribe(onStateChange), tour.subscribe(postStep)]
+  const cleanups = [run.state.subscribe(onStateChange), state.subscribe(postStep)]
   onStateChange(run.state.getState(), { frame: null, playing: run.state.getState().playing })
   return () => {
     for (const cleanup of cleanups) cleanup()

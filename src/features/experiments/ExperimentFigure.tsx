@@ -12,7 +12,7 @@ import { toPlotData } from './results/statistics.ts'
 import { runExperiment } from './runner/run-experiment.ts'
 import type { ExperimentResults } from './state/store.ts'
 import './experiments.css'
-import './experiment-lecture.css'
+import './experiment-step.css'
 
 const WIDTH_PX = 650
 const HEIGHT_PX = 300

@@ -10,7 +10,7 @@ import { ResultsView } from './results/ResultsView.tsx'
 import { useExperimentFromSource } from './state/persistence.ts'
 import { useExperimentState } from './state/store.ts'
 import './experiments.css'
-import './experiment-lecture.css'
+import './experiment-step.css'
 
 /** An experiment as one step of a lecture. The presenter can move the sliders, which does not change the lecture. */
 export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimentView']) {

@@ -25,12 +25,12 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
-import { useOpenInSimulator } from '#ui/tour/use-open-in-simulator.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ExperimentControls } from './ExperimentControls.tsx'
 import { ExperimentList } from './ExperimentList.tsx'
-import { addExperimentToLecture, LectureMenuItems } from './LectureMenuItems.tsx'
+import { addExperimentToLesson, LessonMenuItems } from './LessonMenuItems.tsx'
 import { exportExperiment } from './results/export.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { encodeExperimentSource, useRoutedExperiment } from './state/persistence.ts'
@@ -41,7 +41,7 @@ const EXPORT_FORMATS = ['svg', 'png', 'csv', 'file'] as const
 
 const BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'experiment.share', run: () => void copyExperimentLink() },
-  { id: 'experiment.lecture', run: () => void addExperimentToLecture(null) },
+  { id: 'experiment.lesson', run: () => void addExperimentToLesson(null) },
   ...EXPORT_FORMATS.map((format) => ({
     id: `experiment.${format}` as const,
     run: () => void exportExperiment(format),
@@ -122,7 +122,7 @@ function ExperimentsHeader() {
         {EXPORT_FORMATS.map((format) => (
           <CommandMenuItem key={format} command={`experiment.${format}`} />
         ))}
-        <LectureMenuItems />
+        <LessonMenuItems />
       </DropdownMenu>
       <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
         <Presentation className="narrow-only" aria-hidden="true" />{' '}

@@ -6,8 +6,8 @@ import { validateScenario } from '#core/scenario/validate.ts'
 import { BUILT_IN_EXPERIMENTS, DEFAULT_EXPERIMENT, figure16Variation } from './model/built-in.ts'
 import { resolveExperiment } from './model/definition.ts'
 import { measureSeries } from './model/experiment.ts'
+import { explainRun } from './model/explain-run.ts'
 import { METRICS, type MetricId } from './model/metrics.ts'
-import { buildRunTour } from './model/run-tour.ts'
 import { layOutPlot } from './plot/plot-layout.ts'
 import { formatResultsAsCsv, formatStatistic, toPlotData } from './results/statistics.ts'
 import { findParameter, listSeriesNames } from './state/parameters.ts'
@@ -39,7 +39,7 @@ test('every library scenario can be measured, and its runs open as valid scenari
     })
     for (const series of experiment.series)
       for (const [run, measurement] of measureSeries(experiment, series).entries())
-        expect(validateScenario(buildRunTour(experiment, series, run, measurement)), id).toMatchObject({
+        expect(validateScenario(explainRun(experiment, series, run, measurement)), id).toMatchObject({
           ok: true,
         })
   }

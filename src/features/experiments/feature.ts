@@ -10,7 +10,7 @@ export const experimentsFeatureModule: FeatureModule = {
     { id: 'experiment.png', label: t('Export the plot as PNG') },
     { id: 'experiment.csv', label: t('Export every run as CSV') },
     { id: 'experiment.file', label: t('Save the experiment to a file') },
-    { id: 'experiment.lecture', label: t('Add the experiment to a new lecture'), keywords: [t('teach')] },
+    { id: 'experiment.lesson', label: t('Add the experiment to a new lesson'), keywords: [t('teach')] },
   ],
   slots: {
     experimentView: lazy(() =>

@@ -54,7 +54,7 @@ export function getDefaultVideoRange(
 ): VideoRange {
   const timeAfter = (videoMs: number) =>
     schedule.pointAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).now
-  const steps = scenario.stops.map(({ at }) => at)
+  const steps = scenario.steps.map(({ at }) => at)
   const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...steps.filter((at) => at < now))
   if (from < timeAfter(-DEFAULT_VIDEO_MS / 8)) return { from, to: now, autoRate }
   const to = Math.min(timeAfter(DEFAULT_VIDEO_MS), ...steps.filter((at) => at > now))

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
+import { getCurrentStep, getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { CloseUp } from '#ui/close-up/CloseUp.tsx'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
@@ -15,7 +16,7 @@ interface Props {
 
 /** A static, printable figure of a run's current frame: the step's close-up, or the stage and perhaps the logs. */
 export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
-  const [step] = frozenRun.state.getState().scenario.stops
+  const step = getCurrentStep(getLessonStore(frozenRun).getState())
   const closeUp = step && findCloseUp(step)
   if (closeUp !== undefined)
     return (

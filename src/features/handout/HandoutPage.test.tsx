@@ -15,7 +15,7 @@ vi.mock('./HandoutSheets.tsx', () => ({
   HandoutSheets: () => <article>{formatNodeName(serverId(1))}</article>,
 }))
 vi.mock('./handout-content.ts', () => ({
-  loadTourForHandout: async () => ({ parts: [{ scenes: [scenario] }] }),
+  loadLessonForHandout: async () => ({ parts: [{ scenes: [scenario] }] }),
   captureHandoutSteps: async () => [{ frozenRun: new Run(scenario, { isRecorded: true }) }],
 }))
 

@@ -1,7 +1,8 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { listScenes } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
@@ -11,19 +12,17 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { type Handout, HandoutSheets } from './HandoutSheets.tsx'
-import { captureHandoutSteps, type HandoutStep, loadTourForHandout } from './handout-content.ts'
+import { captureHandoutSteps, loadLessonForHandout } from './handout-content.ts'
 import './handout.css'
 
-type LoadedHandout = Handout & { readonly notice?: string }
-
-/** Shows a printable handout for the lesson, lecture or scenario at a URL fragment. */
+/** Shows a printable handout for the lesson or scenario at a URL fragment. */
 export function HandoutPage({ fragment }: { fragment: string }) {
   const handout = useHandout(fragment)
   const isReady = handout !== null && typeof handout !== 'string'
   useNotice((isReady && handout.notice) || '')
   const [settled, setSettled] = useState<readonly number[]>([])
   const canPrint =
-    isReady && handout.parts.every((part, i) => part.experiment === undefined || settled.includes(i))
+    isReady && handout.steps.every(({ step }, i) => step.experiment === undefined || settled.includes(i))
   return (
     <div className="handout">
       <SiteHeader
@@ -41,8 +40,8 @@ export function HandoutPage({ fragment }: { fragment: string }) {
       />
       <main aria-busy={handout === null}>
         {isReady ? (
-          <WithServerNames scenario={pickScenarioForNames(handout)}>
-            <HandoutSheets {...handout} onFigureSettled={(part) => setSettled((parts) => [...parts, part])} />
+          <WithServerNames scenario={listScenes(handout.lesson)[0] ?? DEFAULT_SCENARIO}>
+            <HandoutSheets {...handout} onFigureSettled={(index) => setSettled((all) => [...all, index])} />
           </WithServerNames>
         ) : (
           <p className="handout-loading">
@@ -54,17 +53,13 @@ export function HandoutPage({ fragment }: { fragment: string }) {
   )
 }
 
-/** A page has one set of server names, so a handout of several parts uses the default ones. */
-const pickScenarioForNames = ({ parts: [first, ...others] }: Handout): Scenario =>
-  (others.length === 0 && first?.steps[0]?.frozenRun.state.getState().scenario) || DEFAULT_SCENARIO
-
 /**
  * Builds the printable handout for a URL fragment. Returns `null` while loading and an error message on
  * failure.
  */
-function useHandout(fragment: string): LoadedHandout | string | null {
+function useHandout(fragment: string): Handout | string | null {
   const mainRun = useRun()
-  const [handout, setHandout] = useState<LoadedHandout | string | null>(null)
+  const [handout, setHandout] = useState<Handout | string | null>(null)
   useEffect(() => {
     let isCanceled = false
     void buildHandout(fragment, mainRun)
@@ -79,14 +74,8 @@ function useHandout(fragment: string): LoadedHandout | string | null {
   return handout
 }
 
-async function buildHandout(fragment: string, mainRun: Run): Promise<LoadedHandout | string> {
-  const source = await loadTourForHandout(fragment, mainRun)
+async function buildHandout(fragment: string, mainRun: Run): Promise<Handout | string> {
+  const source = await loadLessonForHandout(fragment, mainRun)
   if (typeof source === 'string') return source
-  const parts: Handout['parts'][number][] = []
-  for (const { scenes, ...part } of source.parts) {
-    const steps: HandoutStep[] = []
-    for (const scene of scenes) steps.push(...(await captureHandoutSteps(scene, part.lesson)))
-    parts.push({ ...part, steps })
-  }
-  return { ...source, parts }
+  return { ...source, steps: await captureHandoutSteps(source.lesson) }
 }

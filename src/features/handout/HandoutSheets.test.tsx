@@ -16,7 +16,7 @@ test('a scenario without narration prints two figures and its description once',
     whatIfRun: null,
   }
   const { description = '', scenario } = findLibraryEntry('split-vote') ?? {}
-  const steps = scenario?.stops.map((step) => ({ ...captured, step })) ?? []
+  const steps = scenario?.steps.map((step) => ({ ...captured, step })) ?? []
   render(<HandoutSheets parts={[{ title: '', steps }]} fragment="#/" onFigureSettled={vi.fn()} />)
   expect(screen.getAllByRole('figure')).toHaveLength(2)
   expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([

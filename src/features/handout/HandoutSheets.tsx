@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react'
 import { Suspense } from 'react'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
@@ -7,54 +8,51 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { translateStepText } from '#core/scenario/stored-text.ts'
-import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Question } from '#core/scenario/step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { buildOutline } from '#services/lesson-player/outline.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
-import { createQrCode, isScannableWhenProjected } from '#services/sharing/qr.ts'
+import { createQrCode } from '#services/sharing/qr.ts'
 import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
-import type { TourPart } from '#services/tour/tour.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
-import { formatSolution } from '#ui/tour/goal/goal-actions.ts'
-import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
-import { TourSources } from '#ui/tour/TourSources.tsx'
+import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
+import { LessonSources } from '#ui/lesson/LessonSources.tsx'
+import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import { HandoutFigure } from './HandoutFigure.tsx'
-import type { HandoutStep } from './handout-content.ts'
+import type { HandoutSource, HandoutStep } from './handout-content.ts'
 
-/** The content of a printable handout, with one part per lesson, scenario or experiment. */
-export interface Handout {
-  /** The title and description of a lecture. Other handouts have one part, and take its title. */
-  readonly lecture?: { readonly title: string; readonly about: string }
-  readonly parts: readonly (Pick<TourPart, 'title' | 'sources' | 'experiment'> & {
-    readonly steps: readonly HandoutStep[]
-  })[]
-  /** URL fragment of the lesson, lecture or scenario that the handout was made from. */
-  readonly fragment: string
+/** The content of a printable handout. */
+export interface Handout extends HandoutSource {
+  readonly steps: readonly HandoutStep[]
 }
 
 interface Props extends Handout {
-  /** Called with the index of a part once its experiment has been run and drawn. */
-  readonly onFigureSettled: (part: number) => void
+  /** Called with the index of a step once its experiment has been run and drawn. */
+  readonly onFigureSettled: (index: number) => void
 }
 
 /**
  * Renders a handout. The step after a question usually answers it, so the questions come first, on their own
  * pages. All steps follow, and then the solutions.
  */
-export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Props) {
-  const numbered = numberSteps(parts)
-  const questionSteps = numbered.flatMap(({ items }) => items.filter(({ captured }) => hasQuestion(captured)))
+export function HandoutSheets({ lesson, steps, fragment, onFigureSettled }: Props) {
+  const numbered = steps.map((captured, i) => ({ number: i + 1, captured }))
+  const questionSteps = numbered.filter(({ captured }) => hasQuestion(captured))
+  const sections = buildOutline(lesson).map(({ title, firstStep, steps: { length } }) => ({
+    title,
+    items: numbered.slice(firstStep - 1, firstStep - 1 + length),
+  }))
   return (
     // Always printed in the light theme.
     <article className="handout-paper" data-theme="light">
       <header>
         <div>
-          <h2>{lecture?.title ?? parts[0]?.title}</h2>
-          {lecture?.about && <p>{lecture.about}</p>}
+          <h2>{lesson.title}</h2>
+          {lesson.description !== '' && <p>{lesson.description}</p>}
         </div>
-        <HandoutQrCode to={fragment} />
+        {fragment !== null && <HandoutQrCode to={fragment} />}
       </header>
       {questionSteps.length > 0 && (
         <section className="handout-worksheet">
@@ -73,13 +71,13 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
           </ol>
         </section>
       )}
-      {numbered.map(({ title, sources, experiment, items }, i) => (
+      {sections.map(({ title, items }, i) => (
         <section key={i} className="handout-steps">
-          <h2>{lecture === undefined ? t('Step by step') : title}</h2>
-          <TourSources sources={sources} />
+          <h2>{sections.length === 1 ? t('Step by step') : title}</h2>
+          <LessonSources sources={items[0]?.captured.step.origin?.sources ?? lesson.sources} />
           <ol>
             {items.map(({ number, captured }, k) =>
-              experiment === undefined ? (
+              captured.step.experiment === undefined ? (
                 <PrintedStep
                   key={number}
                   number={number}
@@ -88,12 +86,12 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
                 />
               ) : (
                 <li key={number} value={number}>
-                  <p className="handout-text">{translateStepText(captured.step.text)}</p>
+                  <p className="handout-text">{captured.step.text}</p>
                   <Suspense>
                     <FeatureSlot
                       name="experimentFigure"
-                      source={experiment}
-                      onSettled={() => onFigureSettled(i)}
+                      source={captured.step.experiment}
+                      onSettled={() => onFigureSettled(number - 1)}
                     />
                   </Suspense>
                 </li>
@@ -121,15 +119,6 @@ export function HandoutSheets({ lecture, parts, fragment, onFigureSettled }: Pro
 const hasQuestion = ({ step: { question } }: HandoutStep): boolean =>
   question !== null && question.kind !== 'do'
 
-/** Numbers the steps consecutively across all parts. */
-function numberSteps(parts: Handout['parts']) {
-  let last = 0
-  return parts.map(({ steps, ...part }) => ({
-    ...part,
-    items: steps.map((captured) => ({ number: ++last, captured })),
-  }))
-}
-
 interface PrintedStepProps extends HandoutStep {
   readonly number: number
   /** Whether to print the step's question with room for an answer. */
@@ -145,24 +134,29 @@ function PrintedStep({
   step,
   lesson,
   frozenRun,
-  hasLogs,
   asksQuestion,
   startsPage,
   previousText,
 }: PrintedStepProps) {
   const { question } = step
-  const text = previousText?.startsWith(step.text) ? '' : translateStepText(step.text)
-  const servers = frozenRun.state.getState().frame?.servers ?? []
+  const text = previousText?.startsWith(step.text) ? '' : step.text
+  const servers = frozenRun?.state.getState().frame?.servers ?? []
+  const printedQuestion = question !== null && (asksQuestion || question.kind === 'do') && (
+    <PrintedQuestion question={question} lesson={lesson} servers={servers} />
+  )
   return (
     <li value={number} className={startsPage ? 'handout-new-page' : undefined}>
+      {frozenRun === null && <h3>{step.title}</h3>}
       <p className="handout-text">
-        <TourMarkupText text={text} />
+        <MarkupText text={text} />
       </p>
-      <HandoutFigure frozenRun={frozenRun} hasLogs={hasLogs}>
-        {question !== null && (asksQuestion || question.kind === 'do') && (
-          <PrintedQuestion question={question} lesson={lesson} servers={servers} />
-        )}
-      </HandoutFigure>
+      {frozenRun === null ? (
+        printedQuestion
+      ) : (
+        <HandoutFigure frozenRun={frozenRun} hasLogs={step.shows.includes('logs')}>
+          {printedQuestion}
+        </HandoutFigure>
+      )}
     </li>
   )
 }
@@ -170,9 +164,9 @@ function PrintedStep({
 /** A QR code that opens the handout's content in the app. Omitted for `file:` URLs and overly long links. */
 function HandoutQrCode({ to }: { to: string }) {
   const code = location.protocol === 'file:' ? null : createQrCode(buildQrCodeUrl(to))
-  if (code === null || !isScannableWhenProjected(code)) return null
+  if (code === null) return null
   return (
-    <p className="handout-qr-code">
+    <p className="handout-qr-code" style={{ '--modules': code.width } as CSSProperties}>
       {t('See it run')}
       <svg
         viewBox={`0 0 ${code.width} ${code.width}`}
@@ -188,7 +182,7 @@ function HandoutQrCode({ to }: { to: string }) {
 
 interface PrintedQuestionProps {
   readonly lesson: HandoutStep['lesson']
-  readonly question: TourQuestion
+  readonly question: Question
   readonly servers: readonly ServerViewModel[]
 }
 
@@ -204,7 +198,7 @@ function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
   return (
     <div className="handout-question">
       <h3>
-        <TourMarkupText text={question.text} />
+        <MarkupText text={question.text} />
       </h3>
       {options.length > 0 && (
         <ul>
@@ -235,7 +229,7 @@ function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: H
       <h3>{question.text}</h3>
       <p>
         {correctAnswer !== '' && <b>{t('{answer}.', { answer: correctAnswer })} </b>}
-        <TourMarkupText text={getExplanation(question)} />
+        <MarkupText text={getExplanation(question)} />
       </p>
       <ul>
         {question.kind === 'choice' &&
@@ -246,7 +240,7 @@ function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: H
                   texts.map((text) => t('“{text}”', { text })),
                   'disjunction',
                 ),
-                feedback: <TourMarkupText text={reply} />,
+                feedback: <MarkupText text={reply} />,
               })}
             </li>
           ))}
@@ -263,7 +257,7 @@ function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: H
   )
 }
 
-function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly ElectionForecast[]): string {
+function formatCorrectAnswer(question: Question, electionForecasts: readonly ElectionForecast[]): string {
   switch (question.kind) {
     case 'choice':
       return question.right === null ? '' : (question.options[question.right]?.text ?? '')
@@ -286,10 +280,10 @@ function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly
 const formatServers = (servers: readonly number[]): string =>
   servers.length === 0 ? tInContext('no servers', 'None of them') : formatList(servers.map(formatServerName))
 
-type ChoiceQuestion = Extract<TourQuestion, { readonly kind: 'choice' }>
+type ChoiceQuestion = Extract<Question, { readonly kind: 'choice' }>
 
 /** Returns the text that explains a quiz question's correct answer, or an empty string if there is none. */
-const getExplanation = (question: TourQuestion): string =>
+const getExplanation = (question: Question): string =>
   question.kind === 'choice'
     ? (question.options[question.right ?? 0]?.reply ?? '')
     : 'reply' in question

@@ -2,7 +2,6 @@ import { type ComponentProps, useCallback, useMemo } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { clampStepNumber, describeMissingStep } from '#services/sharing/link-notices.ts'
@@ -10,7 +9,7 @@ import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
 import { PracticeQuestionPage } from '#ui/exercise/PracticeQuestionPage.tsx'
 import { placeInSeries } from '#ui/exercise/series.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
-import { TourPage } from '#ui/tour/TourPage.tsx'
+import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { Assignment } from './data/assignment.ts'
 import type { Submission } from './data/result-file.ts'
 import { getAssignmentVariant, type PracticeSlot } from './data/variant.ts'
@@ -36,15 +35,14 @@ export function AssignedLesson({
   lesson,
 }: Props & { lesson: Lesson }) {
   const { source, stepNumber } = route
-  const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
   const onStepChange = useCallback(
     (step: number) => replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step)),
     [source, lesson],
   )
   const home = getHome(route)
   return (
-    <TourPage
-      parts={parts}
+    <LessonPage
+      lesson={lesson}
       initialStep={stepNumber}
       onStepChange={onStepChange}
       home={home}

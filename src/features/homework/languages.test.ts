@@ -78,7 +78,7 @@ test('a file made in Chinese gets the same score in both languages', async () =>
 
 test('a challenge has the same cluster and goal in every language', () => {
   const listRules = ({ COURSE_CHALLENGES }: typeof english) =>
-    COURSE_CHALLENGES.map(({ scenario, question }) => [{ ...scenario, stops: [] }, question.goal])
+    COURSE_CHALLENGES.map(({ scenario, question }) => [{ ...scenario, steps: [] }, question.goal])
   expect(listRules(chinese)).toEqual(listRules(english))
   for (const { question } of chinese.COURSE_CHALLENGES) expect(question.text).toMatch(/\p{Script=Han}/u)
 })

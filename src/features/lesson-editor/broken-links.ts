@@ -1,8 +1,8 @@
-import { isBuiltInExperimentId } from '#content/lectures/experiment-summaries.ts'
-import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
-import type { LessonMistake } from '#content/lessons/markdown/lesson-file.ts'
+import { findLesson } from '#content/built-in/find-lesson.ts'
+import { isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
+import type { LessonMistake } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
-import { findLesson, resolveLessonStep } from '#services/lessons/lesson-parts.ts'
+import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
 import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
@@ -34,15 +34,14 @@ function findLinkNotice(address: string): string | null {
     const lesson = findLesson(route.id)
     if (lesson === undefined) return null
     const { stepNumber, notice } = resolveLessonStep(lesson, route)
-    return notice || describeMissingStep(stepNumber, lesson.scenes.flatMap(({ steps }) => steps).length)
+    return notice || describeMissingStep(stepNumber, lesson.steps.length)
   }
   const source = getScenarioLink(route)?.source
   if (source !== undefined) {
     if (source.kind !== 'library') return null
-    const steps = findLibraryEntry(source.id)?.scenario.stops
+    const steps = findLibraryEntry(source.id)?.scenario.steps
     return steps === undefined ? null : describeMissingStep(source.stepNumber, steps.length)
   }
-  if (route.kind === 'talk') return findReadyLecture(route.source) === undefined ? null : ''
   if (route.kind === 'experiments' && route.source !== null)
     return isBuiltInExperimentId(route.source) ? '' : null
   return route.kind === 'unknown' ? null : ''

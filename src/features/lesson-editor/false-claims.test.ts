@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { formatLessonCopy, parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { listFalseClaims } from './false-claims.ts'
-import { LESSON_TEMPLATE } from './template.ts'
 
 function listMistakes(text: string) {
   const parsed = parseLessonFile(text)

@@ -1,13 +1,13 @@
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { findLessonProblems } from '#content/lessons/markdown/check-lesson.ts'
+import type { Section } from '#content/lessons/markdown/section.ts'
+import { readMap } from '#content/lessons/markdown/syntax.ts'
 import {
   describeLongLesson,
   type LessonMistake,
   MAX_LESSON_EVENTS,
-} from '#content/lessons/markdown/lesson-file.ts'
-import type { Section } from '#content/lessons/markdown/section.ts'
-import { readMap } from '#content/lessons/markdown/syntax.ts'
+} from '#content/user-lessons/lesson-file.ts'
 
 /** Fewer than the course's tests make, because the check runs whenever typing pauses. */
 const RANDOM_ATTEMPTS = 5

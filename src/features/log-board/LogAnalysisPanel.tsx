@@ -7,7 +7,7 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { GlossaryText } from '#ui/components/GlossaryText.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
+import { pickLogEntryToExplain, withStepsExplainingLogs } from './analysis.ts'
 import type { LogBoardAnalysis } from './model/analyze.ts'
 import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
 import {
@@ -89,7 +89,7 @@ function ReachabilitySection({
           <Button
             onClick={() =>
               onOpen(
-                withTourExplainingLogs(
+                withStepsExplainingLogs(
                   buildScenarioProducingLogs(board, result.replay),
                   describeSimulatorDifferences(board),
                 ),

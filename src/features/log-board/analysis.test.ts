@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
+import { pickLogEntryToExplain, withStepsExplainingLogs } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 import { analyzeLogBoard } from './model/analyze.ts'
 import { findServersWithEntry, listLogEntryOverwritePlans } from './model/entry-loss.ts'
@@ -38,12 +38,12 @@ test.for(LOG_BOARD_EXAMPLES)(
     const { board, result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (result.kind !== 'possible') return
-    const withTour = withTourExplainingLogs(buildScenarioProducingLogs(board, result.replay))
-    expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
-    expect(withTour.view.at).toBe(0)
-    expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
-    expect(withTour.stops.at(-1)?.at).toBe(buildScenarioProducingLogs(board, result.replay).view.at)
-    const times = withTour.stops.map(({ at }) => at)
+    const withSteps = withStepsExplainingLogs(buildScenarioProducingLogs(board, result.replay))
+    expect(validateScenario(withSteps)).toEqual({ ok: true, scenario: withSteps })
+    expect(withSteps.view.at).toBe(0)
+    expect(withSteps.steps.at(-1)?.text).toContain('These are your logs')
+    expect(withSteps.steps.at(-1)?.at).toBe(buildScenarioProducingLogs(board, result.replay).view.at)
+    const times = withSteps.steps.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
 )
@@ -52,6 +52,6 @@ test('empty logs give a tour with one step', () => {
   const { board, result } = analyzeEncodedLogs('0.0.0')
   expect(
     result.kind === 'possible' &&
-      withTourExplainingLogs(buildScenarioProducingLogs(board, result.replay)).stops,
+      withStepsExplainingLogs(buildScenarioProducingLogs(board, result.replay)).steps,
   ).toHaveLength(1)
 })

@@ -3,7 +3,7 @@ import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { findServersWithEntry } from './model/entry-loss.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
@@ -32,29 +32,29 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
  * The result opens at time 0.
  * @param note A sentence to add to the introduction.
  */
-export function withTourExplainingLogs(scenario: Scenario, note = ''): Scenario {
-  const first: TourStep = {
+export function withStepsExplainingLogs(scenario: Scenario, note = ''): Scenario {
+  const first: Step = {
     ...START,
     ...STEP_DEFAULTS,
     text: joinSentences(
       t(
-        /* id: boardTourStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
+        /* id: boardStepsStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
       ),
       note,
     ),
   }
-  const last: TourStep = {
+  const last: Step = {
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,
-    text: t(/* id: boardTourEnd */ '**These are your logs.**'),
+    text: t(/* id: boardStepsEnd */ '**These are your logs.**'),
   }
   // If a step already exists at the final time, append the closing text to it.
-  const leaderSteps = scenario.stops.map((step) =>
+  const leaderSteps = scenario.steps.map((step) =>
     step.at === last.at ? { ...step, text: joinSentences(step.text, last.text) } : step,
   )
-  const hasFinalStep = scenario.stops.at(-1)?.at === last.at
-  const stops =
+  const hasFinalStep = scenario.steps.at(-1)?.at === last.at
+  const steps =
     last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
-  return { ...scenario, stops, view: { ...scenario.view, ...START } }
+  return { ...scenario, steps, view: { ...scenario.view, ...START } }
 }

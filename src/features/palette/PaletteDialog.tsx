@@ -5,7 +5,7 @@ import { useEffect, useMemo, useState } from 'react'
 import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
-import { presentedTourStore } from '#services/tour/outline.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -24,25 +24,25 @@ export function PaletteDialog() {
   const searchCourse = useCourseSearch()
   const mainRun = useRun()
   // The results must not change under the user's hands when the presentation moves on.
-  const [tour] = useState(presentedTourStore.getState)
+  const [state] = useState(presentedLessonStore.getState)
   const items = useMemo(
     () => [
       ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
-      ...(tour === null ? [] : listOutlineItems(tour)),
+      ...(state === null ? [] : listOutlineItems(state)),
     ],
-    [mainRun, lessons, tour],
+    [mainRun, lessons, state],
   )
   const results = useMemo(
     () =>
       keepResultsInPresentation(
         withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
-        tour,
+        state,
         query,
       ),
-    [items, query, searchCourse, tour],
+    [items, query, searchCourse, state],
   )
   const findInLessons = (text: string) =>
-    keepResultsInPresentation(withLessonMatches([], searchCourse(text)), tour, text)[0]
+    keepResultsInPresentation(withLessonMatches([], searchCourse(text)), state, text)[0]
   const choose = (item: PaletteItem) => {
     // A glossary term that no step names word for word opens the closest match, or else lists what there is.
     const run = item.run ?? findInLessons(item.label)?.run

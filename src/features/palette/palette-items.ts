@@ -66,7 +66,7 @@ export interface PaletteItem {
   readonly description?: string
   readonly shortcut?: string | undefined
   /** The lesson or library scenario that the item opens, and the step (1-based). */
-  readonly opens?: { readonly kind: 'lesson' | 'library'; readonly id: string; readonly step: number }
+  readonly opens?: { readonly kind: 'lesson' | 'scenario'; readonly id: string; readonly step: number }
   /** Performs the item's action. A glossary entry has none if there is no step that it could open. */
   readonly run?: () => void
 }
@@ -125,7 +125,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
         label: title,
         detail: description,
         keywords: [scenario.name, id.replaceAll('-', ' ')],
-        opens: { kind: 'library', id, step: 1 },
+        opens: { kind: 'scenario', id, step: 1 },
         run: () => goTo(scenarioUrlFragment(id)),
       }),
     ),

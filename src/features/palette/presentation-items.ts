@@ -1,16 +1,15 @@
 // While a tour is presented, the palette finds its steps, and keeps other results from leaving it.
 
+import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
+import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
-import { lessonUrlFragment, scenarioUrlFragment } from '#services/routing/routes.ts'
-import type { PresentedTour } from '#services/tour/outline.ts'
-import { countTourSteps } from '#services/tour/tour.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import type { PaletteItem } from './palette-items.ts'
 
-/** Lists the parts and steps of the presented tour. */
-export const listOutlineItems = ({ parts, goToStep }: PresentedTour): PaletteItem[] =>
-  parts.flatMap(({ title, firstStep, steps }) =>
+/** Lists the sections and steps of the presented tour. */
+export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): PaletteItem[] =>
+  sections.flatMap(({ title, firstStep, steps }) =>
     [title, ...steps.map((step) => step.title)].map((label, i): PaletteItem => {
       const step = firstStep + Math.max(0, i - 1)
       return {
@@ -24,17 +23,17 @@ export const listOutlineItems = ({ parts, goToStep }: PresentedTour): PaletteIte
 
 /**
  * Redirects the results that open a lesson or scenario. One that is part of the presentation jumps to it, and
- * comes before the others, unless `query` is their exact name. A lecture shows those as a detour.
+ * comes before the others, unless `query` is their exact name. A lesson's page shows those as a detour.
  * The speaker window offers nothing that leaves its page.
  */
 export function keepResultsInPresentation(
   results: readonly PaletteItem[],
-  tour: PresentedTour | null,
+  presented: PresentedLesson | null,
   query: string,
 ): readonly PaletteItem[] {
   const canNavigate = currentRoute().kind !== 'speaker'
   const redirected = results
-    .map((item) => (tour === null ? item : redirect(item, tour)))
+    .map((item) => (presented === null ? item : redirect(item, presented)))
     .map((item) => (canNavigate || item.category !== 'Glossary' ? item : withoutAction(item)))
     .filter((item) => canNavigate || (item.opens === undefined && item.category !== 'Page'))
     .filter((item, i, all) => !isInside(item) || all.findIndex((other) => isSame(item, other)) === i)
@@ -57,20 +56,20 @@ const isInside = ({ category }: PaletteItem): boolean => category === 'In this p
 const isSame = (a: PaletteItem, b: PaletteItem): boolean =>
   a.category === b.category && a.label === b.label && a.detail === b.detail
 
-function redirect(item: PaletteItem, { parts, goToStep, showDetour }: PresentedTour): PaletteItem {
+function redirect(item: PaletteItem, { sections, goToStep, showDetour }: PresentedLesson): PaletteItem {
   const { opens, ...rest } = item
   if (opens === undefined) return item
   const { kind, id, step } = opens
-  const fragment = kind === 'lesson' ? lessonUrlFragment(id) : scenarioUrlFragment(id)
-  const part = parts.find((candidate) => candidate.fragment === fragment)
-  if (part !== undefined)
-    return { ...rest, category: 'In this presentation', run: () => goToStep(part.firstStep + step - 1) }
+  const index = sections
+    .flatMap(({ steps }) => steps)
+    .findIndex(({ address }) => dequal(address, { kind, id, step }))
+  if (index !== -1) return { ...rest, category: 'In this presentation', run: () => goToStep(index + 1) }
   if (showDetour === undefined) return item
   const run = () =>
-    void import('#services/lectures/lecture-parts.ts')
-      .then(({ resolveLecturePart }) => {
-        const resolved = resolveLecturePart({ kind, id, notes: '' })
-        if (resolved !== null && countTourSteps(resolved) > 0) showDetour(resolved, step)
+    void import('#content/built-in/find-includable.ts')
+      .then(({ findIncludable }) => {
+        const lesson = findIncludable({ kind, id })
+        if (lesson !== undefined) showDetour(lesson, step)
         else item.run?.()
       })
       .catch(notifyChunkLoadError)

@@ -1,19 +1,19 @@
 import { useRef } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { presentedTourStore } from '#services/tour/outline.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { TourOutline } from '#ui/tour/TourOutline.tsx'
+import { LessonOutline } from '#ui/lesson/LessonOutline.tsx'
 
 /** The outline of the presentation, in the audience window or the speaker window. It closes after a jump. */
 export function OutlineDialog() {
-  const tour = useStore(presentedTourStore)
+  const presented = useStore(presentedLessonStore)
   const body = useRef<HTMLDivElement>(null)
-  if (tour === null) return null
+  if (presented === null) return null
   const goToStep = (stepNumber: number) => {
     closeDialog()
-    tour.goToStep(stepNumber)
+    presented.goToStep(stepNumber)
   }
   return (
     <DialogFrame
@@ -22,7 +22,7 @@ export function OutlineDialog() {
       initialFocus={() => body.current?.querySelector('[aria-current=step]') ?? null}
     >
       <div ref={body}>
-        <TourOutline {...tour} goToStep={goToStep} />
+        <LessonOutline {...presented} goToStep={goToStep} />
       </div>
     </DialogFrame>
   )

@@ -1,16 +1,16 @@
 import { t } from '#core/i18n/translate.ts'
+import { endDetour } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { endTourDetour, getCurrentTourPart } from '#services/tour/tour.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandMenuItem, Menu } from '#ui/components/DropdownMenu.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useTour, useTourStepIndex } from '#ui/hooks/use-tour.ts'
+import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
+import { useDetourEndLabel } from '#ui/lesson/ExperimentStep.tsx'
+import { useNextButtonLabel } from '#ui/lesson/StepNavigation.tsx'
 import { PresentationControls } from '#ui/presentation/PresentationControls.tsx'
-import { useDetourEndLabel } from '#ui/tour/TourExperiment.tsx'
-import { useNextButtonLabel } from '#ui/tour/TourNavigation.tsx'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
 interface Props {
@@ -27,9 +27,9 @@ const SPEAKER_WINDOW_LABEL = t('Open the speaker window')
 export function PresentationFooter({ typedStep, hasCluster, isAtTitle }: Props) {
   const run = useRun()
   const name = useRunState(({ scenario }) => scenario.name)
-  const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
-  const count = useTour((tour) => tour.entries.length)
-  const stepIndex = useTourStepIndex()
+  const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)
+  const count = useLessonState((state) => state.lesson.steps.length)
+  const stepIndex = useStepIndex()
   const nextLabel = useNextButtonLabel()
   const detourEndLabel = useDetourEndLabel()
   return (
@@ -53,7 +53,7 @@ export function PresentationFooter({ typedStep, hasCluster, isAtTitle }: Props) 
       {detourEndLabel === null ? (
         hasCluster && <SeekBar />
       ) : (
-        <Button onClick={() => endTourDetour(run)}>{detourEndLabel}</Button>
+        <Button onClick={() => endDetour(run)}>{detourEndLabel}</Button>
       )}
       <PresentationControls
         nextLabel={isAtTitle ? t('Start') : nextLabel}

@@ -1,11 +1,12 @@
 import { type ReactNode, useRef } from 'react'
-import { useStore } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { getShownTitleSlide, titleSlideStore } from '#services/lectures/title-slide.ts'
-import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
-import { getTourStepPanels } from '#services/tour/step-panels.ts'
-import { getCurrentTourPart, getTitleIfTourPartBegins, returnToTourStep } from '#services/tour/tour.ts'
+import { getStepSources } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
+import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { isScreenBlank, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
@@ -14,15 +15,22 @@ import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerCaption } from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useIsTourSuspended, useShowsTourStep, useTour, useTourExperiment } from '#ui/hooks/use-tour.ts'
+import {
+  useCurrentStep,
+  useIsLessonSuspended,
+  useLessonState,
+  useShowsStep,
+  useStepExperiment,
+} from '#ui/hooks/use-lesson-state.ts'
+import { ExperimentStep } from '#ui/lesson/ExperimentStep.tsx'
+import { LessonSources } from '#ui/lesson/LessonSources.tsx'
+import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { StepContent } from '#ui/lesson/StepContent.tsx'
+import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
+import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { useIsPointerIdle, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
 import { PresentationMain } from '#ui/presentation/PresentationMain.tsx'
-import { TourExperiment } from '#ui/tour/TourExperiment.tsx'
-import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
-import type { TourEndAction } from '#ui/tour/TourNavigation.tsx'
-import { TourSources } from '#ui/tour/TourSources.tsx'
-import { TourStepContent } from '#ui/tour/TourStepContent.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { PresentationFooter } from './PresentationFooter.tsx'
 import { useSpeakerWindowConnection } from './speaker/connection.ts'
@@ -30,33 +38,41 @@ import { TitleSlideView } from './TitleSlideView.tsx'
 import { usePresentationCommands } from './use-presentation-commands.ts'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
-export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
-  const experiment = useTourExperiment()
-  const titleSlide = useStore(titleSlideStore, getShownTitleSlide)
-  const hasCluster = experiment === undefined && titleSlide === null
+export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
+  const experiment = useStepExperiment()
+  const { lesson, isAtTitle, isFinished } = useLessonState(
+    useShallow(({ lesson, isAtTitle, isFinished }) => ({ lesson, isAtTitle, isFinished })),
+  )
+  const step = useCurrentStep()
+  const hasCluster = step?.scene !== null && !isAtTitle
   const typed = usePresentationCommands({ hasCluster })
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
-  const shows = useTour(getTourStepPanels)
   // Show the logs while the tour is suspended, since the presenter may send a client command.
-  const isSuspended = useIsTourSuspended()
-  const hasTour = useTour(({ entries }) => entries.length > 0)
-  const hasTimeline = shows?.includes('timeline') === true
+  const isSuspended = useIsLessonSuspended()
+  const hasSteps = useLessonState(({ lesson }) => lesson.steps.length > 0)
+  const hasTimeline = step?.shows.includes('timeline') === true
   return (
     <div
       className="presentation"
       data-idle={isIdle || hasSpeaker}
       data-time={hasTimeline}
-      data-tour={hasTour}
+      data-steps={hasSteps}
     >
-      {titleSlide !== null ? (
-        <TitleSlideView slide={titleSlide} />
+      {isAtTitle ? (
+        <TitleSlideView lesson={lesson} />
       ) : experiment !== undefined ? (
-        <TourExperiment source={experiment} />
+        <ExperimentStep source={experiment} />
+      ) : step !== undefined && isTextStep(step) ? (
+        <>
+          <TextSlide step={step} />
+          {(step.question !== null || isFinished) && <PresentationCaption endAction={endAction} />}
+        </>
       ) : (
         <>
-          <PresentationMain hasLogs={shows === null || shows.includes('logs') || isSuspended}>
+          <SlideTitle />
+          <PresentationMain hasLogs={step === undefined || step.shows.includes('logs') || isSuspended}>
             {hasTimeline && (
               <div className="presentation-time">
                 <PanelErrorBoundary name={t('The timeline')}>
@@ -69,7 +85,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
           <ScreenReaderAnnouncer />
         </>
       )}
-      <PresentationFooter typedStep={typed} hasCluster={hasCluster} isAtTitle={titleSlide !== null} />
+      <PresentationFooter typedStep={typed} hasCluster={hasCluster} isAtTitle={isAtTitle} />
       <ToastRegion />
       <DialogAndFileDropOverlays />
       {isBlank && <PresentationBlackout />}
@@ -78,18 +94,18 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
 }
 
 /** Shows the current tour step's text and question in large type or, away from the steps, the latest event. */
-function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
+function PresentationCaption({ endAction }: { endAction: LessonEndAction | null }) {
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
   )
-  const hasSteps = useTour(({ entries }) => entries.length > 0)
-  const showsStep = useShowsTourStep()
-  const isSuspended = useIsTourSuspended()
-  const isOver = useTour((tour) => tour.isFinished)
+  const hasSteps = useLessonState(({ lesson }) => lesson.steps.length > 0)
+  const showsStep = useShowsStep()
+  const isSuspended = useIsLessonSuspended()
+  const isOver = useLessonState((state) => state.isFinished)
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
   return (
-    <section className="presentation-caption" aria-label={hasSteps ? t('Tour') : t('What happened')}>
+    <section className="presentation-caption" aria-label={hasSteps ? t('Current step') : t('What happened')}>
       {/* `ScreenReaderAnnouncer` reads out the events. */}
       <div className="presentation-caption-content" ref={box} aria-live={showsStep ? 'polite' : 'off'}>
         {isSuspended ? (
@@ -111,24 +127,43 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
   )
 }
 
+/** The step's title. It keeps its room while it could give away an answer, or would describe another moment. */
+function SlideTitle() {
+  const title = useCurrentStep()?.title ?? ''
+  const isAsking = useLessonState((state) => hasUnrevealedAnswer(state) && !isLiveGoalStep(state))
+  const isShown = useShowsStep() && !isAsking
+  return (
+    title !== '' && (
+      <h2 className="slide-title" aria-hidden={!isShown || undefined}>
+        {title}
+      </h2>
+    )
+  )
+}
+
 function StepCaption() {
   const run = useRun()
-  const title = useTour(getTitleIfTourPartBegins)
-  const sources = useTour((tour) => getCurrentTourPart(tour).sources)
-  const question = useTour(({ entries, index, isAnimating }) =>
-    isAnimating ? null : (entries[index]?.step.question ?? null),
+  const title = useLessonState(({ lesson, index }) =>
+    index === 0 && explainsScenario(lesson) ? lesson.title : '',
   )
-  const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
+  const startsLesson = useLessonState(
+    (state) => (getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1) === 1,
+  )
+  const sources = useLessonState(getStepSources)
+  const question = useLessonState((state) =>
+    state.isAnimating ? null : (getCurrentStep(state)?.question ?? null),
+  )
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   return (
     <>
       {title !== '' && question === null && <h2>{title}</h2>}
-      <TourStepContent />
-      {title !== '' && <TourSources sources={sources} isBrief />}
+      <StepContent />
+      {startsLesson && <LessonSources sources={sources} isBrief />}
       {question?.kind === 'do' && (
-        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
+        <CaptionButton onClick={() => revealAnswerOrAdvance(run)}>{question.button}</CaptionButton>
       )}
       {question?.kind === 'what if' && !isAnswerRevealed && (
-        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{t('Compare runs')}</CaptionButton>
+        <CaptionButton onClick={() => revealAnswerOrAdvance(run)}>{t('Compare runs')}</CaptionButton>
       )}
     </>
   )
@@ -139,21 +174,21 @@ function DetourCaption() {
   const run = useRun()
   return (
     <>
-      <p className="presentation-exploring">{t(/* id: leftTour */ 'You have left the tour')}</p>
+      <p className="presentation-exploring">{t(/* id: leftLesson */ 'You have left the lesson')}</p>
       <DebuggerCaption />
-      <CaptionButton onClick={() => void returnToTourStep(run)}>{t('Back to the tour')}</CaptionButton>
+      <CaptionButton onClick={() => void returnToStep(run)}>{t('Back to the lesson')}</CaptionButton>
     </>
   )
 }
 
-function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
-  const recap = useTour((tour) => getCurrentTourPart(tour).lesson?.recap)
+function EndCaption({ endAction }: { endAction: LessonEndAction | null }) {
+  const recap = useLessonState((state) => state.lesson.recap)
   return (
     <>
       <h2>{t('The end')}</h2>
-      {recap !== undefined && (
+      {recap.length > 0 && (
         <p className="step-text">
-          <TourMarkupText text={joinSentences(...recap)} />
+          <MarkupText text={joinSentences(...recap)} />
         </p>
       )}
       {endAction !== null && <CaptionButton onClick={endAction.onSelect}>{endAction.label}</CaptionButton>}

@@ -1,16 +1,16 @@
-import type { TitleSlide } from '#services/lectures/title-slide.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
 import { usePresentationZoom } from '#ui/presentation/hooks.ts'
 import './title-slide.css'
 
-/** The first slide of a lecture in present mode. */
-export function TitleSlideView({ slide: { title, about } }: { slide: TitleSlide }) {
+/** The first slide of a lesson in present mode. */
+export function TitleSlideView({ lesson: { title, description } }: { lesson: Lesson }) {
   usePresentationZoom()
   return (
     <main className="title-slide">
       <div>
         <h1>{title}</h1>
-        {about !== '' && <p>{about}</p>}
+        {description !== '' && <p>{description}</p>}
       </div>
       <ClusterThumbnail notation="L1 f1 f1 f1 f1" />
     </main>

@@ -3,15 +3,15 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
-import { getTourStore, isTourSuspended, returnToTourStep } from '#services/tour/tour.ts'
+import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { experimentControlOwnsKey } from '#ui/tour/TourExperiment.tsx'
+import { experimentControlOwnsKey } from '#ui/lesson/ExperimentStep.tsx'
 import {
   advancePresentation,
-  getMainTour,
+  getMainLesson,
   goBackInPresentation,
   goToPresentationStep,
 } from './control/navigation.ts'
@@ -50,15 +50,15 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
   }, [typed, run])
   const next = () => advancePresentation(run)
   const back = () => goBackInPresentation(run)
-  const hasSteps = () => getTourStore(run).getState().entries.length > 0
-  const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
+  const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
+  const hasLeftLesson = () => isLessonSuspended(run, getLessonStore(run).getState())
   useKeyboardCommands({
     ...(!hasCluster && EXPERIMENT_SCOPE),
     bindings: [
       ...createPresentationKeyBindings(next, back),
       ...(hasCluster ? DEBUGGER_BINDINGS : []),
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
-      { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
+      { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftLesson(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       {
@@ -75,8 +75,8 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       },
       {
         id: 'page.cancel',
-        enabled: () => hasLeftTour() && !hasActiveStageToolOrSelection(run),
-        run: returnToTourStep,
+        enabled: () => hasLeftLesson() && !hasActiveStageToolOrSelection(run),
+        run: returnToStep,
       },
     ],
   })
@@ -84,7 +84,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
 }
 
 function goToStepNumber(run: Run, stepNumber: number): void {
-  const { length } = getMainTour(getTourStore(run).getState()).entries
+  const { length } = getMainLesson(getLessonStore(run).getState()).lesson.steps
   if (stepNumber > length)
     showToast(t('{length, plural, one {There is only # step.} other {There are only # steps.}}', { length }))
   else goToPresentationStep(run, stepNumber)

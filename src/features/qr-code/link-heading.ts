@@ -1,6 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import { formatLectureTitle } from '#services/lectures/lectures.ts'
 import { parseRoute } from '#services/routing/routes.ts'
 import { clampStepNumber } from '#services/sharing/link-notices.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
@@ -23,15 +22,13 @@ export async function loadLinkHeading(fragment: string): Promise<LinkHeading | n
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return null
   if (content.kind === 'scenario') {
-    const { name, stops, view } = content.scenario
-    const number = Math.max(1, stops.findLastIndex(({ at }) => at <= view.at) + 1)
+    const { name, steps, view } = content.scenario
+    const number = Math.max(1, steps.findLastIndex(({ at }) => at <= view.at) + 1)
     return {
       title: translateStoredName(name) || t('A Raft cluster'),
-      step: stops.length === 0 ? null : { number, total: stops.length },
+      step: steps.length === 0 ? null : { number, total: steps.length },
     }
   }
-  return {
-    title: content.kind === 'lesson' ? content.lesson.title : formatLectureTitle(content.lecture),
-    step: { number: clampStepNumber(content.stepNumber, content.stepCount), total: content.stepCount },
-  }
+  const total = content.lesson.steps.length
+  return { title: content.lesson.title, step: { number: clampStepNumber(content.stepNumber, total), total } }
 }

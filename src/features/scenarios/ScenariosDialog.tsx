@@ -1,4 +1,4 @@
-import { Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
+import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
@@ -12,7 +12,6 @@ import { sanitizeNameInput } from '#services/persistence/names.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
@@ -25,7 +24,7 @@ import './scenarios-dialog.css'
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)
-  autoplay(run, scenario.stops.length === 0)
+  autoplay(run, scenario.steps.length === 0)
 }
 
 /** Dialog for opening a library scenario, a new cluster, a file or a saved scenario. */
@@ -98,12 +97,6 @@ function CurrentScenarioSection() {
           <FolderOpen aria-hidden="true" /> {t('Open file…')}
         </Button>
       </div>
-      <CommandButton
-        command="tour.addStep"
-        title={t('A tour pauses the scenario at each step and shows your explanation')}
-      >
-        <MessageSquarePlus aria-hidden="true" /> {t('Add a tour step here')}
-      </CommandButton>
     </section>
   )
 }

@@ -2,9 +2,9 @@ import { t } from '#core/i18n/translate.ts'
 import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { goToAdjacentStep } from '#services/lesson-player/lesson-state.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
-import { goToAdjacentTourStep } from '#services/tour/tour.ts'
 import {
   closeDialog,
   isPresenting,
@@ -12,18 +12,18 @@ import {
   showToast,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
-import { useTour } from '#ui/hooks/use-tour.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
 /** Saves the open scenario, opens the demonstration of a mistake in its place, and plays it to its outcome. */
 export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): Promise<void> {
-  const module = await import('#content/algorithm/demonstrations/demonstration-tour.ts').catch(
+  const module = await import('#content/algorithm/demonstrations/explain-demonstration.ts').catch(
     notifyChunkLoadError,
   )
   if (!module) return
   const { edited } = run.state.getState()
   closeDialog()
   pausePlayback(run)
-  const shown = openScenario(run, module.buildDemonstrationTour(variant))
+  const shown = openScenario(run, module.explainDemonstration(variant))
   const id = getOpenScenarioId(run)
   // Edited work is saved, and gets a notice of its own that leads back to it.
   if (!edited)
@@ -32,13 +32,13 @@ export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): P
       run: () => history.back(),
     })
   await shown
-  if (getOpenScenarioId(run) === id) goToAdjacentTourStep(run, 1)
+  if (getOpenScenarioId(run) === id) goToAdjacentStep(run, 1)
 }
 
 /** Whether a demonstration may replace the open scenario. It may not replace a lesson, a talk or a comparison. */
 export function useCanPlayDemonstration(): boolean {
   const isComparing = useUiState(({ mode }) => mode.comparison !== null)
   const presenting = useUiState(isPresenting)
-  const hasTour = useTour(({ index }) => index >= 0)
-  return isStandaloneSimulator() && !isComparing && !(presenting && hasTour)
+  const hasSteps = useLessonState(({ index }) => index >= 0)
+  return isStandaloneSimulator() && !isComparing && !(presenting && hasSteps)
 }

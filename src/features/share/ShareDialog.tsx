@@ -134,7 +134,7 @@ function LinkField({ link }: { link: ShareLink | null }) {
         <CommandButton command="dialog.qrCode" hideShortcut>
           <QrCode aria-hidden="true" /> {t('QR code')}
         </CommandButton>
-        {run.state.getState().scenario.stops.length > 0 && (
+        {run.state.getState().scenario.steps.length > 0 && (
           <Button onClick={printHandout}>
             <Printer aria-hidden="true" /> {t('Handout')}
           </Button>

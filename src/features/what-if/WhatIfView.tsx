@@ -5,7 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import { togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
-import { getTourStore } from '#services/tour/tour.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import {
   activeComparison,
   isPresenting,
@@ -240,7 +240,7 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
 /** Handles a presenter's "Next". In a tour, it skips to the end that the step has set, and then returns to the step. */
 function advanceComparison(comparison: RunComparison): void {
   const { original } = comparison
-  if (getTourStore(original).getState().entries.length === 0) return goToNextDifference(comparison)
+  if (getLessonStore(original).getState().lesson.steps.length === 0) return goToNextDifference(comparison)
   const until = activeComparison()?.until ?? 0
   const isOnItsWay = original.state.getState().playing && original.player.now < until
   if (isOnItsWay) seekToDifference(comparison, until)

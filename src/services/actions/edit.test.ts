@@ -12,7 +12,6 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { addTourStep } from '../tour/step-editing.ts'
 import { crashOrRestartServer, toggleServerIsolation } from './cluster.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
 import { cancelSeekAndPause, pausePlayback, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
@@ -329,7 +328,7 @@ describe('edits made during a slow seek', () => {
     await respondUntilPartialFrame()
     addTourStep(run)
     await port.respondToAll()
-    expect(run.state.getState().scenario.stops).toMatchObject([{ at: 5_000_000, skip: 1 }])
+    expect(run.state.getState().scenario.steps).toMatchObject([{ at: 5_000_000, skip: 1 }])
   })
 })
 

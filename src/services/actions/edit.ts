@@ -2,7 +2,7 @@ import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import {
   applyEditOperation,
@@ -56,14 +56,14 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     const later = run.keepsLaterInterventions ? shiftByEvents(future, at, interventions.length) : []
     const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...later]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
-    draft.stops = truncateTourSteps(scenario.stops, { at, skip }) as typeof draft.stops
+    draft.steps = truncateSteps(scenario.steps, { at, skip }) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
   // A presenter's edit is temporary, and the tour already offers a way back.
-  if (scenario.stops.length > 0 && isPresenting()) return
+  if (scenario.steps.length > 0 && isPresenting()) return
   if (future.length > 0) notifyReplaced(run, future.length)
-  else if (run.state.getState().scenario.stops.length < scenario.stops.length)
-    showUndoToast(run, t('Your change cut the tour short here.'))
+  else if (run.state.getState().scenario.steps.length < scenario.steps.length)
+    showUndoToast(run, t('Your change removed the later steps.'))
 }
 
 /** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
@@ -74,10 +74,7 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
  * Removes the tour steps that come after a newly inserted intervention. A step at the same position is kept,
  * and shows the state just before the intervention.
  */
-function truncateTourSteps(
-  steps: readonly TourStep[],
-  { at, skip }: { at: Micros; skip: number },
-): readonly TourStep[] {
+function truncateSteps(steps: readonly Step[], { at, skip }: { at: Micros; skip: number }): readonly Step[] {
   return steps
     .filter((step) => step.at < at || (step.at === at && (step.skip ?? skip) <= skip))
     .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
@@ -116,10 +113,10 @@ export function renameScenario(run: Run, name: string): void {
 
 /** Restores a scenario version that later edits replaced (see `listAbandonedScenarioVersions`). Undoable. */
 export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
-  const { name, script, stops } = version.scenario
+  const { name, script, steps } = version.scenario
   run.withSettledFrame((frame) =>
     editScenario(run, run.player.currentPosition(frame), version.after, (draft) => {
-      Object.assign(draft, { name, script, stops })
+      Object.assign(draft, { name, script, steps })
     }),
   )
 }

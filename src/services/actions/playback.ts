@@ -244,8 +244,8 @@ export function pauseUntilNextEdit(run: Run): void {
 
 const getAutoResumeState = memoizePerRun((run) => {
   const hold = { isHeld: false }
-  run.state.subscribe(({ playing, steps }, before) => {
-    if (!hold.isHeld || (!playing && steps === before.steps)) return
+  run.state.subscribe(({ playing, operations }, before) => {
+    if (!hold.isHeld || (!playing && operations === before.operations)) return
     hold.isHeld = false
     run.state.setState({ playing: true })
   })

@@ -19,9 +19,9 @@ export type UiCommandId =
   | `page.${'undo' | 'redo' | 'cancel' | 'theme' | 'legend'}`
   | `language.${string}`
   | `pane.${PaneId | 'reset'}`
-  | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
+  | `step.${'next' | 'back' | 'goTo'}`
   | 'whatIf.start'
-  | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lecture'}`
+  | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lesson'}`
   | `debugger.${'algorithm' | 'variables'}`
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`

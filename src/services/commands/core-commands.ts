@@ -23,6 +23,8 @@ import {
   togglePlayback,
 } from '../actions/playback.ts'
 import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
+import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
+import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
 import {
   applyStageToolToServer,
   getSelectedServerId,
@@ -31,8 +33,6 @@ import {
   setSelection,
   toggleStageTool,
 } from '../selection/selection.ts'
-import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
-import { goToAdjacentTourStep } from '../tour/tour.ts'
 import { requestLanguageSwitch } from '../ui-state/language-switch.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
 import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
@@ -61,13 +61,13 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       id: 'time.nextKeyEvent',
       label: t('Next key event'),
       keys: ['Shift+ArrowRight', 'PageDown'],
-      run: (run) => stepToAdjacentTourStepOrEvent(run, 1),
+      run: (run) => goToAdjacentStepOrEvent(run, 1),
     },
     {
       id: 'time.previousKeyEvent',
       label: t('Previous key event'),
       keys: ['Shift+ArrowLeft', 'PageUp'],
-      run: (run) => stepToAdjacentTourStepOrEvent(run, -1),
+      run: (run) => goToAdjacentStepOrEvent(run, -1),
     },
     { id: 'time.slower', label: t('Slower'), keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
     { id: 'time.faster', label: t('Faster'), keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
@@ -225,12 +225,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     { id: 'debugger.variables', label: t('Show or hide the variables'), keys: ['d'] },
   ]),
   {
-    id: 'tour.next',
+    id: 'step.next',
     label: t('Next step'),
     keys: ['Space', 'Enter', 'ArrowRight', 'Shift+ArrowRight', 'PageDown'],
   },
-  { id: 'tour.back', label: t('Previous step'), keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
-  { id: 'tour.goToStep', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
+  { id: 'step.back', label: t('Previous step'), keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
+  { id: 'step.goTo', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
 
 function createQuickCommand(action: 'send' | 'crashLeader' | 'split', label: string): UiCommand {
@@ -260,8 +260,8 @@ function createJumpCommands(
  * Moves to the next (1) or previous (−1) tour step. If there is no such step, moves to the next or previous
  * notable event instead.
  */
-export function stepToAdjacentTourStepOrEvent(run: Run, direction: 1 | -1): void {
-  const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : goToAdjacentTourStep(run, -1)
+export function goToAdjacentStepOrEvent(run: Run, direction: 1 | -1): void {
+  const moved = direction === 1 ? revealAnswerOrAdvance(run) : goToAdjacentStep(run, -1)
   if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)
 }
 

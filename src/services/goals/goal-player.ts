@@ -10,22 +10,20 @@ import {
 import { micros } from '#core/base/ids.ts'
 import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import {
+  type GoalAttempt,
+  getCurrentStep,
+  getLessonStore,
+  isAtStep,
+  isLiveGoalStep,
+} from '../lesson-player/lesson-state.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { resetStageTool, setSelection } from '../selection/selection.ts'
-import { getStepDetails } from '../tour/step-details.ts'
-import {
-  ATTEMPT_SCENE,
-  type GoalAttempt,
-  getCurrentTourPart,
-  getTourStore,
-  isAtTourStep,
-  isLiveGoalStep,
-} from '../tour/tour.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
@@ -35,7 +33,7 @@ export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
   readonly scene: Scenario
-  readonly step: TourStep
+  readonly step: Step
   readonly question: GoalQuestion
 }
 
@@ -61,7 +59,7 @@ class GoalPlayer {
     this.run = run
     // The tour and the run are in the middle of a change when they notify.
     const schedule = () => queueMicrotask(() => this.update())
-    getTourStore(run).subscribe(schedule)
+    getLessonStore(run).subscribe(schedule)
     run.state.subscribe(schedule)
     schedule()
   }
@@ -81,7 +79,7 @@ class GoalPlayer {
   reset(): void {
     const current = this.getStep()
     if (current === null) return
-    getTourStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
+    getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
     this.open(current, 'ready', [])
   }
 
@@ -93,14 +91,14 @@ class GoalPlayer {
     const current = this.getStep()
     if (current === null) return
     const { run } = this
-    const tour = getTourStore(run).getState()
+    const state = getLessonStore(run).getState()
     const { scenario, frame, playing, selection, tool } = run.state.getState()
-    if (tour.attempt === null) {
-      if (isAtTourStep(run, tour) && !tour.isSeeking) this.start(current)
+    if (state.attempt === null) {
+      if (isAtStep(run, state) && !state.isSeeking) this.start(current)
       return
     }
-    if (tour.attempt.phase !== 'ready' && tour.attempt.phase !== 'trying') return
-    if (tour.isAnswerRevealed) return void this.showSolution(current)
+    if (state.attempt.phase !== 'ready' && state.attempt.phase !== 'trying') return
+    if (state.isAnswerRevealed) return void this.showSolution(current)
     if (scenario !== this.scenario) return this.onMove(current)
     if (frame === null || !run.isCurrentFrame(frame)) return
     const isChoosing = selection !== null || tool !== 'select'
@@ -117,16 +115,16 @@ class GoalPlayer {
       const { at } = findSolutionEnd(current.scene, current.step, current.question)
       this.setAttempt({ phase: 'reached', resumeAt: at })
       this.saveScript(null)
-      getTourStore(run).setState({ isAnswerRevealed: true })
+      getLessonStore(run).setState({ isAnswerRevealed: true })
     } else this.checkDeadEnd(current, frame.events)
   }
 
   /** Marks an attempt that has run into its dead end within `events` events, and reveals the first hint. */
   private checkDeadEnd({ scene, step }: GoalStep, events: number): void {
-    const tour = getTourStore(this.run).getState()
-    const { attempt } = tour
+    const state = getLessonStore(this.run).getState()
+    const { attempt } = state
     if (attempt?.phase !== 'trying' || attempt.isAtDeadEnd || this.outcome.kind === 'reached') return
-    const deadEnd = getStepDetails(tour, tour.index)?.deadEnd
+    const deadEnd = getCurrentStep(state)?.deadEnd
     if (deadEnd === undefined || this.scenario === null) return
     this.deadEndOutcome ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
     if (this.deadEndOutcome.kind === 'reached' && events >= this.deadEndOutcome.events)
@@ -195,14 +193,14 @@ class GoalPlayer {
   }
 
   private openAt(scene: Scenario, { at, skip }: StepPosition, phase: GoalAttempt['phase']): Scenario {
-    const scenario = { ...scene, stops: [], view: { ...scene.view, at, skip, selection: null } }
+    const scenario = { ...scene, steps: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
     this.deadEndOutcome = null
     this.outcome = { kind: 'missed' }
     this.isHeld = false
     this.isChoosing = false
-    getTourStore(this.run).setState({
-      opened: { scene: ATTEMPT_SCENE, scenario },
+    getLessonStore(this.run).setState({
+      opened: { scene: null, scenario },
       attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, isAtDeadEnd: false, resumeAt: null },
     })
     pausePlayback(this.run)
@@ -216,7 +214,7 @@ class GoalPlayer {
     if (key === null) return []
     try {
       const script: unknown = JSON.parse(safeSessionStorage.get(key) ?? '[]')
-      const checked = validateScenario({ ...scene, script, stops: [] })
+      const checked = validateScenario({ ...scene, script, steps: [] })
       return checked.ok ? checked.scenario.script : []
     } catch {
       return []
@@ -232,24 +230,25 @@ class GoalPlayer {
   }
 
   private getStorageKey(): string | null {
-    const { attemptName } = getCurrentTourPart(getTourStore(this.run).getState())
+    const { attemptName } = getLessonStore(this.run).getState().lesson
     return attemptName === undefined ? null : `whitewater.attempt.${attemptName}`
   }
 
   private getStep(): GoalStep | null {
-    const tour = getTourStore(this.run).getState()
-    const entry = tour.entries[tour.index]
-    const [scene, question] = [entry && tour.scenes[entry.scene], entry?.step.question]
-    if (entry === undefined || scene === undefined || question?.kind !== 'goal') return null
-    return isLiveGoalStep(tour) && !tour.isAnimating ? { scene, step: entry.step, question } : null
+    const state = getLessonStore(this.run).getState()
+    const step = getCurrentStep(state)
+    if (!step?.scene || step.question?.kind !== 'goal') return null
+    return isLiveGoalStep(state) && !state.isAnimating
+      ? { scene: step.scene, step, question: step.question }
+      : null
   }
 
   private getAttempt(): GoalAttempt | null {
-    return getTourStore(this.run).getState().attempt
+    return getLessonStore(this.run).getState().attempt
   }
 
   private setAttempt(change: Partial<GoalAttempt>): void {
     const attempt = this.getAttempt()
-    if (attempt !== null) getTourStore(this.run).setState({ attempt: { ...attempt, ...change } })
+    if (attempt !== null) getLessonStore(this.run).setState({ attempt: { ...attempt, ...change } })
   }
 }

@@ -3,7 +3,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
-import { NO_SERVER_ANSWER } from '#core/scenario/tour-step.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { gradeLesson, listGradedQuestions } from './grading.ts'
 import { getOptionOrder } from './option-order.ts'
 
@@ -46,7 +46,7 @@ test('only exact answers score, and showing the solution leaves a question unans
 
 test('seeds give every order of the options about equally often, and only lessons are shuffled', () => {
   const lesson = createLesson(choice('A', 0))
-  const question = lesson.scenes[0]?.scenario.stops[0]?.question
+  const question = lesson.scenes[0]?.scenario.steps[0]?.question
   if (question?.kind !== 'choice') throw new Error('expected a multiple-choice question')
   const orders = Array.from({ length: 1200 }, (_, seed) => getOptionOrder(question, lesson, seed).join(''))
   for (const order of ['012', '021', '102', '120', '201', '210'])

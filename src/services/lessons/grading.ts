@@ -1,6 +1,6 @@
-import type { Lesson } from '#content/lessons/lesson.ts'
+import { type Lesson, listScenes } from '#content/lessons/lesson.ts'
 import { Hasher } from '#core/base/hash.ts'
-import { NO_SERVER_ANSWER, type TourQuestion } from '#core/scenario/tour-step.ts'
+import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 
 /** A lesson's question that has a correct answer. */
 export interface GradedQuestion {
@@ -9,9 +9,9 @@ export interface GradedQuestion {
    * options and its answer, so it survives rewording and translation but changes if any of those do.
    */
   readonly id: string
-  /** The 0-based index of the question's step, counted across all of the lesson's scenes. */
+  /** The 0-based index of the question's step. */
   readonly stepIndex: number
-  readonly question: TourQuestion
+  readonly question: Question
   /** The correct answer, in the form used by `LessonAnswers`. */
   readonly correct: readonly number[]
 }
@@ -37,15 +37,20 @@ export interface LessonGrade {
 
 /** Lists a lesson's graded questions in step order. Predictions, open questions, what-ifs and prompts are not graded. */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  const steps = lesson.scenes.flatMap(({ scenario, steps }, scene) =>
-    scenario.stops.map(({ at, question }, i) => ({ scene, at, question, ...steps[i] })),
-  )
+  const scenes = listScenes(lesson)
   const keys = new Set<string>()
-  return steps.flatMap(({ id, scene, at, question, claims, isPrediction }, stepIndex) => {
-    const correct = question === null ? null : findCorrectAnswer(question, claims?.winners)
+  return lesson.steps.flatMap(({ id, scene, at, question, claims, isPrediction }, stepIndex) => {
+    const correct = question === null ? null : findCorrectAnswer(question, claims.winners)
     if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
-    const position = [lesson.id, scene, at, question.kind, optionCount, ...correct].join()
+    const position = [
+      lesson.id,
+      scene && scenes.indexOf(scene),
+      at,
+      question.kind,
+      optionCount,
+      ...correct,
+    ].join()
     // Several questions can be asked at one moment.
     const key = keys.has(position) ? `${position},${id}` : position
     keys.add(key)
@@ -57,10 +62,7 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
  * Returns a question's correct answer in the form used by `LessonAnswers`, or `null` if it has none.
  * @param winners The servers that can win an election at the question's step, if they are known.
  */
-export function findCorrectAnswer(
-  question: TourQuestion,
-  winners?: readonly number[],
-): readonly number[] | null {
+export function findCorrectAnswer(question: Question, winners?: readonly number[]): readonly number[] | null {
   switch (question.kind) {
     case 'choice':
     case 'number':

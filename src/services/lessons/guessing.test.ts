@@ -84,7 +84,7 @@ test('always choosing the first server does little better than choosing one at r
   const advantages = GRADED.flatMap(({ lesson, question, correct }) => {
     if (question.kind !== 'servers' && question.kind !== 'winners') return []
     const scene = lesson.scenes.find(({ scenario }) =>
-      scenario.stops.some((step) => step.question === question),
+      scenario.steps.some((step) => step.question === question),
     )
     return correct.length === 1 ? Number(correct[0] === 1) - 1 / (scene?.scenario.servers ?? 1) : 0
   })

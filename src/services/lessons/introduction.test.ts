@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { listGradedQuestions } from './grading.ts'
-import { findLesson, resolveLessonStep } from './lesson-parts.ts'
+import { resolveLessonStep } from './load-lesson.ts'
 
 const lesson = findLesson('raft-in-ten-minutes') ?? expect.fail()
-const steps = lesson.scenes.flatMap(({ scenario }) => scenario.stops)
+const steps = lesson.scenes.flatMap(({ scenario }) => scenario.steps)
 const details = lesson.scenes.flatMap((scene) => scene.steps)
 
 const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'button'])

@@ -1,12 +1,14 @@
 // A link to a user's lesson holds the lesson's Markdown in place of an ID, as in `#/learn/m1.…`.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { describeLessonMistake, parseLessonFile } from '#content/lessons/markdown/lesson-file.ts'
+import { describeLessonMistake, parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
-import { listOwnLessons } from './own-lessons.ts'
+import { describeIncludedChanges } from './included-changes.ts'
+import type { SavedLesson } from './lesson-repository.ts'
+import { findSavedLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
 
 const LINK_PREFIX = 'm'
 
@@ -19,18 +21,54 @@ export async function encodeLessonLink(text: string): Promise<string | null> {
   return typeof (await decodeUrlFragment(LINK_PREFIX, fragment)) === 'string' ? null : fragment.slice(1)
 }
 
+/** A lesson's Markdown, and the saved lesson that it is if this is its author's browser. */
+export interface LessonText {
+  readonly text: string
+  readonly saved?: SavedLesson | undefined
+}
+
 /**
- * Reverses `encodeLessonLink`. The lesson's ID is `encoded`, so that links to its steps work like those of the
- * course. In its author's browser, it has its speaker notes. Resolves to an error message if the link is invalid.
+ * Resolves to the text of a saved lesson or of the lesson in a link, or to an error message. In its author's browser, a
+ * link leads to the saved lesson, which has the speaker notes.
  */
-export async function decodeLessonLink(encoded: string): Promise<Lesson | string> {
-  const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
+export async function loadLessonText(idOrLink: string): Promise<LessonText | string> {
+  if (!idOrLink.includes('.')) {
+    await loadSavedLessons()
+    const saved = findSavedLesson(idOrLink)
+    return saved === undefined ? describeMissingLesson(idOrLink) : { text: saved.text, saved }
+  }
+  const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
   const shared = new TextDecoder().decode(payload)
-  const own = listOwnLessons().find(({ text }) => removeSpeakerNotes(text) === shared)
-  const parsed = parseLessonFile(own?.text ?? shared)
-  return parsed.ok
-    ? { ...parsed.lesson, id: encoded, ...(own && { savedId: own.id }) }
-    : joinSentences(t('The lesson in this link has a mistake.'), describeLessonMistake(parsed))
+  await loadSavedLessons()
+  const saved = savedLessonStore.getState().all?.find(({ text }) => removeSpeakerNotes(text) === shared)
+  return { text: saved?.text ?? shared, saved }
+}
+
+function describeMissingLesson(id: string): string {
+  const { unreadable, isPartial } = savedLessonStore.getState()
+  if (isPartial) return t('This browser’s storage is not responding. Reload the page to try again.')
+  return unreadable.some((record) => record.id === id)
+    ? t('The lesson is damaged or was saved by a newer version of Whitewater.')
+    : t(
+        /* id: noSuchLesson */ 'There is no lesson at this address. If someone wrote it in another browser, ask them for a link or a file.',
+      )
+}
+
+/**
+ * Like `loadLessonText`, but parses the lesson. Its ID is its link, so that every address made from it works in any
+ * browser. Only a lesson that is too long for a link has the same `id` as `savedId`.
+ */
+export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | string> {
+  const found = await loadLessonText(idOrLink)
+  if (typeof found === 'string') return found
+  const { text, saved } = found
+  const parsed = parseLessonFile(text)
+  if (!parsed.ok) return joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed))
+  const { formerIds: _, ...lesson } = parsed.lesson
+  if (saved === undefined) return { ...lesson, id: idOrLink }
+  const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
+  const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))
+  return { ...lesson, id, savedId: saved.id, notice }
 }

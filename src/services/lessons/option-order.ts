@@ -1,22 +1,20 @@
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { Hasher } from '#core/base/hash.ts'
-import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Question } from '#core/scenario/step.ts'
 
 /**
  * Returns the authored indexes of a multiple-choice question's options, in the order in which to show them. The
  * order depends on the question's place in its lesson and on `seed`, but not on wording or on the answer.
- * @param lesson The lesson that asks the question. Without one, the authored order is kept.
+ * @param lesson The lesson that asks the question. If it has no ID, the authored order is kept.
  */
 export function getOptionOrder(
-  question: TourQuestion & { kind: 'choice' },
-  lesson: Lesson | undefined,
+  question: Question & { kind: 'choice' },
+  lesson: Lesson,
   seed = 0,
 ): readonly number[] {
   const indexes = question.options.map((_, i) => i)
-  if (lesson === undefined) return indexes
-  const step = lesson.scenes
-    .flatMap(({ scenario }) => scenario.stops)
-    .findIndex((step) => step.question === question)
+  if (lesson.id === '') return indexes
+  const step = lesson.steps.findIndex((step) => step.question === question)
   const rank = (option: number) =>
     new Hasher().number(option).number(seed).number(step).string(lesson.id).value()
   return indexes.sort((a, b) => rank(a) - rank(b))

@@ -29,8 +29,8 @@ function crash(server: number, ms: number, done: number, length = done): Scenari
   }
 }
 
-const played = (steps: readonly EditOperation[]): EditHistory =>
-  steps.reduce(applyEditOperation, createEditHistory(DEFAULT_SCENARIO))
+const played = (operations: readonly EditOperation[]): EditHistory =>
+  operations.reduce(applyEditOperation, createEditHistory(DEFAULT_SCENARIO))
 const opened = serializeScenarioCompact(DEFAULT_SCENARIO)
 
 const STEPS: readonly EditOperation[] = [
@@ -46,7 +46,7 @@ const STEPS: readonly EditOperation[] = [
 test('a journal round-trips with its undo and redo stacks', () => {
   for (let length = 0; length <= STEPS.length; length++) {
     const edits = played(STEPS.slice(0, length))
-    const read = parseEditJournal(serializeEditJournal(opened, edits.steps), DEFAULT_SCENARIO.view)
+    const read = parseEditJournal(serializeEditJournal(opened, edits.operations), DEFAULT_SCENARIO.view)
     expect(read).toEqual({ ok: true, edits })
   }
 })
@@ -63,14 +63,14 @@ test('restores the saved view', () => {
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })
 
-test('parses a journal from before tour steps had notes', () => {
+test('parses a journal from before tour operations had notes', () => {
   const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
-  const patches = [{ op: 'replace' as const, path: ['stops'], value: [stop] }]
+  const patches = [{ op: 'replace' as const, path: ['steps'], value: [stop] }]
   const read = parseEditJournal(
     serializeEditJournal(opened, [{ patches, before: at(0), after: at(0) }]),
     DEFAULT_SCENARIO.view,
   )
-  expect(read.ok && read.edits.scenario.stops).toEqual([{ ...stop, notes: '' }])
+  expect(read.ok && read.edits.scenario.steps).toEqual([{ ...stop, notes: '' }])
 })
 
 test('a journal grows linearly with the number of edits', () => {
@@ -99,9 +99,9 @@ describe('rejects an invalid journal:', () => {
       'an earlier line that changes while the last stays',
       [...STEPS.slice(0, 2), put(['script', 0, 'at'], -1)],
     ],
-  ])('%s', ([, steps]) => {
-    const first = steps.length === 0 ? '{}' : opened
-    const text = serializeEditJournal(first, steps as readonly EditOperation[])
+  ])('%s', ([, operations]) => {
+    const first = operations.length === 0 ? '{}' : opened
+    const text = serializeEditJournal(first, operations as readonly EditOperation[])
     expect(parseEditJournal(text, DEFAULT_SCENARIO.view)).toMatchObject({
       ok: false,
       sentence: expect.stringMatching(/\.$/),

@@ -11,6 +11,7 @@ import {
   type EditOperation,
   type PlaybackTimePosition,
 } from '#engine/client/run/edit-history.ts'
+import { upgradeJournal } from '../compatibility/journals.ts'
 
 /** The restored edit history, or an error message for the user. */
 export type EditJournalParseResult =
@@ -21,7 +22,7 @@ export type EditJournalParseResult =
  * @param view The playback position and selection with which the scenario will open.
  */
 export function parseEditJournal(text: string, view: ScenarioViewState): EditJournalParseResult {
-  const [file = '', ...lines] = text.split('\n')
+  const [file = '', ...lines] = upgradeJournal(text).split('\n')
   const opened = parseScenarioFile(file)
   if (!opened.ok) return opened
   let edits = createEditHistory(opened.scenario)
@@ -52,10 +53,10 @@ function applyJournalLine(edits: EditHistory, line: string): EditHistory | null 
 /** An edit can replace any part of the scenario with one that an older version wrote. */
 function upgrade(edits: EditHistory): EditHistory {
   const scenario = upgradeScenario(edits.scenario) as Scenario
-  const stops = fillMissingSpeakerNotes(scenario.stops) as Scenario['stops']
-  return stops === scenario.stops && scenario === edits.scenario
+  const steps = fillMissingSpeakerNotes(scenario.steps) as Scenario['steps']
+  return steps === scenario.steps && scenario === edits.scenario
     ? edits
-    : { ...edits, scenario: { ...scenario, stops } }
+    : { ...edits, scenario: { ...scenario, steps } }
 }
 
 /**

@@ -121,7 +121,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
  */
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)
-  const { scenario, steps, edited, playing, replayMismatchWarning } = run.state.getState()
+  const { scenario, operations, edited, playing, replayMismatchWarning } = run.state.getState()
   const { id, link, opened } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
@@ -133,7 +133,7 @@ export function saveOpenScenario(run: Run, left = false): void {
     link,
     left,
     view: getViewStateToSave(run),
-    journal: serializeEditJournal(opened, steps),
+    journal: serializeEditJournal(opened, operations),
     // Until the user dismisses the notice of an older engine or makes an edit, it returns with the scenario.
     engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
   }

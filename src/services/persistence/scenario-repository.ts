@@ -2,6 +2,7 @@ import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
+import { upgradeJournal } from '../compatibility/journals.ts'
 import { DocumentRepository } from './repository.ts'
 
 /** An edited scenario as stored in the browser: its edit journal, plus a summary for listing it. */
@@ -29,8 +30,8 @@ export interface SavedScenario {
  * Serializes an edit history as JSON lines: first the original scenario, then one line per edit. Lines are
  * only ever appended, so two journals conflict unless one starts with the other.
  */
-export const serializeEditJournal = (opened: string, steps: readonly EditOperation[]): string =>
-  [opened, ...steps.map((step) => JSON.stringify(step))].join('\n')
+export const serializeEditJournal = (opened: string, operations: readonly EditOperation[]): string =>
+  [opened, ...operations.map((step) => JSON.stringify(step))].join('\n')
 
 /** Serializes a scenario in the file format, on a single line. */
 export const serializeScenarioCompact = (scenario: Scenario): string =>
@@ -49,8 +50,10 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
   }
 }
 
-const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
-  saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
+function supersedes(saved: SavedScenario, other: SavedScenario): boolean {
+  const [journal, otherJournal] = [upgradeJournal(saved.journal), upgradeJournal(other.journal)]
+  return journal === otherJournal ? saved.savedAt >= other.savedAt : journal.startsWith(otherJournal)
+}
 
 /**
  * Whether a scenario that is about to be saved is older than the stored copy, which has all of its edits and
@@ -59,7 +62,7 @@ const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
 export const isSavedScenarioOutdated = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&
-  stored.journal.startsWith(saved.journal)
+  upgradeJournal(stored.journal).startsWith(upgradeJournal(saved.journal))
 
 const MAX_DATE_MS = 8.64e15
 

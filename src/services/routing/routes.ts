@@ -2,6 +2,7 @@ import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { unwrapJoinLink } from '../compatibility/join-links.ts'
 import { CHALLENGE_REPLACEMENTS } from '../compatibility/removed-challenges.ts'
+import { upgradeLectureAddress } from '../compatibility/renamed-pages.ts'
 
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
@@ -23,14 +24,12 @@ export type Route =
   | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'exercises' }
   /** A generated practice question. Parts that the URL leaves out are null. */
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
-  /** `id` may be a whole encoded lesson (`m1.…`). A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
+  /** `id` may be that of a saved lesson, or a whole encoded one (`m1.…`). A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number; readonly stepId?: string }
-  /** The editor of a saved lesson or of a copy of another, or the list of saved lessons if `source` is null. */
+  /** The editor of a saved lesson or of a copy of another, or of a new lesson if `source` is null. */
   | { readonly kind: 'lessonEditor'; readonly source: string | null }
-  /** The editor of a saved lecture, or the list of lectures if `id` is null. */
-  | { readonly kind: 'lectures'; readonly id: string | null }
-  /** A lecture being presented, given by its ID or as a whole encoded lecture. */
-  | { readonly kind: 'talk'; readonly source: string; readonly stepNumber: number }
+  /** The page with the ready lectures, and the user's lessons and assignments. */
+  | { readonly kind: 'teach' }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
@@ -50,7 +49,7 @@ export type Route =
   | { readonly kind: 'grading'; readonly source: string | null }
   /** `source` is a built-in experiment's ID or an encoded experiment; null reopens the last one. */
   | { readonly kind: 'experiments'; readonly source: string | null }
-  /** A printable handout of the lesson, lecture or scenario at the given URL fragment. */
+  /** A printable handout of the lesson or scenario at the given URL fragment. */
   | { readonly kind: 'handout'; readonly source: string }
   /** A fragment that names no page. */
   | { readonly kind: 'unknown' }
@@ -81,11 +80,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     (id = '', stepId = '') => ({ kind: 'lesson', id, stepNumber: 1, stepId }),
   ],
   [/^#\/write(?:\/([\w.-]+))?$/, (source) => ({ kind: 'lessonEditor', source: source ?? null })],
-  [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
-  [
-    /^#\/talk\/([\w.-]+)(?:\/(\d{1,9}))?$/,
-    (source = '', stepNumber) => ({ kind: 'talk', source, stepNumber: parseStepNumber(stepNumber) }),
-  ],
+  [/^#\/teach$/, () => ({ kind: 'teach' })],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
   [/^#\/experiments(?:\/(.*))?$/s, (source) => ({ kind: 'experiments', source: source || null })],
@@ -111,7 +106,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
 
 /** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
 export function parseRoute(fragment: string): Route {
-  const cleaned = unwrapJoinLink(cleanUrlFragment(fragment))
+  const cleaned = upgradeLectureAddress(unwrapJoinLink(cleanUrlFragment(fragment)))
   for (const [pattern, toRoute] of ROUTES) {
     const match = pattern.exec(cleaned)
     if (match === null) continue
@@ -168,8 +163,8 @@ export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
 export const BUILD_URL_FRAGMENT = '#/build'
 /** The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's program. */
 export const BUILD_SOLUTION_URL_FRAGMENT = '#/build/solution'
-/** The URL fragment of the list of lectures. */
-export const LECTURES_URL_FRAGMENT = '#/lectures'
+/** The URL fragment of the page for teachers. */
+export const TEACH_URL_FRAGMENT = '#/teach'
 /** The URL fragment of the assignment editor. */
 export const HOMEWORK_URL_FRAGMENT = '#/homework'
 /** The URL fragment of the grading page, before an assignment is chosen. */
@@ -209,8 +204,8 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
   },
   {
     label: t('Teach'),
-    fragment: LECTURES_URL_FRAGMENT,
-    routes: ['lectures', 'talk', 'lessonEditor', 'homework', 'grading'],
+    fragment: TEACH_URL_FRAGMENT,
+    routes: ['teach', 'lessonEditor', 'homework', 'grading'],
     keywords: [t('lectures'), t('slides')],
   },
   {
@@ -250,7 +245,7 @@ export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
 export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
   withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stepNumber)
 
-/** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or of the list of saved lessons. */
+/** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new lesson. */
 export const lessonEditorUrlFragment = (source?: string): string =>
   source === undefined ? '#/write' : `#/write/${source}`
 
@@ -277,16 +272,6 @@ export const assignmentUrlFragment = (source: string, item?: string, stepNumber 
 
 /** Returns the URL fragment of the page that grades an encoded assignment. */
 export const gradingUrlFragment = (source: string): string => `${GRADING_URL_FRAGMENT}/${source}`
-
-/** Returns the URL fragment of a saved lecture's editor. */
-export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_FRAGMENT}/${id}`
-
-/**
- * Returns the URL fragment that presents a lecture, starting at the given step (1-based).
- * @param source A built-in or saved lecture's ID, or a whole encoded lecture.
- */
-export const lecturePlaybackUrlFragment = (source: string, stepNumber = 1): string =>
-  withStepNumber(`#/talk/${source}`, stepNumber)
 
 /** Returns the URL fragment of a presentation's speaker window. */
 export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`

@@ -2,11 +2,12 @@ import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { memoizePerRun } from '#engine/client/run/run.ts'
 import type { ClusterDiagramTool, ServerPair } from '#engine/client/run/state.ts'
 import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
-import { toggleTourStepHighlight } from '../tour/step-editing.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
 
@@ -33,7 +34,7 @@ export function selectServer(run: Run, id: number | null): void {
  * it toggles that highlight instead.
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
-  if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)
+  if (run.state.getState().tool === 'point') return pickHighlight(run, selection)
   run.state.setState({ selection, selectedLink: null, selectedSite: null })
   if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
@@ -134,4 +135,12 @@ export function applyDraftPartition(run: Run): void {
   if (groups === null) return showToast(t('First click the servers on one side of the partition.'))
   addIntervention(run, { kind: 'Partition', groups })
   resetStageTool(run)
+}
+
+/** Returns the listeners that a run calls with what the user clicks while the `point` tool is active. */
+export const getHighlightListeners = memoizePerRun(() => new Set<(target: HighlightTarget) => void>())
+
+/** Reports a click with the `point` tool. */
+export function pickHighlight(run: Run, target: HighlightTarget): void {
+  for (const listener of getHighlightListeners(run)) listener(target)
 }

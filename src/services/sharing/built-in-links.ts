@@ -8,9 +8,9 @@ import { scenarioUrlFragment } from '../routing/routes.ts'
  * if the scenario is edited, has no tour or is not built in.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
-  const { name, stops, view } = scenario
+  const { name, steps, view } = scenario
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
-  if (found === undefined || stops.length === 0) return null
+  if (found === undefined || steps.length === 0) return null
   const links = [found.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null))
   const [original, current] = await Promise.all(links)
   if (original !== current) return null
@@ -18,7 +18,7 @@ export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promis
     found.id,
     Math.max(
       0,
-      stops.findLastIndex(({ at }) => at <= view.at),
+      steps.findLastIndex(({ at }) => at <= view.at),
     ) + 1,
   )
 }

@@ -17,12 +17,12 @@ const scenarioAt = async (fragment: string): Promise<Scenario> => {
   return read.scenario
 }
 
-const entriesWithTours = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
+const entriesWithSteps = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.steps.length > 0)
 
 test('every library tour step round-trips through its fragment', async () => {
-  expect(entriesWithTours.length).toBeGreaterThan(30)
-  for (const { id, scenario } of entriesWithTours) {
-    for (const [i, { at, skip }] of scenario.stops.entries()) {
+  expect(entriesWithSteps.length).toBeGreaterThan(30)
+  for (const { id, scenario } of entriesWithSteps) {
+    for (const [i, { at, skip }] of scenario.steps.entries()) {
       const fragment = scenarioUrlFragment(id, i + 1)
       const opened = await scenarioAt(fragment)
       expect(opened).toEqual({ ...scenario, view: { ...scenario.view, at, skip } })
@@ -31,7 +31,7 @@ test('every library tour step round-trips through its fragment', async () => {
   }
 })
 
-const crash = entriesWithTours.find(({ id }) => id === 'unwritten')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
+const crash = entriesWithSteps.find(({ id }) => id === 'unwritten')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
 test('a position between steps links to the earlier step', async () => {
@@ -54,8 +54,8 @@ test('a modified scenario has no library fragment, but its original does', async
 })
 
 test.for([
-  ['#/scenario/unwritten/99', 'a step after the last', crash.stops.at(-1)?.at],
-  ['#/scenario/unwritten/0', 'a step before the first', crash.stops[0]?.at],
+  ['#/scenario/unwritten/99', 'a step after the last', crash.steps.at(-1)?.at],
+  ['#/scenario/unwritten/0', 'a step before the first', crash.steps[0]?.at],
   ['#/scenario/fresh/2', 'a scenario without a tour', 0],
 ] as const)('%s: %s', async ([fragment, , at]) => {
   expect((await scenarioAt(fragment)).view.at).toBe(at)

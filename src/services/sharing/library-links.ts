@@ -21,7 +21,7 @@ const NOT_FOUND_MESSAGE = t(
 )
 
 function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
-  const { stops, view } = scenario
-  const step = stops[clampStepNumber(stepNumber, stops.length) - 1]
+  const { steps, view } = scenario
+  const step = steps[clampStepNumber(stepNumber, steps.length) - 1]
   return step === undefined ? scenario : { ...scenario, view: { ...view, at: step.at, skip: step.skip } }
 }

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import { encodeLectureLink, type LecturePart } from '#core/scenario/lecture.ts'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import type { LecturePart } from '../compatibility/lecture-format.ts'
+import { encodeLectureLink } from '../compatibility/lecture-format.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
-import { lecturePlaybackUrlFragment, parseRoute } from '../routing/routes.ts'
+import { parseRoute } from '../routing/routes.ts'
 import { describeMissingStep } from './link-notices.ts'
 import { loadRouteContent } from './route-content.ts'
 

@@ -1,5 +1,6 @@
 // What to say when a link opens something other than what its author saw. Each function returns an empty string if
 // there is nothing to say, so that the results can be passed to `joinSentences`.
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
@@ -19,7 +20,7 @@ export function describeMissingStep(stepNumber: number, stepCount: number): stri
   const shown = clampStepNumber(stepNumber, stepCount)
   if (shown === stepNumber) return ''
   return stepCount === 0
-    ? t('This scenario has no tour, so there is no step {stepNumber}.', { stepNumber })
+    ? t('This scenario has no steps, so there is no step {stepNumber}.', { stepNumber })
     : t('There is no step {stepNumber}, so this link opens step {shown} of {stepCount}.', {
         stepNumber,
         shown,
@@ -30,18 +31,12 @@ export function describeMissingStep(stepNumber: number, stepCount: number): stri
 /** Returns the notice for a link to a scenario: its step does not exist, or its engine is older. */
 export const describeScenarioLinkChanges = (source: LinkedScenarioSource, scenario: Scenario): string =>
   source.kind === 'library'
-    ? describeMissingStep(source.stepNumber, scenario.stops.length)
+    ? describeMissingStep(source.stepNumber, scenario.steps.length)
     : describeOlderEngine(scenario)
 
-/** Returns the notice for a link to a step (1-based) of the lesson or lecture that has these parts. */
-export function describeTourLinkChanges(
-  parts: readonly { readonly scenes: readonly Scenario[] }[],
-  stepNumber: number,
-): string {
-  const scenes = parts.flatMap((part) => part.scenes)
-  const stepCount = scenes.flatMap(({ stops }) => stops).length
-  return joinSentences(describeMissingStep(stepNumber, stepCount), describeOlderEngine(...scenes))
-}
+/** Returns the notice for a link to a step (1-based) of a lesson. */
+export const describeLessonLinkChanges = ({ notice = '', steps }: Lesson, stepNumber: number): string =>
+  joinSentences(notice, describeMissingStep(stepNumber, steps.length))
 
 /** Says that the second scenario of a comparison link cannot be opened. `reason` is a sentence. */
 export const describeMissingComparison = (reason: string): string =>

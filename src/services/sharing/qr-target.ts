@@ -1,12 +1,15 @@
-import { findReadyLecture } from '#content/lectures/ready-lectures.ts'
-import { encodeLectureLink } from '#core/scenario/lecture.ts'
+import { hasLink, type LessonStep } from '#content/lessons/lesson.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
-import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
+import { getLessonStore } from '../lesson-player/lesson-state.ts'
 import { currentRoute, currentUrlFragment } from '../routing/navigation.ts'
-import { lecturePlaybackUrlFragment } from '../routing/routes.ts'
-import { getTourStore } from '../tour/tour.ts'
+import {
+  experimentUrlFragment,
+  lessonUrlFragment,
+  SIMULATOR_URL_FRAGMENT,
+  scenarioUrlFragment,
+} from '../routing/routes.ts'
 import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
@@ -23,8 +26,7 @@ export interface QrCodeTarget {
 /** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
 export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
-  if (route.kind === 'talk')
-    return { to: await lectureStepFragment(run, route.source, route.stepNumber), original: null }
+  if (route.kind === 'lesson') return getQrCodeTargetForLesson(run)
   if (route.kind !== 'cluster') return { to: currentUrlFragment(), original: null }
   return getQrCodeTargetForRun(run)
 }
@@ -40,33 +42,32 @@ export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   return { to: await encodeScenarioLink(scenario, null), original: findUneditedScenarioUrlFragment(scenario) }
 }
 
-/** The maximum length of a lecture's URL fragment in a QR code that must scan from across a room. */
-const MAX_LECTURE_FRAGMENT_LENGTH = 400
+/** The maximum length of a URL fragment in a QR code that must scan from across a room. */
+const MAX_PROJECTED_FRAGMENT_LENGTH = 550
 
 /**
- * Returns the URL fragment of a lecture's current step. If the encoded lecture is too long for a QR code, the
- * fragment opens only the current lesson or scenario.
+ * Returns where a QR code for the current step of a lesson leads. If the lesson's link is too long, it opens only the
+ * step: in the built-in lesson that it is included from, or else as a run or an experiment.
  */
-async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: number): Promise<string> {
-  if (findReadyLecture(lectureRef) !== undefined) return lecturePlaybackUrlFragment(lectureRef, stepNumber)
-  const lecture = await loadLectureByIdOrLink(lectureRef)
-  const lectureFragment =
-    typeof lecture === 'string'
-      ? null
-      : lecturePlaybackUrlFragment(await encodeLectureLink(lecture), stepNumber)
-  if (lectureFragment !== null && lectureFragment.length <= MAX_LECTURE_FRAGMENT_LENGTH)
-    return lectureFragment
-  const tour = getTourStore(run).getState()
-  const { entries, index, scenes } = tour.detourFrom ?? tour
-  const entry = entries[index]
-  const scenario = entry === undefined ? undefined : scenes[entry.scene]
-  if (entry === undefined || scenario === undefined) return currentUrlFragment()
-  const { part } = entry
-  const { at, skip } = entry.step
-  if (part.fragment === null)
-    return encodeScenarioLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)
-  if (part.experiment !== undefined) return part.fragment
-  return `${part.fragment}/${index - entries.findIndex((other) => other.part === part) + 1}`
+async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
+  const state = getLessonStore(run).getState()
+  const { lesson, index } = state.detourFrom ?? state
+  const to = lessonUrlFragment(lesson.id, index + 1)
+  const step = lesson.steps[index]
+  if (step === undefined || (hasLink(lesson) && to.length <= MAX_PROJECTED_FRAGMENT_LENGTH))
+    return { to, original: null }
+  return {
+    to: (await linkToStepAlone(step)) ?? (hasLink(lesson) ? to : SIMULATOR_URL_FRAGMENT),
+    original: null,
+  }
+}
+
+async function linkToStepAlone(step: LessonStep): Promise<string | null> {
+  const { origin, experiment, scene, at, skip } = step
+  if (origin !== undefined)
+    return (origin.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment)(origin.id, origin.stepNumber)
+  if (experiment !== undefined) return experimentUrlFragment(experiment)
+  return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)
 }
 
 /**

@@ -144,7 +144,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   if (decoded.opensDebugger) setDebuggerOpen(run, true)
   adoptLinkSpeed(run, decoded)
   // Stay at the shared position or tour step.
-  if (moment.at > 0 || scenario.stops.length > 0) pausePlayback(run)
+  if (moment.at > 0 || scenario.steps.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
   showLinkIntroduction(run, introduction)

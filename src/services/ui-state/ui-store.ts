@@ -35,7 +35,6 @@ export type DialogId =
   | 'outline'
   | 'shortcuts'
   | 'findViolation'
-  | 'tourEditor'
   | 'forceConfiguration'
   | null
 
@@ -164,15 +163,7 @@ export const notifyComparisonOpen = (): void =>
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
 
-const SIDE_DIALOGS: readonly DialogId[] = [
-  'settings',
-  'sites',
-  'links',
-  'inspect',
-  'rules',
-  'findViolation',
-  'tourEditor',
-]
+const SIDE_DIALOGS: readonly DialogId[] = ['settings', 'sites', 'links', 'inspect', 'rules', 'findViolation']
 
 /** Whether a dialog is a drawer at the side, which leaves the rest of the page usable. */
 export const isSideDialog = (dialog: DialogId): boolean =>

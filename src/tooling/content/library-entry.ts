@@ -1,4 +1,4 @@
-import type { LessonScene } from '#content/lessons/lesson.ts'
+import { BLANK_STEP, type LessonStep, listScenes } from '#content/lessons/lesson.ts'
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
@@ -19,7 +19,7 @@ import {
 import type { Micros } from '#core/base/ids.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import { pickScenarioStep } from '#core/scenario/step.ts'
 
 /** The front matter that a library scenario has in addition to a lesson's. */
 interface LibraryFields {
@@ -58,11 +58,23 @@ export function readLibraryEntry(document: MarkdownDocument): { order: number; e
     value: new Map([...readMap(document.frontMatter)].filter(([name]) => name in LIBRARY_FIELDS === isOwn)),
   })
   const fields = objectSyntax<LibraryFields>(LIBRARY_FIELDS, ['chapter']).read(pickFields(true))
-  const { id, title, order, scenes } = readLesson({ ...document, frontMatter: pickFields(false) })
-  const [scene] = scenes
-  const first = scene?.scenario.stops[0]
-  if (scenes.length > 1 || !scene || !first) throw new MarkdownError(1, 'A library scenario has one scene.')
-  const { scenario, steps } = fields.until === undefined ? scene : addOutcomeStep(scene, first, fields.until)
+  const written = readLesson({ ...document, frontMatter: pickFields(false) })
+  const { id, title, order } = written
+  const [scene, otherScene] = listScenes(written)
+  const [first] = written.steps
+  if (otherScene || !scene || !first) throw new MarkdownError(1, 'A library scenario has one scene.')
+  const all =
+    fields.until === undefined ? written.steps : [...written.steps, createOutcomeStep(first, fields.until)]
+  const scenario = { ...scene, steps: all.map(pickScenarioStep) }
+  const steps = all.map(({ id, title, section, claims, rules, teaches, isPrediction }) => ({
+    id,
+    title,
+    section,
+    claims,
+    rules,
+    teaches,
+    isPrediction,
+  }))
   const { chapter, lesson = null, baseline, varies = [], violatesSafety = false } = fields
   const entry = {
     id,
@@ -79,17 +91,13 @@ export function readLibraryEntry(document: MarkdownDocument): { order: number; e
   return { order, entry }
 }
 
-/** Adds a step that keeps the description up, so that Next plays the run wherever it is shown and pauses at `at`. */
-function addOutcomeStep({ scenario, steps }: LessonScene, overview: TourStep, at: Micros): LessonScene {
-  const step = { ...overview, at, text: getLibraryDescription(overview.text), targets: [] }
-  const details = {
-    id: 'outcome',
-    title: 'Outcome',
-    section: '',
-    claims: {},
-    rules: [],
-    teaches: [],
-    isPrediction: false,
-  }
-  return { scenario: { ...scenario, stops: [...scenario.stops, step] }, steps: [...steps, details] }
-}
+/** Returns a step that keeps the description up, so that Next plays the run wherever it is shown and pauses at `at`. */
+const createOutcomeStep = (overview: LessonStep, at: Micros): LessonStep => ({
+  ...BLANK_STEP,
+  ...pickScenarioStep(overview),
+  id: 'outcome',
+  title: 'Outcome',
+  at,
+  text: getLibraryDescription(overview.text),
+  targets: [],
+})

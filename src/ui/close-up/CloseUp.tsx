@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useRef } from 'react'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
-import type { CloseUpId, TourStep } from '#core/scenario/tour-step.ts'
+import type { CloseUpId, Step } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
-import type { Tour } from '#services/tour/tour.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { ShapeList } from '../cluster/logs/ShapeDrawing.tsx'
 import { usePlaybackMoment } from '../cluster/scene/use-moment.ts'
 import { createSkipTest } from '../cluster/selectors/skipped-commands.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
-import { useTour } from '../hooks/use-tour.ts'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { CLOSE_UP_LOG_LENGTH, replayToStep, type StepReplay } from './replay.ts'
 import { buildHistoryScene } from './scene/history-scene.ts'
 import { buildMessageScene } from './scene/message-scene.ts'
@@ -35,13 +35,10 @@ export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
   const { player } = useRun()
   useEffect(() => player.setLogWindow({ first: 'head', columns: CLOSE_UP_LOG_LENGTH }), [player])
   const moment = usePlaybackMoment()
-  const [entries, scenes, index] = [
-    useTour((tour) => tour.entries),
-    useTour((tour) => tour.scenes),
-    useTour((tour) => tour.index),
-  ]
-  const subject = useMemo(() => loadSubject({ entries, scenes, index }), [entries, scenes, index])
-  const hasOpenQuestion = useTour(hasUnrevealedAnswer)
+  const steps = useLessonState(({ lesson }) => lesson.steps)
+  const index = useLessonState((state) => state.index)
+  const subject = useMemo(() => loadSubject(steps, index), [steps, index])
+  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer)
   const scene =
     moment &&
     subject &&
@@ -68,32 +65,26 @@ export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
 
 /** What a close-up needs to know about its step. */
 interface Subject {
-  readonly step: TourStep
+  readonly step: Step
   readonly replay: StepReplay | null
   readonly earlierStages: readonly Stage[]
 }
 
-const findStageName = ({ targets }: TourStep) => targets.find((target) => target.kind === 'stage')?.name
+const findStageName = ({ targets }: Step) => targets.find((target) => target.kind === 'stage')?.name
 
-function loadSubject({ entries, scenes, index }: Pick<Tour, 'entries' | 'scenes' | 'index'>): Subject | null {
-  const current = entries[index]
+function loadSubject(steps: readonly LessonStep[], index: number): Subject | null {
+  const current = steps[index]
   if (current === undefined) return null
-  const replay = ({ scene, step }: typeof current) => {
-    const scenario = scenes[scene]
-    return scenario === undefined ? null : replayToStep(scenario, step)
-  }
-  const ownName = findStageName(current.step) ?? ''
+  const replay = (step: LessonStep) => step.scene && replayToStep(step.scene, step)
+  const ownName = findStageName(current) ?? ''
   // A stage stays as it was at the last step that showed it.
-  const lastSteps = new Map<string, typeof current>()
-  for (const entry of entries.slice(0, index)) {
-    const name = findStageName(entry.step)
-    if (entry.part === current.part && name !== undefined && name < ownName) lastSteps.set(name, entry)
+  const lastSteps = new Map<string, LessonStep>()
+  for (const step of steps.slice(0, index)) {
+    const name = findStageName(step)
+    if (name !== undefined && name < ownName) lastSteps.set(name, step)
   }
-  const earlierStages = [...lastSteps].map(([name, entry]) => ({
-    name,
-    servers: replay(entry)?.servers ?? [],
-  }))
-  return { step: current.step, replay: replay(current), earlierStages }
+  const earlierStages = [...lastSteps].map(([name, step]) => ({ name, servers: replay(step)?.servers ?? [] }))
+  return { step: current, replay: replay(current), earlierStages }
 }
 
 function buildScene(

@@ -3,7 +3,7 @@
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
@@ -23,7 +23,7 @@ const MAX_EVENTS = 20_000
 export const CLOSE_UP_LOG_LENGTH = 64
 
 /** Runs a scenario up to one of its steps. Returns `null` if that takes too many events. */
-export function replayToStep(scenario: Scenario, step: TourStep): StepReplay | null {
+export function replayToStep(scenario: Scenario, step: Step): StepReplay | null {
   const world = new World(scenario)
   const isSubject = matchSubject(step)
   let flight: InFlightMessage | null = null
@@ -42,7 +42,7 @@ export function replayToStep(scenario: Scenario, step: TourStep): StepReplay | n
   }
 }
 
-function matchSubject({ targets }: TourStep): ((flight: InFlightMessage) => boolean) | null {
+function matchSubject({ targets }: Step): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message
   if (id !== undefined)
     return ({ name }) =>

@@ -1,14 +1,14 @@
-import { CLOSE_UP_IDS, type CloseUpId, type TourStep } from '#core/scenario/tour-step.ts'
-import { isAtOrSeekingTourStep } from '#services/tour/tour.ts'
+import { CLOSE_UP_IDS, type CloseUpId, type Step } from '#core/scenario/step.ts'
+import { getCurrentStep, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
-import { useTour } from '../hooks/use-tour.ts'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 
 /** `CloseUp`, which is downloaded when a step first shows one. */
 export const LazyCloseUp = lazyComponent(() => import('./CloseUp.tsx').then((module) => module.CloseUp))
 
 /** Returns the close-up that a step shows, if any. */
-export const findCloseUp = ({ shows }: Pick<TourStep, 'shows'>): CloseUpId | undefined =>
+export const findCloseUp = ({ shows }: Pick<Step, 'shows'>): CloseUpId | undefined =>
   CLOSE_UP_IDS.find((id) => shows.includes(id))
 
 /** Where the current tour step's close-up goes. */
@@ -24,13 +24,13 @@ interface CloseUpPlacement {
 /** Places the current tour step's close-up. Away from the step, it gives way to the ring and the logs. */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
-  const tour = useTour((state) => state)
-  const step = tour.entries[tour.index]?.step
+  const state = useLessonState((state) => state)
+  const step = getCurrentStep(state)
   const id = step && findCloseUp(step)
   const isShown = useRunState(
     ({ frame }) =>
       id !== undefined &&
-      (frame === null || tour.isAnimating || tour.isSeeking || isAtOrSeekingTourStep(run, tour)),
+      (frame === null || state.isAnimating || state.isSeeking || isAtOrSeekingStep(run, state)),
   )
   if (id === undefined || !isShown) return { needsLogsPane: id !== undefined }
   return step?.shows.includes('ring') ? { logs: id, needsLogsPane: true } : { ring: id, needsLogsPane: false }

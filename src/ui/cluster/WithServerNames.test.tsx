@@ -6,7 +6,7 @@ import { formatNodeName, serverId, term } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { RunContext } from '../hooks/run-context.ts'
-import { TourPage } from '../tour/TourPage.tsx'
+import { LessonPage } from '../lesson/LessonPage.tsx'
 import { WithServerNames } from './WithServerNames.tsx'
 
 vi.mock('../workspace/Workspace.tsx', () => ({ DisplayModeRouter: () => <Names /> }))
@@ -41,7 +41,7 @@ test('a lecture uses the server names of its scenario', () => {
   const home = { label: '', fragment: '' }
   const { container } = render(
     <RunContext value={new Run()}>
-      <TourPage parts={parts} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
+      <LessonPage parts={parts} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
     </RunContext>,
   )
   expect(container.textContent).toBe('(a) (b)')

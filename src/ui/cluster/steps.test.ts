@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
-import { CLOSE_UP_IDS } from '#core/scenario/tour-step.ts'
+import { CLOSE_UP_IDS } from '#core/scenario/step.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
 import { findEmptyBands, findProblemsAtRest } from './logs/testing/scene-problems.ts'
@@ -10,7 +10,7 @@ import { type Box, boxesOverlap } from './scene/geometry.ts'
 import { isSameMessageId } from './selectors/messages.ts'
 import { listCards } from './stage/scene/decision-cards.ts'
 import { buildRingScene, type RingOptions, type RingScene } from './stage/scene/ring-scene.ts'
-import { BUILT_IN_TOURS, listRestingPictures, type RestingPicture } from './testing/resting-pictures.ts'
+import { BUILT_IN_LESSONS, listRestingPictures, type RestingPicture } from './testing/resting-pictures.ts'
 
 type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>
 
@@ -40,7 +40,7 @@ const SIDEWAYS_PHONE = {
   logs: { width: 282, height: 342 },
 }
 
-describe.for(BUILT_IN_TOURS)('$id', ({ id, scenes }) => {
+describe.for(BUILT_IN_LESSONS)('$id', ({ id, scenes }) => {
   const screens = id === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
   test('every step rests on a finished picture of its subject', () => {
     const problems = listRestingPictures(scenes).flatMap((picture) =>

@@ -9,7 +9,7 @@ import { Button } from '../components/Button.tsx'
 import { Menu } from '../components/DropdownMenu.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
-import { useTour } from '../hooks/use-tour.ts'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import {
@@ -112,6 +112,6 @@ export function useDebuggerTab(): DebuggerTab | null {
   const run = useRun()
   useStore(getDebuggerStore(run))
   useStore(getCauseListStore(run))
-  useTour((tour) => tour)
+  useLessonState((state) => state)
   return useRunState(() => getDebuggerTab(run))
 }

@@ -2,8 +2,8 @@ import { createStore } from 'zustand/vanilla'
 import { t } from '#core/i18n/translate.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getCauseListStore, openCauseList } from '#services/actions/causes.ts'
-import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
-import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 
 /** The tabs of the debugger pane that stay open during playback. */
@@ -15,7 +15,7 @@ export type DebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number] | 'causes'
 /** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
 export const getDebuggerStore = memoizePerRun((run) => {
   // The causes of an event do not belong beside another tour step.
-  getTourStore(run).subscribe(({ index }, before) => {
+  getLessonStore(run).subscribe(({ index }, before) => {
     if (index !== before.index) getCauseListStore(run).setState({ list: null })
   })
   return createStore<{ readonly tab: Exclude<DebuggerTab, 'causes'> | null }>(() => ({ tab: null }))
@@ -26,9 +26,9 @@ export const getDebuggerStore = memoizePerRun((run) => {
  * on its way to, an open question, and comes back with the answer.
  */
 export function whyCannotShowDebugger(run: Run): string | null {
-  const tour = getTourStore(run).getState()
+  const state = getLessonStore(run).getState()
   const isAsking =
-    hasUnrevealedAnswer(tour) && (tour.isAnimating || tour.isSeeking || isAtTourStep(run, tour))
+    hasUnrevealedAnswer(state) && (state.isAnimating || state.isSeeking || isAtStep(run, state))
   return isAsking
     ? t(
         /* id: panelHidesAnswer */ 'This panel could give away the answer, so it stays closed until the answer is shown.',

@@ -1,8 +1,7 @@
 import { useMemo } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
-import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
-import { GoalReachedContext } from '../tour/goal/goal-reached.ts'
+import { GoalReachedContext } from '../lesson/goal/goal-reached.ts'
 import { ExercisePage } from './ExercisePage.tsx'
 import type { ExerciseSeries } from './series.tsx'
 
@@ -18,16 +17,15 @@ interface Props {
 /** Plays a challenge. An unfinished attempt survives a reload. As homework, it has no "Show me". */
 export function ChallengePage({ series, challenge, attemptName = challenge.id, onSolved }: Props) {
   const { isAssigned } = series
-  const parts = useMemo(() => {
-    const part = { ...lessonToTourPart(challenge), attemptName }
-    if (!isAssigned) return [part]
+  const lesson = useMemo(() => {
+    if (!isAssigned) return { ...challenge, attemptName }
     const { scenario, question } = challenge
-    const stops = scenario.stops.map((step) => ({ ...step, question: { ...question, solution: [] } }))
-    return [{ ...part, fragment: null, scenes: [{ ...scenario, script: [], stops }] }]
+    const unsolved = { scene: { ...scenario, script: [] }, question: { ...question, solution: [] } }
+    return { ...challenge, attemptName, steps: challenge.steps.map((step) => ({ ...step, ...unsolved })) }
   }, [challenge, attemptName, isAssigned])
   return (
     <GoalReachedContext value={onSolved}>
-      <ExercisePage series={series} parts={parts} />
+      <ExercisePage series={series} lesson={lesson} />
     </GoalReachedContext>
   )
 }

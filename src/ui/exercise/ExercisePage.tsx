@@ -1,24 +1,24 @@
 import type { ComponentProps } from 'react'
-import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { usePageTitle } from '../hooks/browser.ts'
-import { useTour } from '../hooks/use-tour.ts'
-import { TourPage } from '../tour/TourPage.tsx'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
+import { LessonPage } from '../lesson/LessonPage.tsx'
 import { type ExerciseSeries, getEndAction, SeriesButtons } from './series.tsx'
 
-interface Props extends Pick<ComponentProps<typeof TourPage>, 'parts' | 'answers' | 'onAnswer'> {
+interface Props extends Pick<ComponentProps<typeof LessonPage>, 'lesson' | 'answers' | 'onAnswer'> {
   readonly series: ExerciseSeries
 }
 
 /** Plays an exercise on a cluster, which is a lesson with one step. See also `StaticExercisePage`. */
 export function ExercisePage({ series, ...page }: Props) {
   const { home, status, isAssigned = false } = series
-  usePageTitle(page.parts[0]?.title ?? '')
+  usePageTitle(page.lesson.title)
   return (
-    <TourPage
+    <LessonPage
       {...page}
       home={home}
       endAction={getEndAction(series)}
-      exercise={{ status, isAssigned, seriesButtons: <TourSeriesButtons series={series} /> }}
+      exercise={{ status, isAssigned, seriesButtons: <LessonSeriesButtons series={series} /> }}
       initialStep={1}
       onStepChange={ignoreStep}
     />
@@ -27,6 +27,6 @@ export function ExercisePage({ series, ...page }: Props) {
 
 const ignoreStep = () => {}
 
-const TourSeriesButtons = ({ series }: { series: ExerciseSeries }) => (
-  <SeriesButtons series={series} isOpen={useTour(hasUnrevealedAnswer)} />
+const LessonSeriesButtons = ({ series }: { series: ExerciseSeries }) => (
+  <SeriesButtons series={series} isOpen={useLessonState(hasUnrevealedAnswer)} />
 )

@@ -2,7 +2,6 @@ import { useMemo } from 'react'
 import type { PracticeQuestion } from '#analysis/practice/practice.ts'
 import { buildPracticeLesson } from '#content/practice/practice-lesson.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { lessonToTourPart } from '#services/lessons/lesson-parts.ts'
 import { ExercisePage } from './ExercisePage.tsx'
 import type { ExerciseSeries } from './series.tsx'
 
@@ -19,12 +18,11 @@ interface Props {
 /** Asks a generated question. */
 export function PracticeQuestionPage({ series, question, answer, onAnswer }: Props) {
   const lesson = useMemo(() => buildPracticeLesson(question), [question])
-  const parts = useMemo(() => [{ ...lessonToTourPart(lesson), fragment: null }], [lesson])
   const answers = answer === null ? [] : listGradedQuestions(lesson).map(({ id }) => [id, answer])
   return (
     <ExercisePage
       series={series}
-      parts={parts}
+      lesson={lesson}
       answers={Object.fromEntries(answers)}
       onAnswer={(_id, chosen) => onAnswer(chosen)}
     />

@@ -3,11 +3,11 @@ import { t } from '#core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 import { useElementSize, usePageTitle } from '../hooks/browser.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
-import { PlayerFrame } from '../tour/PlayerFrame.tsx'
+import { PlayerFrame } from '../lesson/PlayerFrame.tsx'
 import { type ExerciseSeries, getEndAction, SeriesButtons } from './series.tsx'
-import '../tour/step-panel.css'
-import '../tour/tour-player.css'
-import '../tour/tour-step.css'
+import '../lesson/step-panel.css'
+import '../lesson/lesson-layout.css'
+import '../lesson/step-content.css'
 
 interface Props {
   readonly series: ExerciseSeries
@@ -30,7 +30,7 @@ export function StaticExercisePage({ series, title, renderPicture, check, childr
   return (
     <PlayerFrame home={series.home} title={title} status={series.status}>
       <main className="lesson-main">
-        <div className="tour-player">
+        <div className="lesson-layout">
           <div className="exercise-picture" ref={pane}>
             {renderPicture(height)}
           </div>

@@ -4,8 +4,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { EXERCISES_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
-import type { HomeLink } from '../tour/PlayerFrame.tsx'
-import type { TourEndAction } from '../tour/TourNavigation.tsx'
+import type { HomeLink } from '../lesson/PlayerFrame.tsx'
+import type { LessonEndAction } from '../lesson/StepNavigation.tsx'
 import './exercise.css'
 
 /** Where an exercise stands in its series, such as the list under Learn or an assignment. */
@@ -39,7 +39,7 @@ export const placeInSeries = (
       }
 
 /** Returns what the main button does once an exercise is done. */
-export const getEndAction = ({ home, next }: ExerciseSeries): TourEndAction => ({
+export const getEndAction = ({ home, next }: ExerciseSeries): LessonEndAction => ({
   label: next === undefined ? home.label : t('Next exercise'),
   onSelect: () => navigate(next ?? home.fragment),
 })

@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { isLiveGoalStep } from '#services/tour/tour.ts'
+import { getCurrentStep, isLiveGoalStep } from '#services/lesson-player/lesson-state.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { ActionBar } from '../cluster/actions/ActionBar.tsx'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
@@ -9,10 +9,10 @@ import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts
 import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
-import { useAllTourStepRules, useTour } from '../hooks/use-tour.ts'
-import { LazyGoalBar } from '../tour/goal/lazy.ts'
-import { useOmittedDetailsAttribute } from '../tour/omitted-details.ts'
-import { StepRules } from '../tour/StepRules.tsx'
+import { useAllStepRules, useLessonState } from '../hooks/use-lesson-state.ts'
+import { LazyGoalBar } from '../lesson/goal/lazy.ts'
+import { useOmittedDetailsAttribute } from '../lesson/omitted-details.ts'
+import { StepRules } from '../lesson/StepRules.tsx'
 import { usePresentationZoom } from './hooks.ts'
 import './presentation-caption.css'
 import './presentation.css'
@@ -33,12 +33,12 @@ interface Props {
 export function PresentationMain({ hasLogs, children }: Props) {
   usePresentationZoom()
   const hasDebugger = useDebuggerTab() !== null
-  const isAboutLogs = useTour((tour) => tour.entries[tour.index]?.step.shows.includes('logs') === true)
+  const isAboutLogs = useLessonState((state) => getCurrentStep(state)?.shows.includes('logs') === true)
   const closeUp = useCloseUp()
   // A close-up needs the width more than the rules do.
-  const hasRules = useAllTourStepRules().length > 0 && closeUp.ring === undefined
+  const hasRules = useAllStepRules().length > 0 && closeUp.ring === undefined
   const hasLogsPane = hasLogs || closeUp.needsLogsPane
-  const hasGoal = useTour(isLiveGoalStep)
+  const hasGoal = useLessonState(isLiveGoalStep)
   const omits = useOmittedDetailsAttribute()
   const logsBox = useRef<HTMLDivElement>(null)
   // The font size depends on the size of the window.

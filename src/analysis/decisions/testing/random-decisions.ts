@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { copyServer } from '#core/raft/model/server.ts'
-import { DECISION_KINDS } from '#core/scenario/tour-step.ts'
+import { DECISION_KINDS } from '#core/scenario/step.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { type Decision, decide } from '../decision.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
-import type { HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget, Step } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
@@ -14,7 +14,7 @@ const hasEntry = (world: World, id: number, index: number): boolean =>
   index <= (world.hosts[id - 1]?.server.log.length ?? -1)
 
 /** A close-up can also show a message that has arrived. The close-ups' own tests check that it was sent. */
-const isOpenedUp = ({ kind }: HighlightTarget, { shows }: TourStep): boolean =>
+const isOpenedUp = ({ kind }: HighlightTarget, { shows }: Step): boolean =>
   kind === 'message' && shows.includes('message')
 
 function targetExists(target: HighlightTarget, world: World): boolean {
@@ -45,15 +45,15 @@ test('lesson IDs are unique', () => {
 
 test('every FAQ entry refers to an existing step', () => {
   const countSteps = (id: string) =>
-    COURSE_LESSONS.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.stops)
+    COURSE_LESSONS.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.steps)
       .length ?? 0
   expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
   expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
 })
 
 const listSteps = ({ scenes }: Lesson) =>
-  scenes.flatMap(({ scenario, steps }) => scenario.stops.map((step, i) => ({ ...step, ...steps[i] })))
-const isPlayed = ({ question }: TourStep) => question?.kind === 'goal' || question?.kind === 'decide'
+  scenes.flatMap(({ scenario, steps }) => scenario.steps.map((step, i) => ({ ...step, ...steps[i] })))
+const isPlayed = ({ question }: Step) => question?.kind === 'goal' || question?.kind === 'decide'
 
 test('every lesson has a goal to reach or a server to be', () => {
   expect(COURSE_LESSONS.filter((lesson) => !listSteps(lesson).some(isPlayed)).map(({ id }) => id)).toEqual([])
@@ -68,7 +68,7 @@ test('at least a third of all steps, recaps included, ask the learner to act or 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, lesson) => {
   const { scenes } = lesson
   const steps = scenes.flatMap((scene) =>
-    scene.scenario.stops.map((step, i) => ({ scene, step, claims: scene.steps[i]?.claims ?? {} })),
+    scene.scenario.steps.map((step, i) => ({ scene, step, claims: scene.steps[i]?.claims ?? {} })),
   )
 
   // The introduction covers all of Raft. Its own test limits its words instead.
@@ -90,7 +90,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     (_, { scene, step, claims }) => {
       const world = new World(scene.scenario)
       advanceWorldTo(world, step.at, step.skip)
-      const before = scene.scenario.stops[scene.scenario.stops.indexOf(step) - 1]
+      const before = scene.scenario.steps[scene.scenario.steps.indexOf(step) - 1]
       expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
       expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
       expect(

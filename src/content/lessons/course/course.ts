@@ -1,6 +1,6 @@
 import { lessons } from '#compiled/course'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Lesson } from '../lesson.ts'
+import { type Lesson, listScenes } from '../lesson.ts'
 import { translateLesson } from '../translate-lesson.ts'
 
 /**
@@ -16,10 +16,10 @@ export const OUTAGES: readonly Lesson[] = COURSE_LESSONS.filter(({ chapter }) =>
  * Returns an outage's first scene, and the run with its remedy, which is the scene after the last what-if question.
  * @throws If the lesson has no such scene.
  */
-export function getOutageRuns({ id, scenes }: Lesson): { outage: Scenario; remedied: Scenario } {
-  const runs = scenes.map(({ scenario }) => scenario)
-  const offer = runs.findLastIndex(({ stops }) => stops.some(({ question }) => question?.kind === 'what if'))
-  const [outage, remedied] = [runs[0], runs[offer + 1]]
-  if (offer === -1 || !outage || !remedied) throw new Error(`${id} has no run with a remedy`)
+export function getOutageRuns(lesson: Lesson): { outage: Scenario; remedied: Scenario } {
+  const runs = listScenes(lesson)
+  const offer = lesson.steps.findLast(({ question }) => question?.kind === 'what if')?.scene
+  const [outage, remedied] = [runs[0], offer && runs[runs.indexOf(offer) + 1]]
+  if (!outage || !remedied) throw new Error(`${lesson.id} has no run with a remedy`)
   return { outage, remedied }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
@@ -45,7 +45,7 @@ const FIGURE_3_PROPERTIES = [
 const STEPS = COURSE_LESSONS.flatMap(({ id, scenes }) =>
   scenes
     .flatMap(({ scenario, steps }) =>
-      scenario.stops.map((step, i) => ({
+      scenario.steps.map((step, i) => ({
         scenario,
         step,
         rules: steps[i]?.rules ?? [],
@@ -56,7 +56,7 @@ const STEPS = COURSE_LESSONS.flatMap(({ id, scenes }) =>
 )
 
 /** Runs a scenario up to a step, and returns the rules that its servers have evaluated by then. */
-function collectReportedRules(scenario: Scenario, { at, skip }: TourStep): Set<RuleId> {
+function collectReportedRules(scenario: Scenario, { at, skip }: Step): Set<RuleId> {
   const reported = new Set<RuleId>()
   const ignore = () => undefined
   const world = new World(scenario)

@@ -29,7 +29,7 @@ const SYMPTOMS: Readonly<Record<string, (world: World) => boolean>> = {
 
 function runToLastStep(scenario: Scenario, seed: number): World {
   const world = new World({ ...scenario, seed })
-  for (const { at } of scenario.stops) advanceWorldTo(world, at, null)
+  for (const { at } of scenario.steps) advanceWorldTo(world, at, null)
   return world
 }
 
@@ -50,7 +50,7 @@ describe.each(OUTAGES)('$id', (lesson) => {
     for (const { scenario } of scenes) {
       const world = new World(scenario)
       const checker = new RunChecker(world)
-      const end = scenario.stops.at(-1)?.at ?? 0
+      const end = scenario.steps.at(-1)?.at ?? 0
       while (world.nextAt() <= end && world.advance()) expect(checker.afterEvent(world)).toBeNull()
     }
   })

@@ -1,5 +1,5 @@
 // Splits untrusted Markdown into blocks, on the page's thread. Marked's inline lexer can take minutes for a crafted
-// paragraph, so it is never run. Inline markup is left to `parseTourMarkup`, which sees only short texts.
+// paragraph, so it is never run. Inline markup is left to `parseMarkup`, which sees only short texts.
 
 import { Lexer, type MarkedToken, type Token, type TokensList } from 'marked'
 import { t } from '#core/i18n/translate.ts'
@@ -19,7 +19,7 @@ export const countLines = (text: string): number => text.split('\n').length - 1
 
 /**
  * Lists the blocks of a text that starts at `firstLine` of a file, without blank lines and rules.
- * @throws MarkdownError If it has HTML, an image, a table or an unsafe link.
+ * @throws MarkdownError If it has HTML, an image or an unsafe link.
  */
 export function listBlocks(text: string, firstLine: number): Block[] {
   let line = firstLine
@@ -43,8 +43,6 @@ class TopLevelLexer extends Lexer {
     return super.blockTokens(text, tokens) as TokensList
   }
 }
-
-const TABLE_DELIMITER_ROW = /(?<=\n)(?=.*\|)(?=.*-)[ |:-]+$/m
 
 const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:"[^"<]*"|'[^'<]*'|[^\s"'=<>]+))?`
 
@@ -79,12 +77,6 @@ function rejectUnsupportedContent({ type, raw, line }: Block): void {
       )
   }
   if (type !== 'paragraph') return
-  const table = TABLE_DELIMITER_ROW.exec(raw)
-  if (table !== null)
-    throw errorAt(
-      table.index - 1,
-      t(/* id: noTables */ 'A lesson cannot contain a table. Use a list instead.'),
-    )
   const field = UNQUOTED_FIELD.exec(raw)
   if (field !== null)
     throw errorAt(

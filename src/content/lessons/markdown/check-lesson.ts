@@ -5,10 +5,10 @@ import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.t
 import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/conditions.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { describeDuration } from '../../narration/sentence.ts'
-import type { Lesson, LessonStepAssertions } from '../lesson.ts'
+import type { Lesson, LessonStep, LessonStepAssertions } from '../lesson.ts'
 import { claimsSyntax } from './claims.ts'
 import type { StepFields } from './fields.ts'
 import { GOAL_FIELD_SYNTAXES } from './goal.ts'
@@ -27,28 +27,28 @@ export interface LessonProblem {
  * Simulates a lesson, and returns its false claims, and the goals and decisions that cannot be played as written.
  * @param randomAttempts How many random attempts each impossible goal must withstand.
  */
-export const findLessonProblems = ({ scenes }: Lesson, randomAttempts?: number): LessonProblem[] =>
-  scenes.flatMap(({ scenario, steps }) =>
-    scenario.stops.flatMap((step, i) => {
-      const { id: stepId = '', claims = {} } = steps[i] ?? {}
-      const { question } = step
-      const falseClaims = [
-        ...describeFalseClaims(findFalseClaims(scenario, step, claims)),
-        ...describeFalseClaims(findFalseWhatIfClaims(scenario, step, claims), 'afterWhatIf'),
-      ]
-      const problems =
-        question?.kind === 'goal' ? findGoalProblems(scenario, step, question, randomAttempts) : []
-      const problemIn = (field: LessonProblem['field'], sentence: string) => ({ stepId, field, sentence })
-      return [
-        ...falseClaims.map((sentence) => problemIn('expect', sentence)),
-        ...problems.map((problem) => problemIn(getGoalField(problem), describeGoalProblem(problem))),
-        ...findDecisionProblems(scenario, step).map((sentence) => problemIn('decide', sentence)),
-      ]
-    }),
-  )
+export const findLessonProblems = ({ steps }: Lesson, randomAttempts?: number): LessonProblem[] =>
+  steps.flatMap((step) => findStepProblems(step, randomAttempts))
+
+/** Like `findLessonProblems`, for one step. */
+export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {
+  const { id: stepId, scene, claims, question } = step
+  if (scene === null) return []
+  const falseClaims = [
+    ...(Object.keys(claims).length === 0 ? [] : describeFalseClaims(findFalseClaims(scene, step, claims))),
+    ...describeFalseClaims(findFalseWhatIfClaims(scene, step, claims), 'afterWhatIf'),
+  ]
+  const problems = question?.kind === 'goal' ? findGoalProblems(scene, step, question, randomAttempts) : []
+  const problemIn = (field: LessonProblem['field'], sentence: string) => ({ stepId, field, sentence })
+  return [
+    ...falseClaims.map((sentence) => problemIn('expect', sentence)),
+    ...problems.map((problem) => problemIn(getGoalField(problem), describeGoalProblem(problem))),
+    ...findDecisionProblems(scene, step).map((sentence) => problemIn('decide', sentence)),
+  ]
+}
 
 /** A decision is found when its step is read, but the solution of a later step's goal can still change the run. */
-function findDecisionProblems(scenario: Scenario, step: TourStep): string[] {
+function findDecisionProblems(scenario: Scenario, step: Step): string[] {
   if (step.question?.kind !== 'decide') return []
   const found = buildDecisionQuestion(scenario, step, step.question)
   if (typeof found === 'string') return [found]
@@ -69,7 +69,7 @@ function findFalseClaims(
   return actual.join() === winners.join() ? unmet : { ...unmet, winners: { claimed: winners, actual } }
 }
 
-function findFalseWhatIfClaims(scenario: Scenario, { at, question }: TourStep, claims: LessonStepAssertions) {
+function findFalseWhatIfClaims(scenario: Scenario, { at, question }: Step, claims: LessonStepAssertions) {
   if (question?.kind !== 'what if') return {}
   const script = [
     ...scenario.script.filter((item) => item.at <= at),

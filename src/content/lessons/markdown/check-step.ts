@@ -5,18 +5,14 @@ import { revealInvisibleChars } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import {
-  MAX_TOUR_STEP_NOTES_LENGTH,
-  MAX_TOUR_STEP_TEXT_LENGTH,
-  type TourStep,
-} from '#core/scenario/tour-step.ts'
+import { MAX_STEP_NOTES_LENGTH, MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
 import { MarkdownError } from './error.ts'
 import type { Section } from './section.ts'
 import { describeIssue, readMap } from './syntax.ts'
 import { timeSyntax } from './values.ts'
 
-/** The fields that are written under another name than a `TourStep` has for them. */
+/** The fields that are written under another name than a `Step` has for them. */
 const FIELD_NAMES = new Map([
   ['targets', 'highlight'],
   ['shows', 'focus'],
@@ -30,11 +26,12 @@ const SERVER_FIELDS = ['answer', 'whatIf', 'click', 'solution']
 const EXCERPT_LENGTH = 30
 
 /**
- * Checks a scene that was valid before its last step was added.
- * @param section Where that step is written.
+ * Checks a step against its scene, which was valid before the step's solution was added to it.
+ * @param section Where the step is written.
  * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
  */
-export function checkLastStep(scene: Scenario, step: TourStep, section: Section): void {
+export function checkStep(base: Scenario, step: Step, section: Section): void {
+  const scene = { ...base, steps: [step] }
   const issue = findScenarioIssue(scene)
   if (issue === null) return
   const fields = readMap(section.fields)
@@ -43,17 +40,17 @@ export function checkLastStep(scene: Scenario, step: TourStep, section: Section)
   if (name !== undefined)
     throw new MarkdownError(fields.get(name)?.line ?? section.line, describeIssue(issue, { name, syntax }))
   const value = issue.path.reduce<unknown>((parent, key) => Object(parent)[key], scene)
-  const limit = issue.path.includes('notes') ? MAX_TOUR_STEP_NOTES_LENGTH : MAX_TOUR_STEP_TEXT_LENGTH
+  const limit = issue.path.includes('notes') ? MAX_STEP_NOTES_LENGTH : MAX_STEP_TEXT_LENGTH
   throw new MarkdownError(
     section.line,
     typeof value === 'string' ? describeInvalidText(value, limit) : describeIssue(issue),
   )
 }
 
-function listSuspectFields(scene: Scenario, step: TourStep, { path }: ValidationIssue): readonly string[] {
+function listSuspectFields(scene: Scenario, step: Step, { path }: ValidationIssue): readonly string[] {
   if (path[0] === 'script') return ['solution']
   if (path.length > 1) return path.map((part) => FIELD_NAMES.get(`${part}`) ?? `${part}`)
-  return findScenarioIssue({ ...scene, stops: [{ ...step, targets: [] }] }) === null
+  return findScenarioIssue({ ...scene, steps: [{ ...step, targets: [] }] }) === null
     ? ['highlight']
     : SERVER_FIELDS
 }

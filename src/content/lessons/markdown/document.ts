@@ -4,6 +4,12 @@
 import type { Tokens } from 'marked'
 import { t } from '#core/i18n/translate.ts'
 import { UNSPACED_CHARACTER } from '../../narration/terms.ts'
+import {
+  formatTextBlock,
+  type ListItem,
+  parseTextBlocks,
+  TABLE_DELIMITER_ROW,
+} from '../../narration/text-blocks.ts'
 import { type Block, COMMENT, countLines, listBlocks, UNQUOTED_FIELD } from './blocks.ts'
 import { MarkdownError } from './error.ts'
 import type { Section, SectionText } from './section.ts'
@@ -13,6 +19,27 @@ import { formatYamlFields, parseYaml, type YamlData, type YamlNode } from './yam
 export interface MarkdownDocument {
   readonly frontMatter: YamlNode
   readonly sections: readonly Section[]
+  readonly includes: readonly IncludeBlock[]
+  /** The file, cut before each heading and block that starts something. The first piece is the front matter. */
+  readonly pieces: readonly Piece[]
+}
+
+/** An `include` block. */
+export interface IncludeBlock {
+  /** The 1-based line of its opening fence. */
+  readonly line: number
+  readonly fields: YamlNode
+  /** The latest `#` heading before it, or an empty string. */
+  readonly group: string
+  /** The contents of the HTML comments below it, or `null` if there are none. */
+  readonly notes: string | null
+}
+
+/** A stretch of a file as it is written, from its 1-based line up to the next piece. */
+export interface Piece {
+  readonly kind: 'frontMatter' | 'group' | 'section' | 'scenario' | 'include'
+  readonly line: number
+  readonly text: string
 }
 
 const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
@@ -25,61 +52,94 @@ const EXPLICIT_ID = /\{#([^{}]*)\}$/
 export function parseMarkdownDocument(source: string): MarkdownDocument {
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   const [head = '', frontMatter = ''] = (text.startsWith('---') && FRONT_MATTER.exec(text)) || []
+  const units = groupBlocks(listBlocks(text.slice(head.length), countLines(head) + 1))
+  const explicitIds = units.map(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : undefined))
+  const ids = new Set<string>()
   const sections: Section[] = []
-  const groups: { heading: Block & Tokens.Heading; group: string; scenarios: YamlNode[]; blocks: Block[] }[] =
-    []
+  const includes: IncludeBlock[] = []
   let group = ''
   let scenarios: YamlNode[] = []
-  let blocks: Block[] | null = null
-  for (const block of listBlocks(text.slice(head.length), countLines(head) + 1)) {
-    if (block.type === 'heading' && block.depth === 2) {
-      blocks = []
-      groups.push({ heading: block, group, scenarios, blocks })
+  for (const { kind, start, blocks } of units) {
+    const { line } = start
+    if (kind === 'group') group = readInline(start.text)
+    else if (kind === 'scenario') scenarios.push(parseYaml(start.text, line + 1))
+    else if (kind === 'include') {
+      const notes = blocks.length === 0 ? null : readSectionText(blocks).notes
+      includes.push({ line, fields: parseYaml(start.text, line + 1), group, notes })
+    } else {
+      const [first] = blocks
+      const title = readHeading(start, ids, explicitIds)
+      ids.add(title.id)
+      const hasFields = first?.type === 'blockquote'
+      sections.push({
+        ...title,
+        group,
+        scenarios,
+        fields: hasFields ? parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line) : parseYaml('', line),
+        ...readSectionText(blocks.slice(hasFields ? 1 : 0)),
+      })
       scenarios = []
-    } else if (block.type === 'heading' && block.depth === 1) {
-      group = readInline(block.text)
-      blocks = null
-    } else if (block.type === 'code' && block.lang === 'scenario') {
-      scenarios.push(parseYaml(block.text, block.line + 1))
-      blocks = null
-    } else if (blocks !== null) blocks.push(block)
-    else if (block.type !== 'html')
-      throw new MarkdownError(
-        block.line,
-        t(/* id: textOutsideStep */ 'This text is not part of a step. Start a step with a “## Title” line.'),
-      )
+    }
   }
-  const [unused] = scenarios
+  rejectUnusedScenario(scenarios)
+  const lines = text.split('\n')
+  const starts = [
+    { kind: 'frontMatter', line: 1 } as const,
+    ...units.map(({ kind, start }) => ({ kind, line: start.line })),
+  ]
+  const pieces = starts.map(({ kind, line }, i) => ({
+    kind,
+    line,
+    text: lines
+      .slice(line - 1, (starts[i + 1]?.line ?? Infinity) - 1)
+      .join('\n')
+      .trimEnd(),
+  }))
+  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections, includes, pieces }
+}
+
+/** @throws MarkdownError If there are `scenario` blocks left, which no step shows. */
+export function rejectUnusedScenario([unused]: readonly YamlNode[]): void {
   if (unused !== undefined)
     throw new MarkdownError(
       unused.line - 1,
       t('This scenario has no steps. Put it before the steps that show it.'),
     )
-  const ids = new Set<string>()
-  for (const { heading, group, scenarios, blocks } of groups) {
-    const [first] = blocks
-    const title = readHeading(heading, ids)
-    ids.add(title.id)
-    const hasFields = first?.type === 'blockquote'
-    sections.push({
-      ...title,
-      group,
-      scenarios,
-      fields: hasFields
-        ? parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line)
-        : parseYaml('', heading.line),
-      ...readSectionText(blocks.slice(hasFields ? 1 : 0)),
-    })
-  }
-  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections }
 }
 
-function readHeading({ text, line }: Block & Tokens.Heading, takenIds: ReadonlySet<string>) {
-  const [, explicit] = EXPLICIT_ID.exec(text) ?? []
+type StartBlock = Block & (Tokens.Heading | Tokens.Code)
+
+const RESERVED_LANGUAGES = ['scenario', 'include'] as const
+
+/** Puts each block that starts a piece together with the blocks that follow it. */
+function groupBlocks(all: readonly Block[]) {
+  const units: { kind: Piece['kind']; start: StartBlock; blocks: Block[] }[] = []
+  for (const block of all) {
+    const last = units.at(-1)
+    const language = RESERVED_LANGUAGES.find((name) => block.type === 'code' && block.lang === name)
+    if (block.type === 'heading' && block.depth <= 2)
+      units.push({ kind: block.depth === 1 ? 'group' : 'section', start: block, blocks: [] })
+    else if (block.type === 'code' && language !== undefined)
+      units.push({ kind: language, start: block, blocks: [] })
+    else if (last?.kind === 'section' || block.type === 'html') last?.blocks.push(block)
+    else
+      throw new MarkdownError(
+        block.line,
+        t(/* id: textOutsideStep */ 'This text is not part of a step. Start a step with a “## Title” line.'),
+      )
+  }
+  return units
+}
+
+const findExplicitId = ({ text }: StartBlock): string | undefined => EXPLICIT_ID.exec(text)?.[1]
+
+function readHeading(heading: StartBlock, takenIds: ReadonlySet<string>, explicitIds: readonly unknown[]) {
+  const { text, line } = heading
+  const explicit = findExplicitId(heading)
   const title = readInline(text.replace(EXPLICIT_ID, ''))
   if (explicit === undefined) {
-    const slug = createSlug(title)
-    return { line, title, id: slug === '' || takenIds.has(slug) ? `step-at-line-${line}` : slug }
+    const isFree = (id: string) => id !== '' && !takenIds.has(id) && !explicitIds.includes(id)
+    return { line, title, id: [createSlug(title), `step-at-line-${line}`].find(isFree) ?? `line-${line}` }
   }
   if (!/^[A-Za-z][\w-]{0,59}$/.test(explicit))
     throw new MarkdownError(
@@ -108,24 +168,47 @@ function readSectionText(blocks: readonly Block[]): SectionText {
   for (const block of blocks) {
     const isAsked: boolean = prompt !== null || options.length > 0
     const target = isAsked ? replies : paragraphs
-    if (block.type === 'paragraph') target.push(readInline(block.text))
+    if (block.type === 'paragraph') target.push(readParagraph(block.text))
+    else if (block.type === 'code')
+      target.push(
+        formatTextBlock({
+          kind: 'code',
+          language: block.lang ?? '',
+          text: block.text.replaceAll('\t', '  '),
+        }),
+      )
     else if (block.type === 'html') notes.push(COMMENT.exec(block.raw.trim())?.[1]?.trim() ?? '')
     else if (block.type === 'heading' && !isAsked) prompt = readInline(block.text)
     else if (block.type === 'list' && block.items.every(isOption))
       options.push(...block.items.map(readOption))
     else if (block.type === 'list' && !block.items.some(isOption)) {
-      const items = block.items.map(({ text }) => readInline(text))
-      if (isAsked) hints.push(...items)
-      else paragraphs.push(items.map((item, i) => `${block.ordered ? `${i + 1}.` : '-'} ${item}`).join('\n'))
+      if (isAsked) hints.push(...block.items.map(({ text }) => readInline(text)))
+      else
+        paragraphs.push(
+          formatTextBlock({ kind: 'list', isOrdered: block.ordered, items: block.items.map(readListItem) }),
+        )
     } else
       throw new MarkdownError(
         block.line,
         t(
-          /* id: unsupportedBlock */ 'A step cannot show this. It can have “>” fields right below its title, paragraphs, lists, one “###” question and a list of “- [ ]” options.',
+          /* id: unsupportedBlock */ 'A step cannot show this. It can have “>” fields right below its title, paragraphs, lists, tables, code, one “###” question and a list of “- [ ]” options.',
         ),
       )
   }
   return { paragraphs, prompt, options, hints, reply: replies.join('\n\n'), notes: notes.join('\n\n') }
+}
+
+/** A table is a paragraph to the lexer. It keeps its line breaks. */
+function readParagraph(text: string): string {
+  const lines = text.split('\n')
+  return lines.some((line) => TABLE_DELIMITER_ROW.test(line))
+    ? lines.map(readInline).join('\n')
+    : readInline(text)
+}
+
+function readListItem({ text }: Tokens.ListItem): ListItem {
+  const [own = '', ...children] = text.split(/\n *(?:[-*]|\d{1,9}\.) +/).map(readInline)
+  return { text: own, children }
 }
 
 const CHECKBOX = /^\[[ xX]\] +(?=\S)/
@@ -140,7 +223,7 @@ function readOption({ text }: Tokens.ListItem) {
 const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
-/** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseTourMarkup`. */
+/** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseMarkup`. */
 const readInline = (text: string): string =>
   text
     .split('\n')
@@ -148,40 +231,49 @@ const readInline = (text: string): string =>
     .join('\n')
     .trim()
     .replace(UNSPACED_LINE_BREAK, '')
-    .replace(/\\([\n\\<>#[`~=|.:-])|\n/g, (_, escaped = ' ') => escaped)
+    .replace(/\\([\n\\<>#[`~=|.:+)-])|\n/g, (_, escaped = ' ') => escaped)
 
-const LIST_ITEM = /^(?:-|\d+\.) /
-
-/** Escapes whatever `parseMarkdownDocument` would take for structure, except for a plain list if `keepsLists` is set. */
-function escapeText(text: string, { keepsLists = true } = {}): string {
-  const escapeLine = (line: string) =>
-    line
-      .trim()
-      .replace(/\\|<(?=\S)|(?<=!)\[|^[>#[~=|-]|^`(?=``)|(?<=^\d+)\.(?= )/g, '\\$&')
-      .replace(UNQUOTED_FIELD, '$1\\: ')
-  const escapeItem = (line: string) =>
-    `${LIST_ITEM.exec(line)?.[0]}${escapeLine(line.replace(LIST_ITEM, ''))}`
-  return text
-    .split(/\n\s*\n/)
-    .map((paragraph) => paragraph.trim().split('\n'))
-    .map((lines) =>
-      keepsLists && lines.every((line) => LIST_ITEM.test(line))
-        ? lines.map(escapeItem).join('\n')
-        : lines.map(escapeLine).join('\\\n'),
+/** Escapes whatever `parseMarkdownDocument` would take for structure in a paragraph. */
+const escapeParagraph = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) =>
+      line
+        .trim()
+        .replace(
+          /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<=^\d+)[.)](?= |$)/gi,
+          '\\$&',
+        )
+        // Here, they would be a rule or a list. `parseMarkup` undoes this escape.
+        .replace(/^(?=\*(?: |$)|[*_][ *_]*$)/, '\\')
+        .replace(UNQUOTED_FIELD, '$1\\: '),
     )
+    .join('\\\n')
+
+/** Formats a step's text as Markdown. A list stays one only if `keepsLists` is set. */
+const escapeText = (text: string, { keepsLists = true } = {}): string =>
+  parseTextBlocks(text)
+    .map((block) => {
+      if (block.kind === 'list' && !keepsLists) return escapeParagraph(formatTextBlock(block))
+      const isReserved = block.kind === 'code' && RESERVED_LANGUAGES.some((name) => name === block.language)
+      return formatTextBlock(isReserved ? { ...block, language: 'yaml' } : block, escapeParagraph)
+    })
     .join('\n\n')
-}
 
 /** Stands for an option without text, which Markdown would not read as one. */
 const BLANK_OPTION = '…'
 
-const escapeOneLine = (text: string): string => escapeText(text.replace(/\s*\n\s*/g, ' '))
+/** Formats a text as one line of Markdown, such as a heading. */
+export const escapeOneLine = (text: string): string => escapeParagraph(text.replace(/\s*\n\s*/g, ' '))
 
 /** Formats front matter, with one line for each field of the lists named in `expanded`. */
 export const formatFrontMatter = (
   fields: Readonly<Record<string, YamlData>>,
   expanded: readonly string[] = [],
 ): string => ['---', ...formatYamlFields(fields, expanded), '---'].join('\n')
+
+/** Formats speaker notes as an HTML comment. */
+export const formatNotes = (notes: string): string => `<!-- ${notes.trim().replaceAll('-->', '→')} -->`
 
 /** Formats a section, without a final line break. It is the inverse of `parseMarkdownDocument`. */
 export function formatSection(
@@ -209,7 +301,7 @@ export function formatSection(
     hints.map((hint, i) => `${i + 1}. ${escapeOneLine(hint)}`).join('\n'),
     // A list here would be read as hints.
     escapeText(reply, { keepsLists: false }),
-    notes === '' ? '' : `<!-- ${notes.replaceAll('-->', '→')} -->`,
+    notes.trim() === '' ? '' : formatNotes(notes),
   ]
     .filter((part) => part !== '')
     .join('\n\n')

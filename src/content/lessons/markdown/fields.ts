@@ -3,16 +3,17 @@
 import type { Micros } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
-import type { HighlightTarget, TourPanelId } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
+import { EXPERIMENT_SUMMARIES } from '../../experiments/experiment-summaries.ts'
 import {
   LESSON_CHAPTERS,
   LESSON_SOURCE_KINDS,
   type Lesson,
   type LessonSource,
   type LessonStepAssertions,
-  type LessonStepDetails,
   OMITTABLE_DETAILS,
+  type StepDetails,
 } from '../lesson.ts'
 import { claimsSyntax, conditionsSyntax } from './claims.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
@@ -24,6 +25,7 @@ import {
   listSyntax,
   objectSyntax,
   patternSyntax,
+  type Syntax,
   textSyntax,
 } from './syntax.ts'
 import { focusSyntax, highlightSyntax } from './targets.ts'
@@ -50,7 +52,7 @@ const sourceSyntax = objectSyntax<LessonSource>(
 
 /** What a lesson's front matter can say. */
 export type FrontMatterFields = Pick<Lesson, 'title'> &
-  Partial<Omit<Lesson, 'scenes' | 'recap' | 'chapter' | 'savedId'>> & {
+  Partial<Omit<Lesson, 'steps' | 'recap' | 'chapter' | 'savedId' | 'attemptName' | 'notice'>> & {
     readonly chapter?: NonNullable<Lesson['chapter']>
   }
 
@@ -77,20 +79,35 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
 export interface StepFields extends QuestionFields {
   readonly at?: Micros
   readonly skip?: number
-  readonly focus?: readonly TourPanelId[]
+  readonly focus?: readonly PictureId[] | 'text'
+  /** The ID or encoding of the experiment to show in place of a cluster. */
+  readonly experiment?: string
   readonly highlight?: readonly HighlightTarget[]
-  readonly omit?: NonNullable<LessonStepDetails['omits']>
+  readonly omit?: NonNullable<StepDetails['omits']>
   readonly rules?: readonly RuleId[]
   readonly teaches?: readonly string[]
   readonly predict?: boolean
   readonly deadEnd?: ClusterConditions
   readonly expect?: LessonStepAssertions
+  /** The editor's mark on a step whose run has changed. */
+  readonly review?: boolean
+}
+
+/** A built-in experiment's ID, or what follows `#/experiments/` in the link to another, which has a period. */
+const experimentSyntax: Syntax<string> = {
+  read: (node) =>
+    (/^\w+\.[\w-]+$/.test(textSyntax.read(node))
+      ? textSyntax
+      : choiceSyntax(Object.keys(EXPERIMENT_SUMMARIES))
+    ).read(node),
+  write: (source) => source,
 }
 
 const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   at: timeSyntax,
   skip: integerSyntax,
   focus: focusSyntax,
+  experiment: experimentSyntax,
   highlight: highlightSyntax,
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
   rules: listSyntax(choiceSyntax(RULE_IDS)),
@@ -99,6 +116,7 @@ const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   ...QUESTION_FIELD_SYNTAXES,
   deadEnd: conditionsSyntax,
   expect: claimsSyntax,
+  review: booleanSyntax,
 }
 
 /** A step's fields. */

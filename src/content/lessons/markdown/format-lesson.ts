@@ -1,41 +1,150 @@
+import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
-import type { Lesson, LessonStepDetails } from '../lesson.ts'
-import { formatFrontMatter, formatSection } from './document.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { getWrittenSection, haveSameOrigin } from '../include.ts'
+import { isTextStep, type Lesson, type LessonStep } from '../lesson.ts'
+import { escapeOneLine, formatFrontMatter, formatSection } from './document.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
-import { omitSolutions } from './goal.ts'
+import { omitSolution } from './goal.ts'
+import { formatInclude, hasOwnNotes } from './include.ts'
+import { carryComments, NO_ORIGINAL, type OriginalText } from './original-text.ts'
 import { writeQuestion } from './questions.ts'
-import { formatScenes } from './scene.ts'
-import type { YamlData } from './yaml.ts'
+import { formatScene } from './scene.ts'
 
-/** Formats a lesson as the Markdown file that `readLesson` reads. Fields with their default values are left out. */
-export function formatLesson(lesson: Lesson): string {
-  const { scenes, recap, chapter, ...fields } = lesson
-  const frontMatter = omitEmpty(frontMatterSyntax.write({ ...fields, ...(chapter !== null && { chapter }) }))
-  const blocks = formatScenes(scenes.map(({ scenario }) => omitSolutions(scenario)))
-  const parts = [formatFrontMatter(frontMatter, ['sources'])]
+/**
+ * Formats a lesson as the Markdown file that `parseLesson` reads. Fields with their default values are left out.
+ * @param original The file that the lesson was edited from. Whatever has not changed keeps its text, and the rest
+ * keeps its comments.
+ */
+export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINAL): string {
+  const pieces = [formatHead(lesson, original)]
+  const scenes = formatScenes(lesson.steps, original)
   let section = ''
-  for (const [i, { scenario, steps }] of scenes.entries()) {
-    for (const [j, details] of steps.entries()) {
-      if (details.section !== section) parts.push(`# ${details.section}`)
-      section = details.section
-      if (j === 0) parts.push(['```scenario', ...(blocks[i] ?? []), '```'].join('\n'))
-      parts.push(formatStep(scenario.stops[j] as TourStep, details))
+  let previous: LessonStep | undefined
+  for (const steps of groupIncludedSteps(lesson.steps, original)) {
+    const [step] = steps
+    if (getWrittenSection(step) !== section) {
+      section = getWrittenSection(step)
+      pieces.push(original.sections.get(section) ?? `# ${escapeOneLine(section)}`.trimEnd())
     }
+    const written = original.steps.get(step.id)
+    if (step.origin !== undefined) {
+      const isUnchanged =
+        written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
+      pieces.push(isUnchanged ? written.text : carryComments(written?.text, formatInclude(steps)))
+      continue
+    }
+    if (scenes.has(step)) previous = undefined
+    // A step without `at` starts where the previous one of its scene ends.
+    const isUnchanged =
+      written?.steps[0] === step && (step.scene === null || written.hasTime || written.previous === previous)
+    pieces.push(
+      scenes.get(step) ?? '',
+      isUnchanged ? written.text : carryComments(written?.text, formatStep(step)),
+    )
+    if (step.scene !== null) previous = step
   }
-  const paragraphs = [recap.map((item) => `- ${item}`).join('\n')]
-  if (recap.length > 0) parts.push(formatSection({ id: RECAP_ID, title: t('Recap'), paragraphs }))
-  return `${parts.join('\n\n')}\n`
+  pieces.push(original.recap ?? formatRecap(lesson))
+  return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
 }
 
-function formatStep(step: TourStep, details: LessonStepDetails) {
-  const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd } = details
-  const { at, skip, text, targets, shows, question, notes } = step
+function formatHead(lesson: Lesson, { head }: OriginalText): string {
+  const { title, description, misconception, sources } = lesson
+  if (head?.fields.title === title) return head.text
+  const fields = head?.fields ?? {
+    ...(description !== '' && { description }),
+    ...(misconception !== '' && { misconception }),
+    ...(sources && { sources }),
+  }
+  return carryComments(
+    head?.text,
+    formatFrontMatter(frontMatterSyntax.write({ ...fields, title }), ['sources']),
+  )
+}
+
+const formatRecap = ({ recap }: Lesson): string =>
+  recap.length === 0
+    ? ''
+    : formatSection({
+        id: RECAP_ID,
+        title: t('Recap'),
+        paragraphs: [recap.map((item) => `- ${item}`).join('\n')],
+      })
+
+/** Groups the steps that can share an `include` block. Every other step is alone in its group. */
+function groupIncludedSteps(steps: readonly LessonStep[], original: OriginalText) {
+  const groups: [LessonStep, ...LessonStep[]][] = []
+  for (const step of steps) {
+    const group = groups.at(-1)
+    const continues =
+      step.origin !== undefined &&
+      group !== undefined &&
+      haveSameOrigin(step, group[0]) &&
+      step.section === group[0].section &&
+      !hasOwnNotes(step) &&
+      !original.steps.has(step.id)
+    if (continues) group.push(step)
+    else groups.push([step])
+  }
+  return groups
+}
+
+/** Returns the `scenario` blocks to write, by the step that they go before. */
+function formatScenes(steps: readonly LessonStep[], original: OriginalText): Map<LessonStep, string> {
+  const blocks = new Map<LessonStep, string>()
+  const kept = new Set<unknown>()
+  for (const { first, base } of splitIntoScenes(steps)) {
+    const written = original.steps.get(first.id)?.scene
+    const isUnchanged =
+      written !== undefined &&
+      !kept.has(written) &&
+      written.needs.every((other) => kept.has(other)) &&
+      (written.text !== '' || blocks.size === 0) &&
+      dequal(written.base, base)
+    if (isUnchanged) kept.add(written)
+    blocks.set(first, isUnchanged ? written.text : carryComments(written?.text, formatSceneOnce(base)))
+  }
+  return blocks
+}
+
+/**
+ * Finds the steps that need a `scenario` block before them. Its `base` is the scene without the solutions of the goals
+ * that follow, because reading a goal adds its solution.
+ */
+function splitIntoScenes(steps: readonly LessonStep[]) {
+  const scenes: { first: LessonStep; base: Scenario; decidedAt: number }[] = []
+  for (const step of steps) {
+    const { scene, origin, question, at } = step
+    if (scene === null || origin !== undefined) continue
+    const open = scenes.at(-1)
+    // A decision is read before later goals are, so it must not depend on them.
+    const continues = open?.first.scene === scene && (question?.kind !== 'goal' || at >= open.decidedAt)
+    const base = continues ? omitSolution(open.base, step) : null
+    const decidedAt = question?.kind === 'decide' ? question.until.at : 0
+    if (open && base) Object.assign(open, { base, decidedAt: Math.max(decidedAt, open.decidedAt) })
+    else scenes.push({ first: step, base: omitSolution(scene, step) ?? scene, decidedAt })
+  }
+  return scenes
+}
+
+/** The editor formats the lesson at every key press. */
+function memoize<Key extends object>(format: (key: Key) => string): (key: Key) => string {
+  const texts = new WeakMap<Key, string>()
+  return (key) => texts.get(key) ?? (texts.set(key, format(key)).get(key) as string)
+}
+
+const formatSceneOnce = memoize(formatScene)
+
+const formatStep = memoize((step: LessonStep): string => {
+  const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
+  const { scene, at, skip, text, targets, shows, question, notes } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const fields = stepFieldsSyntax.write({
-    at,
+    ...(scene !== null && { at }),
     ...(skip !== null && { skip }),
     ...(shows.length > 0 && { focus: shows }),
+    ...(isTextStep(step) && { focus: 'text' }),
+    ...(experiment !== undefined && { experiment }),
     ...(targets.length > 0 && { highlight: targets }),
     ...(omits && { omit: omits }),
     ...(rules.length > 0 && { rules }),
@@ -44,12 +153,10 @@ function formatStep(step: TourStep, details: LessonStepDetails) {
     ...questionFields,
     ...(deadEnd && { deadEnd }),
     ...(Object.keys(claims).length > 0 && { expect: claims }),
+    ...(needsReview && { review: true }),
   })
   return formatSection(
     { id, title, paragraphs: [text], prompt: question?.text ?? null, ...questionText, notes },
     fields,
   )
-}
-
-const omitEmpty = (fields: Readonly<Record<string, YamlData>>) =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '' && value !== '0'))
+})

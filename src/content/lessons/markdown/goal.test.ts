@@ -49,9 +49,9 @@ const read = (source: string) => readLesson(parseMarkdownDocument(source))
 test('the step after a goal shows the moment at which its solution reaches it', () => {
   const lesson = read(SOURCE)
   expect(findLessonProblems(lesson, 3)).toEqual([])
-  const { script, stops } = lesson.scenes[0]?.scenario ?? expect.fail()
+  const { script, steps } = lesson.scenes[0]?.scenario ?? expect.fail()
   expect(script.map(({ act }) => act.kind)).toEqual(['Cut', 'Cut', 'TimeOut', 'TimeOut', 'Crash'])
-  expect(stops[0]?.question).toMatchObject({
+  expect(steps[0]?.question).toMatchObject({
     allow: ['time-out', 'cut-link'],
     time: 'manual',
     hints: ['A hint.'],

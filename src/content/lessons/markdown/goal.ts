@@ -13,7 +13,7 @@ import {
   scheduleGoalMoves,
 } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { conditionsSyntax } from './claims.ts'
 import { interventionSyntax } from './interventions.ts'
@@ -121,15 +121,16 @@ export const writeGoalFields = (question: GoalQuestion): GoalFields => ({
 })
 
 /** Lists the script items that a step adds to its scene, which continues from the solution to its goal. */
-export const listSolutionItems = ({ at, question }: TourStep) =>
+export const listSolutionItems = ({ at, question }: Step) =>
   question?.kind === 'goal' ? scheduleGoalMoves(at, question.solution) : []
 
-/** Returns a scene with only the script items that its `scenario` block has. */
-export function omitSolutions(scene: Scenario): Scenario {
-  const script = [...scene.script]
-  for (const item of scene.stops.flatMap(listSolutionItems)) {
+/** Returns a scene without the items that `step` adds to it, or `null` if the scene lacks any of them. */
+export function omitSolution(scene: Scenario, step: Step): Scenario | null {
+  let { script } = scene
+  for (const item of listSolutionItems(step)) {
     const index = script.findLastIndex((other) => dequal(other, item))
-    if (index !== -1) script.splice(index, 1)
+    if (index === -1) return null
+    script = script.toSpliced(index, 1)
   }
-  return { ...scene, script }
+  return script === scene.script ? scene : { ...scene, script }
 }

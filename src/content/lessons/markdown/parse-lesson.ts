@@ -2,104 +2,188 @@ import { findSolutionEnd } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { MAX_TOUR_STEPS, type TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
-import type { Lesson, LessonScene, LessonStepDetails } from '../lesson.ts'
-import { checkLastStep } from './check-step.ts'
-import { createSlug, type MarkdownDocument } from './document.ts'
+import { type Lesson, type LessonStep, makeUniqueStepId } from '../lesson.ts'
+import { checkStep } from './check-step.ts'
+import { createSlug, type MarkdownDocument, rejectUnusedScenario } from './document.ts'
 import { MarkdownError } from './error.ts'
-import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
+import { frontMatterSyntax, RECAP_ID, type StepFields, stepFieldsSyntax } from './fields.ts'
 import { listSolutionItems } from './goal.ts'
+import { type FindIncludable, readInclude } from './include.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
 import { DEFAULT_SCENE, mergeScripts, readScene } from './scene.ts'
 import type { Section } from './section.ts'
-import { timeSyntax } from './values.ts'
+import { readMap } from './syntax.ts'
+import type { YamlNode } from './yaml.ts'
 
+/** The maximum number of steps in a lesson, with those that it includes. */
+export const MAX_LESSON_STEPS = 500
+/** Each `scenario` block is validated, with all that it inherits. */
+const MAX_SCENARIO_BLOCKS = 200
 const MINUTES_PER_STEP = 0.6
-const MAX_SCENARIO_BLOCKS = 2 * MAX_TOUR_STEPS
+
+/** A lesson, and how it relates to its document. */
+export interface ParsedLesson {
+  readonly lesson: Lesson
+  readonly document: MarkdownDocument
+  /** The 1-based line of each step's heading or `include` block, in the order of the steps. */
+  readonly lines: readonly number[]
+  /** What the lesson includes that does not exist. */
+  readonly missing: readonly { readonly line: number; readonly address: string }[]
+}
+
+/** Like `parseLesson`, for a built-in lesson, which includes no other. */
+export const readLesson = (document: MarkdownDocument): Lesson =>
+  parseLesson(document, () => undefined).lesson
 
 /**
  * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the lesson's claims. The format
  * is described in docs/lessons.md.
  * @throws MarkdownError For the first mistake.
  */
-export function readLesson({ frontMatter, sections }: MarkdownDocument): Lesson {
+export function parseLesson(document: MarkdownDocument, find: FindIncludable): ParsedLesson {
+  const { frontMatter, sections, includes } = document
   if (frontMatter.line === 1)
     throw new MarkdownError(
       1,
       t(/* id: lessonLacksTitle */ 'A lesson starts with three lines: “---”, “title: My lesson” and “---”.'),
     )
   const fields = frontMatterSyntax.read(frontMatter)
-  const steps = sections.filter(({ id }) => id !== RECAP_ID)
-  if (steps.length === 0)
-    throw new MarkdownError(1, t('This lesson has no steps. Start a step with a “## Title” line.'))
-  const excess = steps[MAX_TOUR_STEPS]
-  if (excess !== undefined)
+  const written = sections.filter(({ id }) => id !== RECAP_ID)
+  rejectExcessSteps(written)
+  const placed = readSteps(written)
+  const missing: ParsedLesson['missing'][number][] = []
+  for (const block of includes) {
+    const { line } = block
+    const found = readInclude(block, find)
+    missing.push(...found.missing.map((address) => ({ line, address })))
+    for (const step of found.steps) {
+      const id = makeUniqueStepId(
+        step.id,
+        placed.map(({ step }) => step),
+      )
+      rejectExcessSteps([...placed, { line }])
+      placed.push({ line, step: { ...step, id } })
+    }
+  }
+  if (placed.length === 0)
     throw new MarkdownError(
-      excess.line,
-      t('A lesson can have at most {limit} steps.', { limit: MAX_TOUR_STEPS }),
+      missing[0]?.line ?? 1,
+      describeMissingIncludes(missing) || t('This lesson has no steps. Start a step with a “## Title” line.'),
     )
-  // Each one is validated, with all that it inherits.
-  const excessScenario = steps.flatMap(({ scenarios }) => scenarios)[MAX_SCENARIO_BLOCKS]
-  if (excessScenario !== undefined)
-    throw new MarkdownError(
-      excessScenario.line - 1,
-      t('A lesson can have at most {limit} scenarios.', { limit: MAX_SCENARIO_BLOCKS }),
-    )
-  return {
+  placed.sort((a, b) => a.line - b.line)
+  const lesson = {
     id: createSlug(fields.title) || 'lesson',
     description: '',
     chapter: null,
     order: 0,
-    minutes: Math.ceil(steps.length * MINUTES_PER_STEP),
+    minutes: Math.ceil(placed.length * MINUTES_PER_STEP),
     thumbnail: '',
     misconception: '',
     ...fields,
-    scenes: readScenes(steps),
+    steps: placed.map(({ step }) => step),
     recap: listRecapItems(sections),
+    ...(missing.length > 0 && { notice: describeMissingIncludes(missing) }),
   }
+  return { lesson, document, lines: placed.map(({ line }) => line), missing }
+}
+
+function rejectExcessSteps(steps: readonly { readonly line: number }[]): void {
+  const excess = steps[MAX_LESSON_STEPS]
+  if (excess !== undefined)
+    throw new MarkdownError(
+      excess.line,
+      t('A lesson can have at most {limit} steps.', { limit: MAX_LESSON_STEPS }),
+    )
+}
+
+const MAX_LISTED_ADDRESSES = 5
+
+/** Says that some included steps or lessons do not exist. Returns an empty string if there are none. */
+export function describeMissingIncludes(missing: ParsedLesson['missing']): string {
+  const addresses = missing.map(({ address }, i) => (i < MAX_LISTED_ADDRESSES ? address.slice(0, 120) : '…'))
+  return missing.length === 0
+    ? ''
+    : t(
+        /* id: includedStepMissing */ 'This lesson includes steps that this version of Whitewater does not have: {addresses}',
+        {
+          addresses: [...new Set(addresses)].join(', '),
+        },
+      )
 }
 
 /** Returns the paragraphs and list items of the recap section, if there is one. */
 export const listRecapItems = (sections: readonly Section[]): string[] =>
   (sections.find(({ id }) => id === RECAP_ID)?.paragraphs ?? []).flatMap((paragraph) =>
-    paragraph.split('\n').map((item) => item.replace(/^(?:-|\d+\.) /, '')),
+    paragraph.split('\n').map((item) => item.replace(/^ *(?:-|\d+\.) /, '')),
   )
 
-function readScenes(sections: readonly Section[]): LessonScene[] {
-  const named = new Map<string, Scenario>()
-  const scenes: LessonScene[] = []
-  for (const section of sections) {
-    const opened = section.scenarios.map((node) => readScene(node, named)).at(-1)
-    const { scenario, steps } = (opened === undefined ? scenes.pop() : undefined) ?? {
-      scenario: opened ?? DEFAULT_SCENE,
-      steps: [],
-    }
-    const { step, details } = readStep(section, scenario)
-    scenes.push({ scenario: addStep(scenario, step), steps: [...steps, details] })
-  }
-  return scenes
+/** A scene while its steps are read. Each goal adds its solution to `scenario`. */
+interface OpenScene {
+  scenario: Scenario
+  last?: Step
 }
 
-const addStep = (scenario: Scenario, step: TourStep): Scenario => ({
-  ...scenario,
-  script: mergeScripts(scenario.script, listSolutionItems(step)),
-  stops: [...scenario.stops, step],
-})
+function readSteps(sections: readonly Section[]): { line: number; step: LessonStep }[] {
+  const excess = sections.flatMap(({ scenarios }) => scenarios)[MAX_SCENARIO_BLOCKS]
+  if (excess !== undefined)
+    throw new MarkdownError(
+      excess.line - 1,
+      t('A lesson can have at most {limit} scenarios.', { limit: MAX_SCENARIO_BLOCKS }),
+    )
+  const named = new Map<string, Scenario>()
+  let open: OpenScene = { scenario: DEFAULT_SCENE }
+  let unused: YamlNode[] = []
+  const read = sections.map((section) => {
+    for (const node of section.scenarios) open = { scenario: readScene(node, named) }
+    const fields = stepFieldsSyntax.read(section.fields)
+    const hasCluster = fields.focus !== 'text' && fields.experiment === undefined
+    unused = hasCluster ? [] : [...unused, ...section.scenarios]
+    if (!hasCluster) rejectClusterFields(section, fields)
+    const scene = hasCluster ? open : null
+    return { section, fields, scene, step: readStep(section, fields, scene ?? { scenario: DEFAULT_SCENE }) }
+  })
+  rejectUnusedScenario(unused)
+  return read.map(({ section: { line, id, title, group }, fields, scene, step }) => {
+    const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
+    const { omit: omits, deadEnd, experiment, review } = fields
+    const details = { id, title, section: group, claims, rules, teaches, isPrediction }
+    const optional = {
+      ...(omits && { omits }),
+      ...(deadEnd && { deadEnd }),
+      ...(experiment && { experiment }),
+      ...(review && { needsReview: true }),
+    }
+    return { line, step: { ...step, ...details, ...optional, scene: scene?.scenario ?? null } }
+  })
+}
 
-/** Returns where a step leaves its scene: at its own position or, if it has a goal, where the solution ends. */
-const findStepEnd = (scenario: Scenario, step: TourStep) =>
-  step.question?.kind === 'goal' ? findSolutionEnd(scenario, step, step.question) : step
+/** The fields of a step that make sense without a cluster. `answer` must be a number. */
+const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer']
 
-/** Reads the step that follows those in `scenario`. */
-function readStep(section: Section, scenario: Scenario): { step: TourStep; details: LessonStepDetails } {
-  const { id, title, group, line, notes } = section
-  const fields = stepFieldsSyntax.read(section.fields)
-  const last = scenario.stops.at(-1)
-  const decided = last?.question?.kind === 'decide' ? last.question.until : null
-  const previous = last && fields.at === undefined ? (decided ?? findStepEnd(scenario, last)) : last
+function rejectClusterFields({ fields: node }: Section, { answer }: StepFields): void {
+  for (const [name, { line }] of readMap(node))
+    if (!TEXT_STEP_FIELDS.includes(name) || (name === 'answer' && typeof answer !== 'number'))
+      throw new MarkdownError(
+        line,
+        t(/* id: fieldNeedsCluster */ 'This step shows no cluster, so it cannot use “{name}”.', { name }),
+      )
+}
+
+/** Returns where a step leaves its scene: after its decision or its goal's solution, or else at its own position. */
+function findStepEnd(scenario: Scenario, step: Step): Pick<Step, 'at' | 'skip'> {
+  const { question } = step
+  if (question?.kind === 'decide') return question.until
+  return question?.kind === 'goal' ? findSolutionEnd(scenario, step, question) : step
+}
+
+/** Reads the next step of a scene, and adds it to the scene. */
+function readStep(section: Section, fields: StepFields, scene: OpenScene): Step {
+  const { scenario, last } = scene
+  const previous = last && fields.at === undefined ? findStepEnd(scenario, last) : undefined
   const at = fields.at ?? previous?.at ?? micros(0)
-  const skip = fields.skip ?? (fields.at === undefined ? (previous?.skip ?? null) : null)
+  const skip = fields.skip ?? previous?.skip ?? null
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
   const step = moveStepToDecision(scenario, {
@@ -107,25 +191,15 @@ function readStep(section: Section, scenario: Scenario): { step: TourStep; detai
     skip,
     text,
     targets: fields.highlight ?? [],
-    shows: fields.focus ?? [],
+    shows: fields.focus === 'text' ? [] : (fields.focus ?? []),
     question: hasQuestion
       ? readQuestion({ ...section, fields, text: questionText, scenario, at, skip })
       : null,
-    notes,
+    notes: section.notes,
   })
-  if (decided !== null && step.at < decided.at)
-    throw new MarkdownError(
-      line,
-      t(
-        /* id: stepBeforeDecision */ 'The previous step’s decision comes at {time}, so this step cannot be earlier.',
-        {
-          time: `${timeSyntax.write(decided.at)}`,
-        },
-      ),
-    )
-  checkLastStep(addStep(scenario, step), step, section)
-  const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
-  const details = { id, title, section: group, claims, rules, teaches, isPrediction }
-  const { omit: omits, deadEnd } = fields
-  return { step, details: { ...details, ...(omits && { omits }), ...(deadEnd && { deadEnd }) } }
+  const solution = listSolutionItems(step)
+  if (solution.length > 0) scene.scenario = { ...scenario, script: mergeScripts(scenario.script, solution) }
+  scene.last = step
+  checkStep(scene.scenario, step, section)
+  return step
 }

@@ -8,8 +8,8 @@ import {
   type DecisionKind,
   MAJORITY_SUBJECTS,
   type MajoritiesQuestion,
-  type TourQuestion,
-} from '#core/scenario/tour-step.ts'
+  type Question,
+} from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { MarkdownError } from './error.ts'
@@ -83,7 +83,7 @@ interface QuestionSyntax<Question> {
   write(question: Question): WrittenQuestion
 }
 
-const QUESTION_SYNTAXES: { [Kind in TourQuestion['kind']]: QuestionSyntax<TourQuestion & { kind: Kind }> } = {
+const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question & { kind: Kind }> } = {
   choice: {
     read({ text, options, reply, line }) {
       if (options.length === 0) return null
@@ -191,7 +191,7 @@ export function splitStepText({ paragraphs, prompt }: SectionText, hasQuestion: 
  * Reads the question of a step for which `asksQuestion` holds.
  * @throws MarkdownError If the step fits no kind of question, or several.
  */
-export function readQuestion(source: QuestionSource): TourQuestion {
+export function readQuestion(source: QuestionSource): Question {
   const [question, other] = Object.values(QUESTION_SYNTAXES).flatMap((syntax) => syntax.read(source) ?? [])
   if (question !== undefined && question.kind !== 'goal' && source.hints.length > 0)
     throw new MarkdownError(
@@ -212,5 +212,5 @@ export function readQuestion(source: QuestionSource): TourQuestion {
 }
 
 /** Returns the fields and text with which a question is written. */
-export const writeQuestion = (question: TourQuestion): WrittenQuestion =>
-  (QUESTION_SYNTAXES[question.kind] as QuestionSyntax<TourQuestion>).write(question)
+export const writeQuestion = (question: Question): WrittenQuestion =>
+  (QUESTION_SYNTAXES[question.kind] as QuestionSyntax<Question>).write(question)

@@ -6,7 +6,7 @@ import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
-import { DEFAULT_SCENARIO, SCENARIO_FORMAT_DEFAULTS, type Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
 import type { InitialServerState, ScriptItem } from '#core/simulation/model/script.ts'
@@ -191,48 +191,22 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
   )
 }
 
-/** Formats the contents of the scenes' `scenario` blocks. A scene that starts like an earlier one refers to it. */
-export function formatScenes(scenes: readonly Scenario[]): string[][] {
-  const bases = scenes.map((scene, i) => findBase(scene, scenes.slice(0, i)))
-  const idOf = (index: number) => `scene-${index + 1}`
-  return scenes.map((scene, i) => {
-    const { name, seed, servers, initial, script, view } = scene
-    const base = bases[i]
-    const inherited = (base && scenes[base.index]) ?? DEFAULT_SCENE
-    const changed = Object.entries(diffSettings(inherited.settings, scene.settings))
-    const mistakes = [...SETTING_BY_MISTAKE]
-    const isMistake = ([changedKey]: readonly [string, unknown]) =>
-      mistakes.some(([, key]) => key === changedKey)
-    const settings = changed.filter((entry) => !isMistake(entry))
-    const until = base && inherited.script[base.sharedItems]?.at
-    const rest = script.slice(base?.sharedItems)
-    const fields: SceneFields = {
-      ...(bases.some((other) => other?.index === i) && { id: idOf(i) }),
-      ...(base ? { from: idOf(base.index) } : { seed, servers, ...(initial && { initial }) }),
-      ...(until !== undefined && { until }),
-      ...(name !== inherited.name && { name }),
-      ...(settings.length > 0 && { settings: Object.fromEntries(settings) }),
-      ...(changed.some(isMistake) && {
-        break: mistakes.flatMap(([name, key]) => (scene.settings[key] ? name : [])),
-      }),
-      ...(view.selection?.kind === 'server' && { select: view.selection.server }),
-      ...(rest.length > 0 && { script: rest }),
-    }
-    return formatYamlFields(sceneSyntax.write(fields), ['initial', 'script'])
-  })
-}
-
-/** Returns the earlier scene with the same cluster that shares the most with `scene`, if that saves any lines. */
-function findBase(scene: Scenario, earlier: readonly Scenario[]) {
-  const candidates = earlier.flatMap((other, index) => {
-    const isSameCluster =
-      other.seed === scene.seed && other.servers === scene.servers && dequal(other.initial, scene.initial)
-    const until = other.script.find((item, i) => !dequal(item, scene.script[i]))?.at ?? Infinity
-    const sharedItems = other.script.filter(({ at }) => at < until).length
-    const sharesSetup =
-      scene.initial !== null ||
-      (dequal(other.settings, scene.settings) && !dequal(scene.settings, SCENARIO_FORMAT_DEFAULTS.settings))
-    return isSameCluster && (sharedItems > 0 || sharesSetup) ? [{ index, sharedItems }] : []
-  })
-  return candidates.toSorted((a, b) => b.sharedItems - a.sharedItems)[0]
+/** Formats a scene as a `scenario` block that refers to no other. */
+export function formatScene({ seed, servers, settings, initial, script, view }: Scenario): string {
+  const changed = Object.entries(diffSettings(DEFAULT_SCENE.settings, settings))
+  const bugKeys: readonly string[] = [...SETTING_BY_MISTAKE.values()]
+  const others = changed.filter(([key]) => !bugKeys.includes(key))
+  const broken = [...SETTING_BY_MISTAKE].flatMap(([name, key]) => (settings[key] ? name : []))
+  const fields: SceneFields = {
+    seed,
+    servers,
+    ...(initial && { initial }),
+    ...(others.length > 0 && { settings: Object.fromEntries(others) }),
+    ...(broken.length > 0 && { break: broken }),
+    ...(view.selection?.kind === 'server' && { select: view.selection.server }),
+    ...(script.length > 0 && { script }),
+  }
+  return ['```scenario', ...formatYamlFields(sceneSyntax.write(fields), ['initial', 'script']), '```'].join(
+    '\n',
+  )
 }

@@ -1,33 +1,20 @@
 import { logIndex } from '#core/base/ids.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
-import {
-  CLOSE_UP_IDS,
-  type HighlightTarget,
-  TOUR_PANEL_IDS,
-  type TourPanelId,
-} from '#core/scenario/tour-step.ts'
-import {
-  choiceSyntax,
-  convertedSyntax,
-  expected,
-  listSyntax,
-  readItems,
-  type Syntax,
-  textSyntax,
-} from './syntax.ts'
+import { type HighlightTarget, PICTURE_IDS, type PictureId } from '#core/scenario/step.ts'
+import { choiceSyntax, expected, listSyntax, readItems, type Syntax, textSyntax } from './syntax.ts'
 import { messageSyntax, serverSyntax } from './values.ts'
 import type { YamlNode } from './yaml.ts'
 
-/** A step's `focus` field: the panels to show. The ring needs naming only beside a close-up, which would replace it. */
-export const focusSyntax: Syntax<readonly TourPanelId[]> = convertedSyntax<
-  readonly TourPanelId[],
-  readonly TourPanelId[]
->(
-  listSyntax(choiceSyntax(TOUR_PANEL_IDS)),
-  (names) =>
-    CLOSE_UP_IDS.some((id) => names.includes(id)) ? names : names.filter((name) => name !== 'ring'),
-  (panels) => panels,
-)
+const picturesSyntax = listSyntax(choiceSyntax<PictureId | 'text'>([...PICTURE_IDS, 'text']))
+
+/** A step's `focus` field: the pictures to show, or `text` for none. The ring needs naming only beside another. */
+export const focusSyntax: Syntax<readonly PictureId[] | 'text'> = {
+  read(node) {
+    const names = picturesSyntax.read(node)
+    return names.includes('text') ? 'text' : names.filter((name) => name !== 'text')
+  },
+  write: (focus) => (focus === 'text' ? focus : picturesSyntax.write(focus)),
+}
 
 /** A step's `highlight` field, such as `[S1, entry 2, entry 3 on S1 S2, link S1 S2, message S1>S2#4]`. */
 export const highlightSyntax: Syntax<readonly HighlightTarget[]> = {

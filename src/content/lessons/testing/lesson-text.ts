@@ -1,10 +1,10 @@
 // Tests take a lesson's text and answers from its data, so that editing a lesson does not break them.
 
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { COURSE_LESSONS } from '../course/course.ts'
 import { type FaqEntry, RAFT_FAQ } from '../faq.ts'
-import type { Lesson } from '../lesson.ts'
+import type { Lesson, LessonStep } from '../lesson.ts'
 
 /** Returns the lesson with this ID. Throws if there is none. */
 export function getLesson(id: string): Lesson {
@@ -13,9 +13,8 @@ export function getLesson(id: string): Lesson {
   return lesson
 }
 
-/** Lists a lesson's steps across all of its scenes. */
-export const listLessonSteps = (id: string): readonly TourStep[] =>
-  getLesson(id).scenes.flatMap(({ scenario }) => scenario.stops)
+/** Lists a lesson's steps. */
+export const listLessonSteps = (id: string): readonly LessonStep[] => getLesson(id).steps
 
 /** Returns the start of a step's or explanation's text as it is shown, up to any italics or citation. */
 export const toShownText = (text: string): string => text.replaceAll('**', '').split(/_|§|Thesis/)[0] ?? ''
@@ -35,8 +34,8 @@ export function getWhatIfQuestion(id: string, number: number): { text: string; r
 }
 
 /** Like `getStepText`, but for the tour of a library scenario. */
-export function getTourText(id: string, number: number): string {
-  const step = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.stops[number - 1]
+export function getScenarioStepText(id: string, number: number): string {
+  const step = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.steps[number - 1]
   if (step === undefined) throw new Error(`${id} has no step ${number}`)
   return toShownText(step.text)
 }
@@ -49,5 +48,5 @@ export function getFaqEntry(words: string): FaqEntry {
 }
 
 /** Returns the 1-based number of a lesson's first step with a question of this kind, or 0. */
-export const findQuestionStep = (id: string, kind: NonNullable<TourStep['question']>['kind']): number =>
+export const findQuestionStep = (id: string, kind: NonNullable<Step['question']>['kind']): number =>
   listLessonSteps(id).findIndex(({ question }) => question?.kind === kind) + 1

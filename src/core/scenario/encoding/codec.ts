@@ -323,7 +323,7 @@ function splitLocation(
   const [list, i, inner, j] = path
   if (typeof i !== 'number') return [null, path]
   if (list === 'script') return [t('Script line {number}', { number: i + 1 }), path.slice(2)]
-  if (list === 'stops') return [t('Tour step {number}', { number: i + 1 }), path.slice(2)]
+  if (list === 'steps') return [t('Step {number}', { number: i + 1 }), path.slice(2)]
   if (list === 'parts') return [t('Part {number}', { number: i + 1 }), path.slice(2)]
   const server = `S${i + 1}`
   if (inner === 'log' && typeof j === 'number')

@@ -19,7 +19,7 @@ export interface ScenarioChange {
   readonly before: PlaybackTimePosition
   /** The playback position to show when this change is applied or redone. */
   readonly after: PlaybackTimePosition
-  /** Merges this change with the previous one into a single undo entry, as while typing. */
+  /** Merges this change with the previous one into a single undo entry, as while dragging. */
   readonly joins?: true
 }
 
@@ -34,7 +34,7 @@ export interface UndoEntry extends Pick<ScenarioChange, 'before' | 'after'> {
 /** A scenario with its undo and redo stacks and every edit operation since it was opened. */
 export interface EditHistory {
   readonly scenario: Scenario
-  readonly steps: readonly EditOperation[]
+  readonly operations: readonly EditOperation[]
   /** The position to show after the latest operation; initially the scenario's opening position. */
   readonly positionAfterEdit: PlaybackTimePosition
   /** The undo stack, most recent last. */
@@ -47,7 +47,7 @@ export interface EditHistory {
 /** Returns an empty edit history for a newly opened scenario. */
 export const createEditHistory = (scenario: Scenario): EditHistory => ({
   scenario,
-  steps: [],
+  operations: [],
   positionAfterEdit: { at: scenario.view.at, skip: scenario.view.skip },
   undoable: [],
   redoable: [],
@@ -60,14 +60,14 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
  */
 export function applyEditOperation(edits: EditHistory, operation: EditOperation): EditHistory {
   const { scenario, undoable, redoable, abandoned } = edits
-  const steps = [...edits.steps, operation]
+  const operations = [...edits.operations, operation]
   if (operation === 'undo') {
     const last = undoable.at(-1)
     if (last === undefined) return edits
     const outgoing = { ...last, scenario }
     return {
       scenario: last.scenario,
-      steps,
+      operations,
       positionAfterEdit: last.before,
       undoable: undoable.slice(0, -1),
       redoable: [...redoable, outgoing],
@@ -80,7 +80,7 @@ export function applyEditOperation(edits: EditHistory, operation: EditOperation)
     const outgoing = { ...next, scenario }
     return {
       scenario: next.scenario,
-      steps,
+      operations,
       positionAfterEdit: next.after,
       undoable: [...undoable, outgoing],
       redoable: redoable.slice(0, -1),
@@ -91,7 +91,7 @@ export function applyEditOperation(edits: EditHistory, operation: EditOperation)
   const joined = joins === true && redoable.length === 0 ? undoable.at(-1) : undefined
   return {
     scenario: applyPatches(scenario, patches),
-    steps,
+    operations,
     positionAfterEdit: after,
     undoable:
       joined === undefined

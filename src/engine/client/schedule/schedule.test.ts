@@ -35,7 +35,7 @@ const findGroup = ({ schedule }: HeadlessPlayback, topic: string) =>
 const LIBRARY_RUNS = SCENARIO_LIBRARY.map(({ id, scenario }) => ({
   id,
   scenario,
-  until: scenario.stops.at(-1)?.at ?? millis(500),
+  until: scenario.steps.at(-1)?.at ?? millis(500),
 }))
 const RANDOM_RUNS = fc
   .sample(safeFuzzPlans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 100, long: 1000 }) })

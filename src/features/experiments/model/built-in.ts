@@ -1,4 +1,4 @@
-import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/lectures/experiment-summaries.ts'
+import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { clientId, millis, serverId } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
 import { buildScenario, buildScenarioViewState, type ScenarioOptions } from '#core/scenario/build-scenario.ts'

@@ -115,7 +115,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
     settings: { ...base.settings, ...settings },
     // The tour and the selection may refer to servers that a smaller cluster lacks.
     view: { ...base.view, selection: null },
-    stops: [],
+    steps: [],
   })
   if (!read.ok) throw invalid(read.sentence)
   return { label, scenario: read.scenario }

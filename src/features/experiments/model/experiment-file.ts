@@ -139,7 +139,7 @@ function readVariation(value: unknown, position: number, base: Scenario): Variat
 export function serializeExperiment(definition: ExperimentDefinition, indent = 2): string {
   const { title, metric, plot, runs, limit, randomizeLastIntervention, vary, originalSettings } = definition
   const scenario: unknown = JSON.parse(
-    serializeScenario({ ...definition.scenario, engine: ENGINE_VERSION, stops: [] }),
+    serializeScenario({ ...definition.scenario, engine: ENGINE_VERSION, steps: [] }),
   )
   const limitMs = limit / 1000
   return JSON.stringify(

@@ -51,7 +51,7 @@ export function buildRunScenario(
   run: number,
 ): Scenario {
   const { original, limit, randomizeLastIntervention } = experiment
-  const seeded = { ...scenario, seed: getRunSeed(scenario, run), stops: [] }
+  const seeded = { ...scenario, seed: getRunSeed(scenario, run), steps: [] }
   const last = scenario.script.at(-1)
   if (last === undefined) return seeded
   const script = original === undefined ? [...scenario.script] : followLeader(original, seeded, limit)

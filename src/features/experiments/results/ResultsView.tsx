@@ -3,9 +3,9 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { formatInteger } from '#ui/components/format.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'
+import { explainRun } from '../model/explain-run.ts'
 import { FIGURE_16_NOTES, isFigure16Setup } from '../model/figure-16.ts'
 import { METRIC_TEXT } from '../model/metric-text.ts'
-import { buildRunTour } from '../model/run-tour.ts'
 import { RunPlot } from '../plot/RunPlot.tsx'
 import { listSeriesNames } from '../state/parameters.ts'
 import { findUneditedBuiltIn } from '../state/persistence.ts'
@@ -96,7 +96,7 @@ function Results({
     (index: number, run: number) => {
       const [series, measurement] = [experiment.series[index], measurements[index]?.[run]]
       const label = listSeriesNames(definition)[index] ?? ''
-      if (series && measurement) onWatch(buildRunTour(experiment, { ...series, label }, run, measurement))
+      if (series && measurement) onWatch(explainRun(experiment, { ...series, label }, run, measurement))
     },
     [definition, experiment, measurements, onWatch],
   )

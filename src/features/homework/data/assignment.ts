@@ -1,8 +1,9 @@
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
+import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { parseLessonFile, withSharedLessonBudget } from '#content/lessons/markdown/lesson-file.ts'
+import { parseLessonFile, withSharedLessonBudget } from '#content/user-lessons/lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
@@ -18,7 +19,6 @@ import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/enco
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { findLesson } from '#services/lessons/lesson-parts.ts'
 import { LAB_STAGES } from '../../build/index.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */

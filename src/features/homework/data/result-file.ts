@@ -46,7 +46,7 @@ export const isAnswerEntry = (entry: readonly [string, unknown]): entry is [stri
 export const isChallengeScript = (
   { scenario }: CourseChallenge,
   script: unknown,
-): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, stops: [] }).ok
+): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, steps: [] }).ok
 
 const listLessonQuestionIds = ({ lessons }: Assignment): string[] =>
   lessons.flatMap(listGradedQuestions).map(({ id }) => id)

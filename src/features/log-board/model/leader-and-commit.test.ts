@@ -209,9 +209,9 @@ test('a run starts with the board’s labels and crashed servers, before any eve
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
   expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
 
-  const tour = buildScenarioProducingLogs(board, replay)
-  expect(validateScenario(tour).ok && listServerNames(tour.initial)).toEqual(names)
-  expect(tour.stops.map(({ text }) => text).join()).not.toMatch(/S[2-7]/)
+  const state = buildScenarioProducingLogs(board, replay)
+  expect(validateScenario(state).ok && listServerNames(state.initial)).toEqual(names)
+  expect(state.steps.map(({ text }) => text).join()).not.toMatch(/S[2-7]/)
 })
 
 test.for([
@@ -242,12 +242,12 @@ test('each step of "Watch how" names servers that have voted for its leader', ()
   const board = parse(FIGURE_7).map(({ label: _, ...server }) => server)
   const scenario = buildScenarioProducingLogs(board, analyzeReachable(board).replay)
   const history = simulate(scenario)
-  for (const { at, text } of scenario.stops) {
+  for (const { at, text } of scenario.steps) {
     const [, leader, term, names = ''] =
       /S(\d) is the leader of term (\d)\.\*\* (.*?) voted for it/.exec(text) ?? []
     history.goTo({ kind: 'time', at, skip: null })
     const voters = [...names.matchAll(/S(\d)/g)].map(([, id]) => history.world.hosts[Number(id) - 1]?.server)
     expect(voters).toMatchObject(Array(3).fill({ currentTerm: Number(term), votedFor: Number(leader) }))
   }
-  expect(scenario.stops.at(-1)?.text).toContain('S1 is the leader of term 8')
+  expect(scenario.steps.at(-1)?.text).toContain('S1 is the leader of term 8')
 })

@@ -50,7 +50,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
   )
   expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
   expect(buildScenarioProducingLogs(board, analysis.replay).script.length).toBeLessThanOrEqual(15)
-  expect(buildScenarioProducingLogs(board, analysis.replay).stops.map(({ text }) => text)).toEqual([
+  expect(buildScenarioProducingLogs(board, analysis.replay).steps.map(({ text }) => text)).toEqual([
     '**S2 is the leader of term 1.** S1 and S3 voted for it. It appends entries 1–2. It replicates its log to S1, S3, S4 and S5.',
     '**S1 is the leader of term 2.** S2 and S3 voted for it. It appends entry 3. It replicates its log to S2.',
     '**S5 is the leader of term 3.** S3 and S4 voted for it. It appends entry 3.',

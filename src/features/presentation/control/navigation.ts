@@ -1,103 +1,102 @@
 // How the clicker, the outline and the speaker window move through a presentation.
 
 import { useEffect, useMemo } from 'react'
-import { useStore } from 'zustand'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
-import { stepToAdjacentTourStepOrEvent } from '#services/commands/core-commands.ts'
-import { getShownTitleSlide, setTitleSlideShown, titleSlideStore } from '#services/lectures/title-slide.ts'
-import { currentRoute } from '#services/routing/navigation.ts'
-import { buildTourOutline, presentedTourStore } from '#services/tour/outline.ts'
-import { revealAnswerOrAdvanceTour } from '#services/tour/questions.ts'
+import { goToAdjacentStepOrEvent } from '#services/commands/core-commands.ts'
 import {
-  endTourDetour,
-  finishTour,
-  getCurrentTourPart,
-  getTourStore,
-  goToAdjacentTourStep,
-  isAtOrSeekingTourStep,
-  isTourSuspended,
-  jumpToTourStep,
-  returnToTourStep,
-  startTour,
-  type Tour,
-  type TourPartWithScenarios,
-} from '#services/tour/tour.ts'
+  endDetour,
+  finishLesson,
+  getCurrentStep,
+  getLessonStore,
+  goToAdjacentStep,
+  isAtOrSeekingStep,
+  isLessonSuspended,
+  jumpToStep,
+  type LessonState,
+  returnToStep,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
+import { buildOutline, presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
 import { activeComparison } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { useTour } from '#ui/hooks/use-tour.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
 /**
  * Handles the "Next" command: moves to the next tour step or notable event. It stops at the end of a tour, so
  * that one press too many does not take the audience somewhere else.
  */
 export function advancePresentation(run: Run): void {
-  if (getShownTitleSlide() !== null) return setTitleSlideShown(false)
-  if (revealAnswerOrAdvanceTour(run)) return
-  if (isAtOrSeekingTourStep(run, getTourStore(run).getState())) finishTour(run)
+  if (getLessonStore(run).getState().isAtTitle) return getLessonStore(run).setState({ isAtTitle: false })
+  if (revealAnswerOrAdvance(run)) return
+  if (isAtOrSeekingStep(run, getLessonStore(run).getState())) finishLesson(run)
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }
 
-/** Handles the "Back" command. A lecture's title slide comes before its first step. */
+/** Handles the "Back" command. A lesson's title slide comes before its first step. */
 export function goBackInPresentation(run: Run): void {
-  const tour = getTourStore(run).getState()
+  const state = getLessonStore(run).getState()
   // Moves toward a goal are a live detour too.
-  if (tour.attempt?.phase === 'trying') return void returnToTourStep(run)
+  if (state.attempt?.phase === 'trying') return void returnToStep(run)
   const isAtStart =
-    tour.index === 0 &&
-    tour.detourFrom === null &&
-    !tour.isFinished &&
-    !isTourSuspended(run, tour) &&
-    isAtOrSeekingTourStep(run, tour)
-  if (isAtStart && titleSlideStore.getState().slide !== null) setTitleSlideShown(true)
-  else if (getCurrentTourPart(tour).experiment !== undefined) goToAdjacentTourStep(run, -1)
-  else stepToAdjacentTourStepOrEvent(run, -1)
+    state.index === 0 &&
+    state.detourFrom === null &&
+    !state.isFinished &&
+    !isLessonSuspended(run, state) &&
+    isAtOrSeekingStep(run, state)
+  if (isAtStart && !explainsScenario(state.lesson)) getLessonStore(run).setState({ isAtTitle: true })
+  else if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
+  else goToAdjacentStepOrEvent(run, -1)
 }
 
 /** Jumps to a step (1-based) of the presentation, out of any title slide, comparison or detour. */
 export function goToPresentationStep(run: Run, stepNumber: number): void {
   leaveOverlays(run)
-  endTourDetour(run)
-  void jumpToTourStep(run, stepNumber - 1)
+  endDetour(run)
+  void jumpToStep(run, stepNumber - 1)
 }
 
-/** Plays a part that the presentation lacks. Stepping past either of its ends returns to the current step. */
-function showDetour(run: Run, part: TourPartWithScenarios, stepNumber: number): void {
+/** Plays a lesson that the presentation lacks. Stepping past either of its ends returns to the current step. */
+function showDetour(run: Run, detour: Lesson, stepNumber: number): void {
   leaveOverlays(run)
-  const tour = getTourStore(run)
-  const { scenes, entries, index } = getMainTour(tour.getState())
-  void startTour(run, [part], stepNumber - 1)
-  tour.setState({ detourFrom: { scenes, entries, index } })
+  const store = getLessonStore(run)
+  const { lesson, index } = getMainLesson(store.getState())
+  void startLesson(run, detour, stepNumber - 1)
+  store.setState({ detourFrom: { lesson, index } })
 }
 
 function leaveOverlays(run: Run): void {
-  setTitleSlideShown(false)
   if (activeComparison() !== null) executeUiCommand(run, 'presentation.back')
 }
 
 /** Returns the steps of the presentation itself, even during a detour. */
-export const getMainTour = (tour: Tour): NonNullable<Tour['detourFrom']> => tour.detourFrom ?? tour
+export const getMainLesson = (state: LessonState): NonNullable<LessonState['detourFrom']> =>
+  state.detourFrom ?? state
 
 /** While mounted, offers the run's tour to the outline and the command palette. */
-export function useOfferPresentedTour(): void {
+export function useOfferPresentedLesson(): void {
   const run = useRun()
-  const entries = useTour((tour) => getMainTour(tour).entries)
-  const index = useTour((tour) => getMainTour(tour).index)
-  const isAtTitle = useStore(titleSlideStore, getShownTitleSlide) !== null
-  const parts = useMemo(() => buildTourOutline(entries), [entries])
+  const lesson = useLessonState((state) => getMainLesson(state).lesson)
+  const index = useLessonState((state) => getMainLesson(state).index)
+  const isAtTitle = useLessonState((state) => state.isAtTitle)
+  const sections = useMemo(() => buildOutline(lesson), [lesson])
   useEffect(() => {
-    if (parts.length === 0) return
-    presentedTourStore.setState(
+    if (sections.length === 0) return
+    presentedLessonStore.setState(
       {
-        parts,
+        sections,
         stepNumber: isAtTitle ? 0 : index + 1,
         goToStep: (stepNumber) => goToPresentationStep(run, stepNumber),
         // Elsewhere, the run may hold the user's own scenario, which a detour would replace.
-        showDetour: currentRoute().kind === 'talk' ? (...detour) => showDetour(run, ...detour) : undefined,
+        showDetour: currentRoute().kind === 'lesson' ? (...detour) => showDetour(run, ...detour) : undefined,
       },
       true,
     )
-    return () => presentedTourStore.setState(null, true)
-  }, [run, parts, index, isAtTitle])
+    return () => presentedLessonStore.setState(null, true)
+  }, [run, sections, index, isAtTitle])
 }

@@ -1,12 +1,12 @@
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
-import { useTour } from '#ui/hooks/use-tour.ts'
-import { HarmButton } from '#ui/tour/DecisionFeedback.tsx'
-import { GoalBar } from '#ui/tour/goal/GoalBar.tsx'
-import { RemoteGoalClockContext } from '#ui/tour/goal/goal-clock.ts'
-import { MajorityPicker } from '#ui/tour/MajorityPicker.tsx'
+import { useCurrentStep } from '#ui/hooks/use-lesson-state.ts'
+import { HarmButton } from '#ui/lesson/DecisionFeedback.tsx'
+import { GoalBar } from '#ui/lesson/goal/GoalBar.tsx'
+import { RemoteGoalClockContext } from '#ui/lesson/goal/goal-clock.ts'
+import { MajorityPicker } from '#ui/lesson/MajorityPicker.tsx'
 import type { PresentationStatus, PresenterCommand } from './channel.ts'
-import '#ui/tour/tour-step.css'
+import '#ui/lesson/step-content.css'
 
 interface Props extends Pick<PresentationStatus, 'goalClock'> {
   readonly send: (command: PresenterCommand) => void
@@ -14,7 +14,7 @@ interface Props extends Pick<PresentationStatus, 'goalClock'> {
 
 /** The bar below the speaker's picture. It has the controls that the audience sees for the current step. */
 export function SpeakerActions({ goalClock, send }: Props) {
-  const question = useTour(({ entries, index }) => entries[index]?.step.question)
+  const question = useCurrentStep()?.question
   const showDetour = (scenario: Scenario) => send({ kind: 'detour', scenario })
   if (question?.kind === 'decide')
     return (

@@ -7,13 +7,13 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import type { TourQuestion } from '#core/scenario/tour-step.ts'
+import type { Question } from '#core/scenario/step.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
-import { formatSolution } from '#ui/tour/goal/goal-actions.ts'
-import { TourMarkupText } from '#ui/tour/TourMarkupText.tsx'
+import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
+import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import type { PresentationStatus } from './channel.ts'
 
 /** Shows the presenter's private notes, the current tour step with its answer, and the next step. */
@@ -22,7 +22,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
   if (stepCount === 0)
     return (
       <div className="prompter">
-        <h1>{t('This scenario has no tour steps or notes.')}</h1>
+        <h1>{t('This scenario has no steps or notes.')}</h1>
       </div>
     )
   const isAsking = !isSuspended && question !== null && question.kind !== 'do'
@@ -34,9 +34,9 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
         <h2>{tInContext('heading', 'Now')}</h2>
         <p>
           {isSuspended ? (
-            t(/* id: speakerLeftTour */ 'You have left the tour. Next or Back returns to it.')
+            t(/* id: speakerLeftLesson */ 'You have left the lesson. Next or Back returns to it.')
           ) : (
-            <TourMarkupText text={text} />
+            <MarkupText text={text} />
           )}
         </p>
         {isAsking && <p className="prompter-question">{question.text}</p>}
@@ -55,21 +55,21 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
             .filter(Boolean)
             .map((paragraph) => (
               <p key={paragraph}>
-                <TourMarkupText text={paragraph} />
+                <MarkupText text={paragraph} />
               </p>
             ))}
         </section>
       )}
       <section aria-label={t('Next')}>
         <h2>{t('Next')}</h2>
-        <p>{next === '' ? t('This is the last step.') : <TourMarkupText text={next} />}</p>
+        <p>{next === '' ? t('This is the last step.') : <MarkupText text={next} />}</p>
       </section>
     </div>
   )
 }
 
 /** Returns the answer that the question's author wrote and its explanation, in the markup of tour steps. */
-function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): string[] {
+function listAnswerParagraphs(question: Exclude<Question, { kind: 'do' }>): string[] {
   switch (question.kind) {
     case 'choice':
       // An open question has no correct option, so every option is listed.

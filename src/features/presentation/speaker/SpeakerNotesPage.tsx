@@ -4,7 +4,7 @@ import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
-import { presentedTourStore } from '#services/tour/outline.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
@@ -146,12 +146,12 @@ function SpeakerControls({
   send: (command: PresenterCommand) => void
 }) {
   const { stepNumber, stepCount, isBlank, isSuspended, nextLabel, hasDialog } = status
-  const parts = useDeepValue(status.outline)
+  const sections = useDeepValue(status.outline)
   useEffect(() => {
     const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
-    presentedTourStore.setState({ parts, stepNumber, goToStep }, true)
-    return () => presentedTourStore.setState(null, true)
-  }, [parts, stepNumber, send])
+    presentedLessonStore.setState({ sections, stepNumber, goToStep }, true)
+    return () => presentedLessonStore.setState(null, true)
+  }, [sections, stepNumber, send])
   useClicker()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
@@ -168,7 +168,7 @@ function SpeakerControls({
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {isSuspended ? t('Back to the tour') : nextLabel} <ChevronRight aria-hidden="true" />
+        {isSuspended ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}

@@ -1,19 +1,18 @@
-import type { OmittableDetail } from '#content/lessons/lesson.ts'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourQuestion, TourStep } from '#core/scenario/tour-step.ts'
+import type { Question } from '#core/scenario/step.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
-import type { TourOutlinePart } from '#services/tour/outline.ts'
-import type { Tour } from '#services/tour/tour.ts'
+import type { LessonState } from '#services/lesson-player/lesson-state.ts'
+import type { OutlineSection } from '#services/lesson-player/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
-import type { GoalClock, GoalClockCommand } from '#ui/tour/goal/goal-clock.ts'
+import type { GoalClock, GoalClockCommand } from '#ui/lesson/goal/goal-clock.ts'
 
 /** The audience's tour step, and how far the class is with it. */
 export interface MirroredStep
-  extends Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
-  readonly step: TourStep
-  readonly omits: readonly OmittableDetail[]
+  extends Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
+  readonly step: Omit<LessonStep, 'scene' | 'origin'>
 }
 
 /**
@@ -23,17 +22,19 @@ export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
-  /** The title of the current lecture section. */
+  /** The title of the current section, or of the lesson. */
   readonly title: string
   /** The ID or encoding of the experiment that is shown in place of the scenario, if any. */
   readonly experiment: string | null
-  readonly outline: readonly TourOutlinePart[]
-  /** The number of the current tour step, starting at 1. It is 0 on a lecture's title slide. */
+  /** Whether the step shows only its text. */
+  readonly isText: boolean
+  readonly outline: readonly OutlineSection[]
+  /** The number of the current tour step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly stepCount: number
   /** The text of the current tour step. */
   readonly text: string
-  readonly question: TourQuestion | null
+  readonly question: Question | null
   /** The position that the current tour step shows, or `null` without a tour. */
   readonly stepPosition: Position | null
   readonly isAnswerRevealed: boolean
@@ -68,7 +69,7 @@ export type PresenterCommand =
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   | { readonly kind: 'goalClock'; readonly command: GoalClockCommand }
   /** An answer that was entered on the speaker window's picture. */
-  | ({ readonly kind: 'answer' } & Pick<Tour, 'chosenAnswers' | 'isAnswerRevealed'>)
+  | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
   /** Plays a scenario's tour, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly scenario: Scenario }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */

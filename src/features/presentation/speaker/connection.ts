@@ -1,32 +1,31 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
+import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { translateStepText } from '#core/scenario/stored-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
-import { getShownTitleSlide } from '#services/lectures/title-slide.ts'
+import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import {
+  getCurrentStep,
+  getLessonStore,
+  getStepPosition,
+  isAtStep,
+  isLessonSuspended,
+  isLiveGoalStep,
+  type LessonState,
+  startDetour,
+} from '#services/lesson-player/lesson-state.ts'
+import { getStepLabel, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { createRandomId } from '#services/persistence/random.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { createSafeStorage } from '#services/storage/safe-storage.ts'
-import { presentedTourStore } from '#services/tour/outline.ts'
-import { getOmittedDetails } from '#services/tour/step-details.ts'
-import {
-  getCurrentTourPart,
-  getTourStepPosition,
-  getTourStore,
-  isAtTourStep,
-  isLiveGoalStep,
-  isTourSuspended,
-  startTourDetour,
-  type Tour,
-} from '#services/tour/tour.ts'
 import { openPopup } from '#services/ui-state/popup.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { mayNeedReset } from '#ui/tour/goal/attempt-moves.ts'
-import { getNextLabel } from '#ui/tour/TourNavigation.tsx'
-import { getMainTour, goToPresentationStep, useOfferPresentedTour } from '../control/navigation.ts'
+import { mayNeedReset } from '#ui/lesson/goal/attempt-moves.ts'
+import { getNextLabel } from '#ui/lesson/StepNavigation.tsx'
+import { getMainLesson, goToPresentationStep, useOfferPresentedLesson } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
 
@@ -38,7 +37,7 @@ export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
-  useOfferPresentedTour()
+  useOfferPresentedLesson()
   useClicker()
   return hasSpeaker
 }
@@ -105,7 +104,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
 }
 
 function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'hello' }>): void {
-  const tour = getTourStore(run)
+  const store = getLessonStore(run)
   switch (command.kind) {
     case 'command':
       return void executeUiCommand(run, command.id)
@@ -120,80 +119,81 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       )
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
-      const { entries, index } = tour.getState()
+      const state = store.getState()
       // Only majorities can be picked again.
-      if (!tour.getState().isAnswerRevealed || entries[index]?.step.question?.kind === 'majorities')
-        tour.setState({ chosenAnswers, isAnswerRevealed })
+      if (!state.isAnswerRevealed || getCurrentStep(state)?.question?.kind === 'majorities')
+        store.setState({ chosenAnswers, isAnswerRevealed })
       return
     }
     case 'detour':
-      return startTourDetour(run, command.scenario)
+      return startDetour(run, command.scenario)
     case 'edit':
       return replayEditOperation(run, command.step)
   }
 }
 
-function getMirroredStep(tour: Tour): PresentationStatus['current'] {
-  const { entries, index, chosenAnswers, isAnswerRevealed, isAnimating, attempt } = tour
-  const step = entries[index]?.step
-  if (step === undefined) return null
+function getMirroredStep(state: LessonState): PresentationStatus['current'] {
+  const { chosenAnswers, isAnswerRevealed, isAnimating, attempt } = state
+  const current = getCurrentStep(state)
+  if (current === undefined) return null
+  // The scene is sent on its own, and only when it changes.
+  const { scene: _, origin: __, ...step } = current
   // A task is done with Next, which a tour of one step cannot do.
   const question = step.question?.kind === 'do' ? null : step.question
-  const omits = getOmittedDetails(tour)
-  return { step: { ...step, question }, omits, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
+  const omits = getOmittedDetails(state)
+  return { step: { ...step, question, omits }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
 }
 
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
-  const tour = getTourStore(run).getState()
-  const { entries, index, isAnswerRevealed, detourFrom } = tour
-  const step = entries[index]?.step
-  const { question = null, notes = '' } = step ?? {}
-  const text = translateStepText(step?.text ?? '')
-  const part = getCurrentTourPart(tour)
-  const next = entries[index + 1] ?? detourFrom?.entries[detourFrom.index]
-  const main = getMainTour(tour)
+  const state = getLessonStore(run).getState()
+  const { lesson, index, isAnswerRevealed, detourFrom } = state
+  const step = getCurrentStep(state)
+  const { question = null, notes = '', text = '' } = step ?? {}
+  const next = lesson.steps[index + 1] ?? (detourFrom === null ? undefined : getCurrentStep(detourFrom))
+  const main = getMainLesson(state)
   const { playing, undoable } = run.state.getState()
-  const isSuspended = isTourSuspended(run, tour) || activeComparison() !== null
+  const isSuspended = isLessonSuspended(run, state) || activeComparison() !== null
   const status = {
     position,
-    title: part.title,
-    experiment: part.experiment ?? null,
-    outline: presentedTourStore.getState()?.parts ?? [],
+    title: step?.section || lesson.title,
+    experiment: step?.experiment ?? null,
+    isText: step !== undefined && isTextStep(step),
+    outline: presentedLessonStore.getState()?.sections ?? [],
     stepNumber: main.index + 1,
-    stepCount: main.entries.length,
+    stepCount: main.lesson.steps.length,
     text,
     question,
-    stepPosition: step === undefined ? null : getTourStepPosition(step),
+    stepPosition: step === undefined ? null : getStepPosition(step),
     isAnswerRevealed,
-    current: isSuspended ? null : getMirroredStep(tour),
+    current: isSuspended ? null : getMirroredStep(state),
     goalClock:
-      isLiveGoalStep(tour) && !isSuspended
-        ? { playing, suggestsReset: mayNeedReset(tour, undoable.length) }
+      isLiveGoalStep(state) && !isSuspended
+        ? { playing, suggestsReset: mayNeedReset(state, undoable.length) }
         : null,
-    nextLabel: getNextLabel(tour, isAtTourStep(run, tour)),
-    notes: [part.notes, notes].filter(Boolean).join('\n\n'),
-    next:
-      next === undefined
-        ? ''
-        : next.part === part
-          ? translateStepText(next.step.text)
-          : `**${next.part.title}**`,
+    nextLabel: getNextLabel(state, isAtStep(run, state)),
+    notes,
+    next: next === undefined ? '' : previewStep(next, step),
     isSuspended,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run),
   }
-  const slide = getShownTitleSlide()
-  if (slide === null) return status
+  if (!state.isAtTitle) return status
   return {
     ...status,
-    title: slide.title,
+    title: lesson.title,
     stepNumber: 0,
-    text: slide.about,
+    text: lesson.description,
     question: null,
     current: null,
     goalClock: null,
     nextLabel: t('Start'),
-    next: `**${part.title}**`,
+    next: step === undefined ? '' : previewStep(step, undefined),
   }
+}
+
+/** Returns the title of the section that a step starts, or else the step's text. */
+function previewStep(step: LessonStep, previous: LessonStep | undefined): string {
+  if (step.section !== '' && step.section !== previous?.section) return `**${step.section}**`
+  return step.scene === null || step.text === '' ? `**${getStepLabel(step)}**` : step.text
 }

@@ -1,8 +1,9 @@
 import { dequal } from 'dequal'
+import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { resetStageTool, setSelection } from '#services/selection/selection.ts'
-import { getTourStore } from '#services/tour/tour.ts'
 import {
   type MirroredStep,
   openSpeakerWindowChannel,
@@ -20,7 +21,7 @@ export function mirrorPresentation(
   id: string,
   onStatus: (status: PresentationStatus) => void,
 ): SpeakerWindowChannel<PresenterCommand> {
-  const tour = getTourStore(run)
+  const store = getLessonStore(run)
   let mirrored: MirroredStep | null = null
   const channel = openSpeakerWindowChannel('audience', id, (status) => {
     if (status === 'ping') return channel.send({ kind: 'hello' })
@@ -29,20 +30,20 @@ export function mirrorPresentation(
     showStep(run, mirrored)
     onStatus(status)
   })
-  const stopForwardingEdits = run.state.subscribe(({ steps }, before) => {
-    if (steps === before.steps) return
+  const stopForwardingEdits = run.state.subscribe(({ operations }, before) => {
+    if (operations === before.operations) return
     // The tour store has just started over with the new scenario.
     showStep(run, mirrored)
-    const step = steps.at(-1)
-    if (step === undefined || steps.length <= before.steps.length) return
+    const step = operations.at(-1)
+    if (step === undefined || operations.length <= before.operations.length) return
     channel.send({ kind: 'edit', step })
     if (mirrored?.attempt == null) return
     // As in the audience window, a move toward a goal uses up the selection.
     setSelection(run, null)
     resetStageTool(run)
   })
-  const stopForwardingAnswers = tour.subscribe(({ entries, chosenAnswers, isAnswerRevealed }, before) => {
-    const isChange = entries === before.entries && chosenAnswers !== before.chosenAnswers
+  const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
+    const isChange = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
     if (isChange && chosenAnswers !== mirrored?.chosenAnswers)
       channel.send({ kind: 'answer', chosenAnswers, isAnswerRevealed })
   })
@@ -66,22 +67,17 @@ function showPosition(run: Run, { scenario, position }: PresentationStatus): voi
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-const UNNAMED_PART = { title: '', notes: '', fragment: null }
-
 /** Gives the run a tour of only the audience's step, so that the picture has the same marks and controls. */
 function showStep(run: Run, mirrored: MirroredStep | null): void {
-  const tour = getTourStore(run)
+  const store = getLessonStore(run)
   const rest = { opened: null, detourFrom: null }
-  if (mirrored === null) return tour.setState({ ...rest, entries: [], index: -1, attempt: null })
-  const { step, omits, ...progress } = mirrored
-  const { scenario } = run.state.getState()
-  const { entries, scenes } = tour.getState()
+  if (mirrored === null) return store.setState({ ...rest, lesson: BLANK_LESSON, index: -1, attempt: null })
+  const { step, ...progress } = mirrored
+  const steps = [{ ...step, scene: run.state.getState().scenario }]
+  const { lesson } = store.getState()
   // Every status message brings a new copy.
-  const isShown = entries.length === 1 && scenes[0] === scenario && dequal(entries[0]?.step, step)
-  const shown = isShown
-    ? {}
-    : { scenes: [scenario], entries: [{ scene: 0, part: UNNAMED_PART, step, omits }] }
-  tour.setState({ ...rest, ...shown, ...progress, index: 0 })
+  const shown = dequal(lesson.steps, steps) ? lesson : { ...BLANK_LESSON, steps }
+  store.setState({ ...rest, ...progress, lesson: shown, index: 0 })
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -35,8 +35,8 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     variant.player.currentPosition(variantFrame),
     (draft: Draft<Scenario>) => {
       Object.assign(draft, { name, seed, servers, settings, initial, script })
-      // Tour steps after the divergence describe a history that no longer happens.
-      draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
+      // LessonState steps after the divergence describe a history that no longer happens.
+      draft.steps = draft.steps.filter(({ at }) => at < divergesAt)
     },
   )
   endComparison()

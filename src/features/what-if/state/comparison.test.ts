@@ -109,7 +109,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
 
 test('replaying a repair of the what-if run plays both runs through it, and pauses them', async () => {
   const withRepair = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO
-  const original = await runOf({ ...withRepair, script: [], stops: [] })
+  const original = await runOf({ ...withRepair, script: [], steps: [] })
   open = startRunComparison(original, { scenario: withRepair }, port)
   const { variant } = open
   seekToTime(original, millis(800))

@@ -42,7 +42,7 @@ export function startRunComparison(
   setSelection(original, null)
   cancelWaitingActions(original)
   const { scenario, frame, playing, autoRate } = original.state.getState()
-  const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
+  const initialScenario = { ...(whatIf.scenario ?? scenario), steps: [], view }
   const variant = new Run(initialScenario)
   const {
     serializedInitialScenario: opened,
@@ -175,8 +175,8 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
 
 /** Ends the comparison when the original scenario is edited or replaced. */
 const endOnEdit = (original: Run): (() => void) =>
-  original.state.subscribe(({ steps }, before) => {
-    if (steps !== before.steps) endComparison()
+  original.state.subscribe(({ operations }, before) => {
+    if (operations !== before.operations) endComparison()
   })
 
 /** The differences found so far between two runs. */

@@ -41,7 +41,7 @@ export function autosaveRunComparison(
   { title }: ComparisonOptions,
 ): () => void {
   const save = () => {
-    const journal = serializeEditJournal(opened, variant.state.getState().steps)
+    const journal = serializeEditJournal(opened, variant.state.getState().operations)
     const saved: SavedComparison = {
       place: currentLocationKey(),
       journal,
@@ -53,8 +53,8 @@ export function autosaveRunComparison(
   }
   save()
   const cleanups = [
-    variant.state.subscribe(({ steps }, before) => {
-      if (steps !== before.steps) save()
+    variant.state.subscribe(({ operations }, before) => {
+      if (operations !== before.operations) save()
     }),
     uiStore.subscribe(({ mode }) => {
       if (mode.comparison === null) clearSavedComparison()
@@ -116,6 +116,6 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const both = url + COMPARISON_LINK_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
   // Too long: drop the tour, whose text can be larger than the script.
-  const linkWithoutTour = await encodeScenarioLink({ ...getScenarioForExport(original), stops: [] }, null)
-  return toAbsoluteUrl(linkWithoutTour) + COMPARISON_LINK_SEPARATOR + link.slice(1)
+  const linkWithoutSteps = await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null)
+  return toAbsoluteUrl(linkWithoutSteps) + COMPARISON_LINK_SEPARATOR + link.slice(1)
 }

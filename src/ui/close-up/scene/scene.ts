@@ -1,7 +1,7 @@
 // What all close-ups share. All sizes are in CSS pixels unless their name says that they are in ems.
 
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { clamp, type Shape } from '../../cluster/logs/scene/shapes.ts'
 import type { Box } from '../../cluster/scene/geometry.ts'

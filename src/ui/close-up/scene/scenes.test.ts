@@ -5,11 +5,11 @@ import { logIndex, serverId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { HighlightTarget } from '#core/scenario/tour-step.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import { centerOf } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
 import { replayToStep } from '../replay.ts'
-import { fields, link, stepAt, TWO_WRITES } from '../testing/close-up-tour.ts'
+import { fields, link, stepAt, TWO_WRITES } from '../testing/close-up-lesson.ts'
 import { buildMessageScene } from './message-scene.ts'
 import type { CloseUpOptions, CloseUpScene } from './scene.ts'
 import { buildStorageScene, buildVariablesScene } from './servers-scene.ts'
@@ -159,7 +159,7 @@ test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and a
 test('every field that a lesson or tour highlights is drawn', () => {
   const scenes = [...COURSE_LESSONS.flatMap((lesson) => lesson.scenes), ...SCENARIO_LIBRARY]
   for (const { scenario } of scenes)
-    for (const step of scenario.stops) {
+    for (const step of scenario.steps) {
       const { shows, targets, text } = step
       const names = targets.flatMap((one) => (one.kind === 'field' || one.kind === 'blank' ? [one.name] : []))
       if (names.length === 0 && !shows.includes('message')) continue

@@ -15,7 +15,7 @@ import { clearBreakpoints } from '#services/actions/playback.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
-import { useTourStepRules } from '../../hooks/use-tour.ts'
+import { useStepRules } from '../../hooks/use-lesson-state.ts'
 import { RuleList } from './RuleList.tsx'
 import type { RuleResult } from './RuleRow.tsx'
 import { usePointerActivity, useShownEvent } from './use-shown-event.ts'
@@ -46,7 +46,7 @@ export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
   const results = useMemo(() => collectResults(step), [step])
   const settings = useThrottledRunState(({ frame, scenario }) => frame?.settings ?? scenario.settings)
   const breakpoints = useRunState((state) => state.breakpoints)
-  const marked = useTourStepRules()
+  const marked = useStepRules()
   // A rule of an extension that has been turned off can still run, or still have a breakpoint to remove.
   const rules = compact
     ? [...results.keys()]

@@ -104,7 +104,7 @@ export function RuleList({
                 {title}
               </button>
             </h3>
-            {/* Keeping the section open stops playback from removing the focused rule. */}
+            {/* Keeping the section open steps playback from removing the focused rule. */}
             {shown.length > 0 && renderRows(shown, () => setChoices({ ...choices, [title]: true }))}
           </div>
         )

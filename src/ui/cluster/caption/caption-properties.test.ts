@@ -40,7 +40,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, (
   const checker = new ClaimChecker()
   for (const { id, scenario } of SCENARIO_LIBRARY)
     checker.checkRun(id, scenario, {
-      time: (scenario.stops.at(-1)?.at ?? 0) + millis(100),
+      time: (scenario.steps.at(-1)?.at ?? 0) + millis(100),
       events: MAX_LIBRARY_EVENTS,
     })
   for (const [name, setup] of Object.entries(RARE_CAPTION_SCENARIOS))

@@ -28,7 +28,7 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
 /** Plays a scenario at Auto speed until well after its last step and intervention. */
 function play(scenario: Scenario) {
   const playback = new HeadlessPlayback(scenario)
-  const until = Math.max(scenario.stops.at(-1)?.at ?? 0, scenario.script.at(-1)?.at ?? 0) + millis(1400)
+  const until = Math.max(scenario.steps.at(-1)?.at ?? 0, scenario.script.at(-1)?.at ?? 0) + millis(1400)
   const shown = [captionAt(playback, 0, false)]
   for (let last = shown[0]; last && last.frame.at < until && last.frame.end === null; last = shown.at(-1))
     shown.push(captionAt(playback, last.viewingMs + STEP_MS, false))

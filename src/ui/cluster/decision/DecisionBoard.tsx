@@ -9,11 +9,11 @@ import {
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { DECISION_OPTIONS, formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { chooseTourAnswer, submitTourAnswer } from '#services/tour/questions.ts'
-import { getOmittedDetails, isPredictionStep } from '#services/tour/step-details.ts'
+import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { chooseAnswer, submitAnswer } from '#services/lesson-player/questions.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { StaticLogs } from '../logs/StaticLogs.tsx'
 import { clamp } from '../logs/scene/shapes.ts'
 import type { StaticEntry } from '../logs/static-scene.ts'
@@ -45,10 +45,10 @@ export function DecisionBoard(props: Props) {
 
 function Contents({ decision, hasAudience, minFontSize }: Props & { readonly decision: Decision }) {
   const run = useRun()
-  const isPlain = useTour(getOmittedDetails).includes('names')
-  const chosen = useTour((tour) => tour.chosenAnswers[0])
-  const isRevealed = useTour((tour) => tour.isAnswerRevealed)
-  const isPrediction = useTour(isPredictionStep)
+  const isPlain = useLessonState(getOmittedDetails).includes('names')
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  const isRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const isPrediction = useLessonState(isPredictionStep)
   const board = buildBoard(decision, { chosen, isRevealed, isPlain })
   const { kind, message, server } = decision
   // Erasing for a request without entries is a classic mistake, but it would only distract a beginner.
@@ -71,12 +71,12 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
     return {
       title: formatAnswer(answer),
       'aria-pressed': chosen === answer,
-      onClick: () => chooseTourAnswer(run, chosen === answer ? instead : answer),
+      onClick: () => chooseAnswer(run, chosen === answer ? instead : answer),
     }
   }
   // A prediction is not graded, so it needs no confirmation.
   const select = (answer: DecisionAnswer) =>
-    isPrediction && !hasAudience ? submitTourAnswer(run, [answer]) : chooseTourAnswer(run, answer)
+    isPrediction && !hasAudience ? submitAnswer(run, [answer]) : chooseAnswer(run, answer)
   return (
     <>
       <Heading {...board} />

@@ -1,4 +1,4 @@
-import { useShowsDecisionBoard } from '../../hooks/use-tour.ts'
+import { useShowsDecisionBoard } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { LogMatrix } from '../logs/LogMatrix.tsx'
 

@@ -2,13 +2,13 @@ import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, 
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
-import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
-import { getOmittedDetails } from '#services/tour/step-details.ts'
+import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, useSubject } from '../scene/use-subject.ts'
 import { useLogInteractions } from './cell-navigation.ts'
@@ -61,8 +61,8 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
     subject: useSubject(),
     isAtRest: useIsAtRest(),
-    hasOpenQuestion: useTour(hasUnrevealedAnswer),
-    omitted: useTour(getOmittedDetails),
+    hasOpenQuestion: useLessonState(hasUnrevealedAnswer),
+    omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset: position[0],
@@ -82,10 +82,8 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
 
 /** Returns how long the logs get in the current step, or `undefined` outside a tour. */
 function usePlannedLength(): number | undefined {
-  return useTour(({ scenes, entries, index }) => {
-    const scene = scenes[entries[index]?.scene ?? -1]
-    return scene && estimateLogLength(scene, entries[index]?.step)
-  })
+  const step = useCurrentStep()
+  return step?.scene ? estimateLogLength(step.scene, step) : undefined
 }
 
 interface LiveLogsProps {

@@ -5,8 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { seekToLogEntryAppend } from '#services/actions/playback.ts'
-import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
-import { toggleTourStepHighlight } from '#services/tour/step-editing.ts'
+import { pickHighlight, selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { type LogCellPosition, logCellElementId } from './cell-position.ts'
@@ -80,7 +79,7 @@ function activateLogCell(
   { server, index }: LogCellPosition,
 ): void {
   if (run.state.getState().tool === 'point')
-    return toggleTourStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+    return pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
   if (entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return

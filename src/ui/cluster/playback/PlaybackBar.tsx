@@ -11,7 +11,7 @@ import { formatPlaybackSpeed } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { SeekBar } from './SeekBar.tsx'
 import './playback-bar.css'
@@ -68,7 +68,7 @@ function StepButtons() {
   const nothingNext = useRunState(({ frame }) => frame?.until === Infinity)
   // These keys move through a tour, unless the debugger is open.
   const hasDebugger = useIsDebuggerOpen()
-  const hideShortcut = useTour(({ entries }) => entries.length > 0) && !hasDebugger
+  const hideShortcut = useLessonState(({ lesson }) => lesson.steps.length > 0) && !hasDebugger
   const arrow = { variant: 'quiet', iconOnly: true, hideShortcut } as const
   return (
     <>

@@ -5,7 +5,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
-import { getTourStore } from '#services/tour/tour.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
@@ -85,9 +85,9 @@ function useSpan(isFrozen: boolean): number {
 /** Returns the viewing time up to which the run has been simulated, or its tour goes. */
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
-  const { entries, opened } = getTourStore(run).getState()
-  const lastStep = entries.findLast(({ scene }) => scene === opened?.scene)?.step
-  const at = Math.max(records.knownTo, lastStep?.at ?? 0)
+  const { lesson, opened } = getLessonStore(run).getState()
+  const stepTimes = lesson.steps.flatMap(({ scene, at }) => (scene === opened?.scene ? at : []))
+  const at = Math.max(records.knownTo, ...stepTimes)
   return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at }))
 }
 

@@ -56,7 +56,7 @@ async function wait(ms: number, afterFrame = () => {}): Promise<void> {
 /** Opens a library scenario without its tour, paused at `ms`. */
 async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElement> {
   const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario ?? DEFAULT_SCENARIO
-  run = new Run({ ...scenario, stops: [], view: { ...scenario.view, at: micros(0) } })
+  run = new Run({ ...scenario, steps: [], view: { ...scenario.view, at: micros(0) } })
   worker = new InProcessSimulationWorker()
   run.state.setState({ playing: false })
   run.player.start()

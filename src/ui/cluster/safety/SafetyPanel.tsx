@@ -24,7 +24,7 @@ import {
   findCauseOfFrameViolation,
   isHaltOrGuaranteeViolation,
   listFramesWithVisibleViolations,
-} from '#services/tour/violations.ts'
+} from '#services/lesson-player/violations.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'

@@ -8,16 +8,16 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { undoEdit } from '#services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
-import { setReplayMismatchWarning } from '#services/sharing/share.ts'
 import {
   findCauseOfFrameViolation,
   isHaltOrGuaranteeViolation,
   shouldShowViolation,
-} from '#services/tour/violations.ts'
+} from '#services/lesson-player/violations.ts'
+import { setReplayMismatchWarning } from '#services/sharing/share.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import '../../errors/failure.css'
 
@@ -28,7 +28,7 @@ import '../../errors/failure.css'
 export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)
-  const tour = useTour((state) => state)
+  const state = useLessonState((state) => state)
   const canUndo = useRunState((state) => state.undoable.length > 0)
   const replayMismatch = useRunState((state) => state.replayMismatchWarning)
   const presenting = useUiState(isPresenting)
@@ -42,7 +42,7 @@ export function ViolationBanner() {
     </div>
   )
   if (frame === null || (frame.end === null && frame.violation === null)) return warning
-  if (!shouldShowViolation(frame, tour)) return warning
+  if (!shouldShowViolation(frame, state)) return warning
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
   // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
   // follow.

@@ -2,7 +2,7 @@
 
 import { type LogIndex, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RunOccurrence } from '#core/scenario/conditions.ts'
-import type { DecisionQuestion, HighlightTarget, TourStep } from '#core/scenario/tour-step.ts'
+import type { DecisionQuestion, HighlightTarget, Step } from '#core/scenario/step.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 
 /** The servers, entries, messages, links and decisions that a picture is about. */
@@ -44,7 +44,7 @@ export const NO_SUBJECT = toSubject([])
  * @param evidence What its lesson claims to have happened by then.
  */
 export function getStepSubject(
-  { targets, question }: Pick<TourStep, 'targets' | 'question'>,
+  { targets, question }: Pick<Step, 'targets' | 'question'>,
   evidence: readonly RunOccurrence[] = [],
 ): Subject {
   const subject = toSubject(targets)
@@ -63,10 +63,7 @@ const OBSTACLES: readonly RunOccurrence[] = [
  * goal. That is the servers that the reply names and the entries that the step highlights.
  * Returns `null` for any other step, whose answer does not change the picture.
  */
-export function getOutcomeSubject({
-  targets,
-  question,
-}: Pick<TourStep, 'targets' | 'question'>): Subject | null {
+export function getOutcomeSubject({ targets, question }: Pick<Step, 'targets' | 'question'>): Subject | null {
   const subject = toSubject(targets)
   if (question?.kind === 'decide') {
     const { server, sender } = question

@@ -4,10 +4,10 @@ import { createStore } from 'zustand/vanilla'
 import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { highlightServers } from '#core/scenario/tour-step.ts'
-import { getStepDetails } from '#services/tour/step-details.ts'
+import { highlightServers } from '#core/scenario/step.ts'
+import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
+import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { findCaptionFact } from '../caption/caption-subject.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import { getOutcomeSubject, getStepSubject, NO_SUBJECT, type Subject, toSubject } from './subject.ts'
@@ -27,13 +27,13 @@ export function usePointedSubject(): Subject | null {
  */
 export function useSubject(): Subject {
   const run = useRun()
-  const step = useTour(({ index, entries }) => entries[index]?.step)
-  const evidence = useTour((tour) => getStepDetails(tour, tour.index)?.claims.happened)
-  const stage = useTour(({ attempt, isAnswerRevealed }) => {
+  const step = useCurrentStep()
+  const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
+  const stage = useLessonState(({ attempt, isAnswerRevealed }) => {
     if (attempt?.phase === 'trying' || attempt?.phase === 'showing') return 'attempt'
     return isAnswerRevealed ? 'outcome' : 'question'
   })
-  const isAtStep = useIsAtTourStep()
+  const isAtStep = useIsAtStep()
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || isAtStep) return null
     const found = findCaptionFact(run.records, frame.events)
@@ -55,5 +55,5 @@ export function useSubject(): Subject {
 /** Whether playback has come to rest at a tour step, or in an attempt at its goal. */
 export function useIsAtRest(): boolean {
   const isPaused = useRunState(({ playing }) => !playing)
-  return useIsAtTourStep() && isPaused
+  return useIsAtStep() && isPaused
 }

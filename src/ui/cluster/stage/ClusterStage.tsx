@@ -4,7 +4,7 @@ import type { RunState } from '#engine/client/run/state.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { cancelSeekAndPause } from '#services/actions/playback.ts'
-import { getOpenGoal } from '#services/tour/questions.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
@@ -13,7 +13,7 @@ import { RunErrorBoundary, ToastErrorBoundary } from '../../errors/boundaries.ts
 import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
 import { LiveRing, type SideBySideStageOptions } from './LiveRing.tsx'
 import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
@@ -60,8 +60,8 @@ function StageContent({ isLesson = false, showsLogs = false, sideBySide = null, 
   const presenting = useUiState(isPresenting)
   const minFontSize = presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX
   const scene = useRef<RingScene | null>(null)
-  const goalAllowsCuts = useTour(
-    (tour) => tour.attempt && getOpenGoal(tour)?.allow.includes('cut-link') === true,
+  const goalAllowsCuts = useLessonState(
+    (state) => state.attempt && getOpenGoal(state)?.allow.includes('cut-link') === true,
   )
   const { hoveredLink, handlers } = useStagePointer(scene, {
     pausesOnMessage: !isLesson || presenting,

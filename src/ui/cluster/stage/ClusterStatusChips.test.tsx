@@ -18,7 +18,7 @@ afterEach(cleanup)
 /** Renders the chips 800 ms into a scenario, and returns their text. `hasDebugger` is `null` in a lesson. */
 async function listChips(scenario: Scenario, hasDebugger: boolean | null) {
   const port = new InProcessSimulationWorker()
-  const run = new Run({ ...scenario, stops: [], view: { ...scenario.view, at: millis(800), skip: null } })
+  const run = new Run({ ...scenario, steps: [], view: { ...scenario.view, at: millis(800), skip: null } })
   run.state.setState({ playing: false })
   run.start(() => port)
   await port.respondToAll()

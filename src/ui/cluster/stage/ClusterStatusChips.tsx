@@ -7,12 +7,12 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isAnyRuleBroken } from '#core/scenario/settings/unsafe-settings.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { hasUnrevealedAnswer } from '#services/tour/questions.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { formatServerName } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
@@ -49,7 +49,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   )
   const showsSafe = useIsDebuggerOpen() || isSideBySide
   // A lesson may be asking what is about to go wrong.
-  const isAsking = useTour(hasUnrevealedAnswer)
+  const isAsking = useLessonState(hasUnrevealedAnswer)
   const hidesWarnings = isAsking && isLesson
   const hasBrokenRule = useRunState(({ frame, scenario }) =>
     isAnyRuleBroken(

@@ -3,17 +3,17 @@ import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
-import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
   getOpenGoal,
+  isAwaitingServerClick,
   isServerChoiceQuestion,
-  isTourAwaitingServerClick,
-  pickServerInTour,
-} from '#services/tour/questions.ts'
-import { getTourStore, isAtTourStep } from '#services/tour/tour.ts'
+  pickServerAsAnswer,
+} from '#services/lesson-player/questions.ts'
+import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useTour } from '../../hooks/use-tour.ts'
+import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
 import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
@@ -53,7 +53,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
   // Side-by-side stages have no caption, so nothing is highlighted.
   const subject = sideBySide === null ? ownSubject : NO_SUBJECT
   const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
-  const question = useTour(({ entries, index }) => entries[index]?.step.question)
+  const question = useCurrentStep()?.question
   const isAtRest = useIsAtRest()
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
@@ -121,7 +121,7 @@ function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: b
       groups: state.draftPartition,
     })),
   )
-  const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
+  const chosen = useLessonState((state) => (isServerChoiceQuestion(state) ? state.chosenAnswers : NO_SERVERS))
   return useMemo(() => {
     // The servers in the outcome of a goal get its labels, but they are too many to mark.
     const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
@@ -134,8 +134,8 @@ function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: b
       })),
       selectedSite,
       onPickServer: (id) =>
-        (isLesson && getOpenGoal(getTourStore(run).getState()) === null) || isAwaitingServerAnswer(run)
-          ? pickServerInTour(run, id)
+        (isLesson && getOpenGoal(getLessonStore(run).getState()) === null) || isAwaitingServerAnswer(run)
+          ? pickServerAsAnswer(run, id)
           : applyStageToolToServer(run, id),
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyStageToolToSite(run, site) : undefined,
@@ -145,6 +145,6 @@ function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: b
 
 /** Whether clicking a server answers a quiz question. */
 function isAwaitingServerAnswer(run: Run): boolean {
-  const tour = getTourStore(run).getState()
-  return isTourAwaitingServerClick(tour) && isAtTourStep(run, tour) && run.state.getState().tool === 'select'
+  const state = getLessonStore(run).getState()
+  return isAwaitingServerClick(state) && isAtStep(run, state) && run.state.getState().tool === 'select'
 }

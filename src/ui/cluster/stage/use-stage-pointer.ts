@@ -19,12 +19,12 @@ import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import {
   applyStageToolToSite,
+  pickHighlight,
   resetStageTool,
   selectAndOpenSidePanel,
   setSelection,
   toggleAndSelectLink,
 } from '#services/selection/selection.ts'
-import { toggleTourStepHighlight } from '#services/tour/step-editing.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import type { StagePoint } from './layout/glyph-metrics.ts'
 import { isInsidePolygon } from './layout/polygon.ts'
@@ -91,7 +91,7 @@ export function useStagePointer(
       return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
     }
     const picked = isPickingHighlights ? findLink(at) : null
-    if (picked !== null) return toggleTourStepHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
+    if (picked !== null) return pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
     pressedLink.current = findCuttableLink(at)
     if (pressedLink.current !== null) return
     // While something is selected, a click on a site only deselects it.

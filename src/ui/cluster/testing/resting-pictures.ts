@@ -2,10 +2,10 @@
 
 import { findSolutionEnd, type StepPosition, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import type { LessonStepDetails } from '#content/lessons/lesson.ts'
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { getOutcomeSubject, getStepSubject, type Subject } from '../scene/subject.ts'
@@ -14,35 +14,28 @@ import { getOutcomeSubject, getStepSubject, type Subject } from '../scene/subjec
 export interface RestingPicture {
   readonly name: string
   readonly scenario: Scenario
-  readonly step: TourStep
-  readonly details: LessonStepDetails | undefined
+  readonly step: LessonStep
   readonly isAnswered: boolean
   readonly moment: PlaybackMoment
   readonly subject: Subject
 }
 
-type Scene = { readonly scenario: Scenario; readonly steps: readonly LessonStepDetails[] }
-
 /** The built-in lessons and scenarios. */
-export const BUILT_IN_TOURS: readonly { readonly id: string; readonly scenes: readonly Scene[] }[] = [
+export const BUILT_IN_LESSONS: readonly Lesson[] = [
   ...COURSE_LESSONS,
-  ...SCENARIO_LIBRARY.map(({ id, scenario }) => ({
-    id: `scenario ${id}`,
-    scenes: [{ scenario, steps: [] }],
-  })),
+  ...SCENARIO_LIBRARY.map(({ id, scenario }) => ({ ...toLesson(scenario), id: `scenario ${id}` })),
 ]
 
-/** Lists the pictures on which some scenes rest, in order. */
-export function listRestingPictures(scenes: readonly Scene[]): RestingPicture[] {
-  const steps = scenes.flatMap(({ scenario, steps }) =>
-    scenario.stops.map((step, i) => ({ scenario, step, details: steps[i] })),
-  )
-  return steps.flatMap((source, i) => {
-    const { scenario, step, details } = source
+/** Lists the pictures on which some steps rest, in order. */
+export function listRestingPictures(steps: readonly LessonStep[]): RestingPicture[] {
+  return steps.flatMap((step, i) => {
+    const scenario = step.scene
+    if (scenario === null) return []
     const { question } = step
-    const subject = getStepSubject(step, details?.claims.happened)
+    const subject = getStepSubject(step, step.claims.happened)
     const asked = {
-      ...source,
+      scenario,
+      step,
       name: `step ${i + 1}`,
       isAnswered: false,
       subject,

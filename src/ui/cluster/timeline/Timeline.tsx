@@ -4,6 +4,7 @@ import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import type { NonFatalCheckerFinding } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'
@@ -65,7 +66,9 @@ function useFitWholeRun(presenting: boolean): void {
   useEffect(() => {
     if (!presenting) return
     const { scenario, frame } = run.state.getState()
-    const planned = [...scenario.script, ...scenario.stops].map(({ at }) => at)
+    const { lesson, opened } = getLessonStore(run).getState()
+    const steps = lesson.steps.filter(({ scene }) => scene === opened?.scene)
+    const planned = [...scenario.script, ...steps].map(({ at }) => at)
     timelineCamera.startAutoFit(Math.max(MIN_FIT_MICROS, frame?.time ?? 0, ...planned))
     return () => timelineCamera.stopAutoFit()
   }, [run, presenting])

@@ -10,7 +10,7 @@ import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '../replay.ts'
@@ -25,8 +25,8 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
   const view = { at: end, skip: null, selection: null }
-  const stops = termEnds.map(
-    ({ at, leaderTerm }): TourStep => ({
+  const steps = termEnds.map(
+    ({ at, leaderTerm }): Step => ({
       at,
       skip: null,
       text: describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []).replace(
@@ -45,7 +45,7 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const initial = names.every((name) => name === undefined)
     ? null
     : names.map((name) => ({ currentTerm: term(0), votedFor: null, log: [], ...(name && { name }) }))
-  return { ...setup, initial, engine: ENGINE_VERSION, name: t('How these logs can arise'), view, stops }
+  return { ...setup, initial, engine: ENGINE_VERSION, name: t('How these logs can arise'), view, steps }
 }
 
 /**
@@ -90,7 +90,7 @@ export function buildEntryLossScenario(
     index: toShownIndex(board, cell.index),
     term,
   })
-  return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }
+  return { ...setup, engine: ENGINE_VERSION, name, view, steps: [] }
 }
 
 /**

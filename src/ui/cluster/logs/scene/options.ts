@@ -1,6 +1,6 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { TourStep } from '#core/scenario/tour-step.ts'
+import type { Step } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Subject } from '../../scene/subject.ts'
@@ -73,7 +73,7 @@ export const measureInitialLength = ({ initial }: Scenario): number =>
  * Estimates from its script how long a scenario's logs get, by a step if one is given, without simulating it. The picture adapts if they get
  * longer. Returns `undefined` if a steady workload lets them grow without end.
  */
-export function estimateLogLength(scenario: Scenario, step?: TourStep): number | undefined {
+export function estimateLogLength(scenario: Scenario, step?: Step): number | undefined {
   if (scenario.settings.clientRate > 0) return undefined
   const whole = countEntries(scenario)
   // The user can play on from a goal or a decision.

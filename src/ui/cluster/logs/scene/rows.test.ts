@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { BUILT_IN_TOURS, listRestingPictures } from '../../testing/resting-pictures.ts'
+import { BUILT_IN_LESSONS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { buildLogsScene } from './logs-scene.ts'
 
 /** Builds the logs on which each step of a lesson rests. */
 function listScenes(lesson: string) {
-  const { scenes } = BUILT_IN_TOURS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  const { scenes } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
   return listRestingPictures(scenes).map(({ name, moment, subject }) => ({
     name,
     ...buildLogsScene(moment, { width: 745, height: 420, subject, isAtRest: true }),

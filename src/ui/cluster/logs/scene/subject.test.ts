@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type HighlightTarget, highlightEntry, highlightServers } from '#core/scenario/tour-step.ts'
+import { type HighlightTarget, highlightEntry, highlightServers } from '#core/scenario/step.ts'
 import { getStepSubject } from '../../scene/subject.ts'
 import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'

@@ -1,7 +1,7 @@
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
-import { useShowsTourStep, useTour } from '../../../hooks/use-tour.ts'
+import { useCurrentStep, useLessonState, useShowsStep } from '../../../hooks/use-lesson-state.ts'
 import { estimateLabelWidth } from '../../scene/geometry.ts'
 import type { StagePoint } from '../layout/glyph-metrics.ts'
 import { cornerAt, directionTo, moveBy } from '../layout/polygon.ts'
@@ -11,10 +11,10 @@ import './step-marks.css'
 
 /** Marks the server that the user is in the current tour step, or the two majorities that the user is picking. */
 export function StepMarks({ layout }: { readonly layout: StageLayout }) {
-  const question = useTour(({ entries, index }) => entries[index]?.step.question)
-  const picks = useTour((tour) => tour.chosenAnswers)
+  const question = useCurrentStep()?.question
+  const picks = useLessonState((state) => state.chosenAnswers)
   const count = useRunState(({ scenario }) => scenario.servers)
-  if (!useShowsTourStep()) return null
+  if (!useShowsStep()) return null
   if (question?.kind === 'decide')
     return <ServerTag layout={layout} server={question.server} text={tInContext('marks a server', 'You')} />
   const { first, second, shared } = splitPicks(picks, count)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
-import { BUILT_IN_TOURS, listRestingPictures } from '../../testing/resting-pictures.ts'
+import { BUILT_IN_LESSONS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { formatCommand } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
@@ -66,7 +66,7 @@ test.for([
   ['carried-out-twice', 'Client C1, x+1: expired'],
   ['stale-follower-read', 'Client C1, x not found: stale'],
 ])('in %s, a step shows "%s"', ([lesson, text]) => {
-  const { scenes } = BUILT_IN_TOURS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  const { scenes } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
   const texts = listRestingPictures(scenes).map(({ moment }) => {
     const [client] = buildRingScene(moment, { width: 935, height: 600 }).clients
     return client?.label.rows

@@ -1,0 +1,83 @@
+import { unreachable } from '#core/base/assert.ts'
+import { millis } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/description.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
+import type { Step } from '#core/scenario/step.ts'
+import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
+import { buildDemonstrationScenario } from './demonstrations.ts'
+
+/** Builds a variant's demonstration with a tour of two steps: the mistake, and what has come of it. */
+export function explainDemonstration(variant: UnsafeRaftVariant): Scenario {
+  const { outcome } = variant.demonstration
+  const { label, requirement, about } = variant
+  const [claim, comparison] = describeOutcome(outcome)
+  return {
+    ...buildDemonstrationScenario(variant),
+    steps: [
+      buildStep(
+        0,
+        t('**The mistake: {label}.** It breaks the rule “{requirement}”.', { label, requirement }),
+      ),
+      buildStep(outcome.atMs, joinSentences(about, `**${claim}**`, comparison)),
+    ],
+  }
+}
+
+const buildStep = (ms: number, text: string): Step => ({
+  at: millis(ms),
+  skip: null,
+  text,
+  targets: [],
+  shows: [],
+  question: null,
+  notes: '',
+})
+
+/**
+ * Says no more than demonstrations.test.ts checks, with the rule broken and intact. A step's text is already shown
+ * while playback moves toward it, so it names times instead of saying "now".
+ */
+function describeOutcome(outcome: DemonstrationOutcome): [claim: string, comparison: string] {
+  const to = outcome.atMs
+  switch (outcome.kind) {
+    case 'violation':
+      return [
+        t(/* id: demonstratedViolation */ 'By {to} ms, this run violates {property}.', {
+          to,
+          property: SAFETY_PROPERTY_TEXT[outcome.property].name,
+        }),
+        t('With the rule enforced, the same script is safe.'),
+      ]
+    case 'stall':
+      return [
+        describeStall(outcome.missing, outcome.fromMs, to),
+        t('With the rule enforced, the cluster makes progress in that time.'),
+      ]
+    case 'disruption':
+      return [
+        t('Between {from} and {to} ms, a needless election starts.', { from: outcome.fromMs, to }),
+        t('With the rule enforced, there is none in that time.'),
+      ]
+    case 'harmless':
+      return [
+        t('By {to} ms, a command is answered all the same, and no safety property is violated.', { to }),
+        '',
+      ]
+    default:
+      return unreachable(outcome)
+  }
+}
+
+function describeStall(missing: ProgressFactKind, from: number, to: number): string {
+  switch (missing) {
+    case 'BecameLeader':
+      return t('From {from} to {to} ms, no server wins an election.', { from, to })
+    case 'Committed':
+      return t('From {from} to {to} ms, no leader commits an entry.', { from, to })
+    default:
+      return unreachable(missing)
+  }
+}

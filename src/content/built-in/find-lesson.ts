@@ -1,0 +1,10 @@
+import { COURSE_CHALLENGES } from '../challenges/challenges.ts'
+import { READY_LECTURES } from '../lectures/ready-lectures.ts'
+import { COURSE_LESSONS } from '../lessons/course/course.ts'
+import type { Lesson } from '../lessons/lesson.ts'
+
+/** Returns the built-in lesson, challenge or lecture that has this ID, or has replaced the one that had it. */
+export const findLesson = (id: string): Lesson | undefined =>
+  [...COURSE_LESSONS, ...COURSE_CHALLENGES, ...READY_LECTURES].find(
+    (lesson) => lesson.id === id || lesson.formerIds?.includes(id),
+  )

@@ -1,0 +1,281 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { micros } from '#core/base/ids.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import { INTERVENTION_SCHEMAS } from '#core/simulation/model/script.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { COURSE_LESSONS } from '../lessons/course/course.ts'
+import type { Lesson } from '../lessons/lesson.ts'
+import { interventionSyntax } from '../lessons/markdown/interventions.ts'
+import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { parseLessonFile, withSharedLessonBudget } from './lesson-file.ts'
+
+function parse(text: string): Lesson {
+  const parsed = parseLessonFile(text)
+  if (!parsed.ok) throw new Error(`${parsed.line}: ${parsed.sentence}\n${text}`)
+  return parsed.lesson
+}
+
+const EXAMPLE = `---
+title: Example
+---
+
+\`\`\`scenario
+servers: 3
+script:
+  - 10 ms: time-out S1
+  - 0.1 s: put x 1 to S1
+\`\`\`
+
+## First {#first}
+> at: 90 ms
+> highlight: [S1]
+
+One sentence,
+wrapped.
+
+<!-- A note. -->
+
+## Second
+> at: 200 ms
+
+Some text.
+
+Which one?
+
+- [ ] No
+- [x] Yes
+  Because.
+`
+
+test('reads scenes, wrapped text, notes, and a question in the last paragraph', () => {
+  const { title, scenes } = parse(EXAMPLE)
+  expect([title, scenes.length, scenes[0]?.steps.map(({ id }) => id)]).toEqual([
+    'Example',
+    1,
+    ['first', 'second'],
+  ])
+  expect(scenes[0]?.scenario).toMatchObject({
+    servers: 3,
+    script: [
+      { at: 10_000, act: { kind: 'TimeOut', server: 1 } },
+      { at: 100_000, act: { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } } },
+    ],
+    steps: [
+      {
+        at: 90_000,
+        text: 'One sentence, wrapped.',
+        notes: 'A note.',
+        targets: [{ kind: 'server', server: 1 }],
+      },
+      {
+        text: 'Some text.',
+        question: {
+          text: 'Which one?',
+          options: [
+            { text: 'No', reply: '' },
+            { text: 'Yes', reply: 'Because.' },
+          ],
+          right: 1,
+        },
+      },
+    ],
+  })
+})
+
+test('reads a file from Windows, with a byte order mark, in the same way', () =>
+  expect(parse(`\uFEFF${EXAMPLE.replaceAll('\n', '\r\n')}`)).toEqual(parse(EXAMPLE)))
+
+test.for<[from: string, to: string, line: number, id: string]>([
+  ['---\ntitle: Example\n---', '\n\n', 1, 'lessonLacksTitle'],
+  ['title: Example', 'titel: Example', 2, 'unknownName'],
+  ['title: Example', 'id: example', 2, 'missingField'],
+  ['servers: 3', 'break: [vote-thrice]', 6, 'unknownName'],
+  ['servers: 3', 'settings: {loss: 5}', 6, 'unexpectedValue'],
+  ['time-out S1', 'timeout S1', 8, 'unknownName'],
+  ['time-out S1', 'time-out', 8, 'unexpectedValue'],
+  ['x 1 to S1', 'x 1 to S4', 9, 'noSuchServer'],
+  ['put x 1 to', 'put x to', 9, 'putNeedsValue'],
+  ['## First', 'Stray text.\n## First', 12, 'textOutsideStep'],
+  ['at: 90 ms', 'at: 90', 13, 'unexpectedValue'],
+  ['[S1]', '[S1', 14, 'invalidYaml'],
+  ['[S1]', '[S7]', 14, 'noSuchServer'],
+  ['wrapped.', 'whatIf: crash S1', 17, 'fieldOutsideQuote'],
+  ['wrapped.', '<img src=x onerror=alert(1)>', 17, 'noHtmlOrImages'],
+  ['wrapped.', '![](https://example.com/a.png)', 17, 'noHtmlOrImages'],
+  ['<!-- A note. -->', '<script>alert(1)</script>', 19, 'noHtmlOrImages'],
+  ['<!-- A note. -->', '<!-- --><iframe src="https://example.com"></iframe><!-- -->', 19, 'noHtmlOrImages'],
+  ['<!-- A note. -->', '| a |\n|---|\n| b |', 19, 'noTables'],
+  ['<!-- A note. -->', '```\ncode\n```', 19, 'unsupportedBlock'],
+  ['wrapped.', '[a](javascript:alert(1))', 17, 'unsupportedLink'],
+  ['servers: 3', 'servers: 3\nservers: 4', 7, 'duplicateField'],
+  ['<!-- A note. -->', '### Why?', 12, 'questionLacksAnswer'],
+  ['## Second', '## Second {#first}', 21, 'duplicateStepId'],
+  ['- [ ] No', '- [x] No', 21, 'severalCorrectOptions'],
+  ['Some text.', 'Some text.\n\n### Why?\n\n1. A hint.', 21, 'hintsWithoutGoal'],
+  ['Some text.', 'x'.repeat(601), 21, 'stepTextTooLong'],
+])('reports a mistake with its line: %s → %s', ([from, to, line, id]) =>
+  expect(parseLessonFile(EXAMPLE.replace(from, to))).toEqual({
+    ok: false,
+    line,
+    sentence: expect.stringMatching(sourcePattern(id)),
+  }),
+)
+
+test('restore-link restores both directions, and is written as one move', () => {
+  const goal = '> at: 90 ms\n> goal: {leader: S1}\n> solution: [restore-link S1 S2]'
+  const lesson = parse(EXAMPLE.replace('> at: 90 ms', goal))
+  expect(lesson.scenes[0]?.scenario.steps[0]?.question).toMatchObject({
+    solution: [{ act: { kind: 'Mend', from: 1, to: 2 } }, { act: { kind: 'Mend', from: 2, to: 1 } }],
+  })
+  expect(formatLessonCopy(lesson)).toContain('[restore-link S1 S2]')
+})
+
+test('a source cannot link to a script', () => {
+  const source = '{kind: Analysis, title: a, publisher: b, date: 2020-01, url: "javascript:alert(1)"}'
+  expect(parseLessonFile(EXAMPLE.replace('Example', `Example\nsources: [${source}]`))).toMatchObject({
+    line: 3,
+  })
+})
+
+test.for([
+  ['aliases', 'title: &a [x, x]\nkeywords: [*a, *a]\n---\n## A'],
+  ['deep brackets', `title: ${'['.repeat(20_000)}\n---\n## A`],
+  ['deep quotes', `title: A\n---\n## A\n${'>'.repeat(20_000)} a`],
+  ['a prototype key', 'title: A\n__proto__: {x: 1}\n---\n## A'],
+  ['a huge file', `title: A\n---\n## A\n${'a\n\n'.repeat(30_000)}`],
+])('rejects %s', ([, rest]) => expect(parseLessonFile(`---\n${rest}`).ok).toBe(false))
+
+// Unguarded, each of these takes the parsers seconds or minutes, or exhausts memory.
+test.for<[string, string, string]>([
+  ['unmatched emphasis', '*a '.repeat(9000) + 'b* '.repeat(9000), 'stepTextTooLong'],
+  ['unclosed links', '[a](*~~'.repeat(8000), 'stepTextTooLong'],
+  ['nested lists', `${'- '.repeat(25_000)}a`, 'stepTextTooLong'],
+  ['a wide table', `${'|a'.repeat(7000)}\n${'|-'.repeat(7000)}\n${'a\n'.repeat(15_000)}`, 'noTables'],
+  ['nested fields', `> ${'- '.repeat(25_000)}a`, 'yamlTooDeep'],
+])('names the mistake in a step with %s', ([, text, id]) =>
+  expect(parseLessonFile(`---\ntitle: A\n---\n## A\n${text}`)).toMatchObject({
+    sentence: expect.stringMatching(sourcePattern(id)),
+  }),
+)
+
+test('code and escapes may contain what looks like HTML', () =>
+  expect(parseLessonFile(EXAMPLE.replace('wrapped.', '`<b>`, \\<b> and 1 < 2 > 0.')).ok).toBe(true))
+
+test('the lessons of a lecture or an assignment share one budget', () => {
+  const padded = EXAMPLE.padEnd(MAX_LESSON_FILE_LENGTH, '\n')
+  const results = withSharedLessonBudget(() => Array.from({ length: 40 }, () => parseLessonFile(padded).ok))
+  expect([results[0], results.at(-1), parseLessonFile(padded).ok]).toEqual([true, false, true])
+})
+
+test('a damaged lesson is read or rejected with one of its lines, and never throws', { tags: 'slow' }, () => {
+  const files = COURSE_LESSONS.slice(1, 8).map(formatLessonCopy)
+  const insertion = fc.constantFrom(
+    '',
+    '\n',
+    '\n\n',
+    ': ',
+    '[',
+    '{',
+    '> ',
+    '## ',
+    '```',
+    '- ',
+    '"',
+    '#',
+    '99999',
+    '<',
+  )
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...files),
+      fc.nat(),
+      fc.nat(12),
+      insertion,
+      (file, position, removed, inserted) => {
+        const at = position % file.length
+        const text = file.slice(0, at) + inserted + file.slice(at + removed)
+        const parsed = parseLessonFile(text)
+        if (!parsed.ok) expect(text.split('\n')[parsed.line - 1], text).toBeDefined()
+      },
+    ),
+    { seed: 1, numRuns: 150 },
+  )
+})
+
+describe('a copy', () => {
+  test.for(COURSE_LESSONS)('of the lesson $id plays the same', (lesson) => {
+    const { title, scenes, recap } = lesson
+    expect(parse(formatLessonCopy(lesson))).toMatchObject({ title, scenes, recap })
+  })
+
+  test('of each library scenario plays the same', () => {
+    for (const { title, scenario, steps } of SCENARIO_LIBRARY.slice(1)) {
+      const { name: _, view: __, ...run } = scenario
+      expect(parse(formatTourAsLesson(title, scenario, steps)).scenes).toMatchObject([
+        { scenario: run, steps },
+      ])
+    }
+  })
+
+  test('of a tour keeps text that looks like Markdown structure', () => {
+    const texts = [
+      '# Not a title\n> not fields\n---',
+      'a <b>tag</b>, ![an image](x) and a backslash \\ or \\# two',
+      '- [x] not an option',
+      '- one\n- two\n\nand 1. three',
+      '```scenario',
+      '1. First',
+      'answer: not a field',
+      '<!-- not a note -->',
+      'goal: not a field',
+    ]
+    const steps = texts.map(
+      (text, i): Step => ({
+        at: micros(i),
+        skip: null,
+        text,
+        targets: [],
+        shows: [],
+        notes: 'Two\n\nparagraphs.',
+        question: { kind: 'number', text: '# of <votes>?', right: 3, reply: text },
+      }),
+    )
+    const [scene] = parse(formatTourAsLesson('A: "title"', { ...DEFAULT_SCENARIO, steps })).scenes
+    expect(scene?.scenario.steps).toEqual(steps)
+  })
+
+  test('of a tour keeps an option that was left blank', () => {
+    const options = ['Yes', ''].map((text) => ({ text, reply: 'Why' }))
+    const question = { kind: 'choice', text: 'Really?', options, right: 1 } as const
+    const step = { at: micros(0), skip: null, text: '', targets: [], shows: [], notes: '', question }
+    const [scene] = parse(formatTourAsLesson('Blank', { ...DEFAULT_SCENARIO, steps: [step] })).scenes
+    expect(scene?.scenario.steps[0]?.question).toMatchObject({
+      options: [options[0], { reply: 'Why' }],
+      right: 1,
+    })
+  })
+})
+
+test('every kind of intervention can be written and read back', () => {
+  const examples =
+    `crash S1; restart S1; restart-without S1 vote; restart-without-tail S1 2; pause S1; resume S1;
+    time-out S1; heartbeat S1; retry S1 S2; transfer S1 S2; set-clock S1 500; set-disk S1 none; stall-disk S1 5 ms;
+    {change-members: {add: [S4], remove: []}}; add-learner S4; promote-learner S4; {force-configuration: [S1, S2]};
+    partition S1 S2 | S3; isolate S1; cut S1 S2; restore S1 S2; heal; cas x 1 2 to S1 once; client-time-out C1 2;
+    drop C1>S2#1; delay S1>S2#4.1 0.5 ms; expedite S1>S2#4 1 ms; duplicate S1>S2#4; deliver S1>S2#4;
+    {change: {loss: 5%}}; set-link S1 S2 none; {set-sites: {sites: [{name: US East, servers: [S1]}], latencies: [[1 ms]]}};
+    {move-server: {server: S1, site: US East}}; set-site-latency A B 5 ms; crash-site US East; restart-site A;
+    disconnect-site A; reconnect-site A; place-client C1 S2;
+    {set-variable: {server: S1, name: nextIndex, value: 2, peer: S2}};
+    {set-log: {server: S1, from: 1, entries: [{term: 1, command: put x 1}]}}; set-timer S1 5 ms;
+    set-message-field S1>S2#4 success true; {set-message-entries: {message: S1>S2#4, entries: []}}`.split(
+      /;\s+/,
+    )
+  const read = examples.map((text) => interventionSyntax.read(parseYaml(text, 1)))
+  expect(read.map(({ kind }) => kind)).toEqual(Object.keys(INTERVENTION_SCHEMAS))
+  expect(read.map((intervention) => formatYamlLine(interventionSyntax.write(intervention)))).toEqual(examples)
+})

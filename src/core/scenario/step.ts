@@ -1,0 +1,155 @@
+import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
+import type { Intervention, MessageId } from '../simulation/model/script.ts'
+import type { GoalQuestion } from './goal.ts'
+
+/** The maximum number of steps in one scenario's tour. */
+export const MAX_SCENARIO_STEPS = 100
+/** The maximum number of options in a multiple-choice question. */
+export const MAX_QUESTION_OPTIONS = 9
+/** The maximum number of elements that one tour step can highlight. */
+export const MAX_HIGHLIGHT_TARGETS = 50
+/** The maximum length of a tour step's text, question or reply, in UTF-16 code units. */
+export const MAX_STEP_TEXT_LENGTH = 1200
+/** The maximum length of a tour step's speaker notes, in UTF-16 code units. */
+export const MAX_STEP_NOTES_LENGTH = 2000
+
+/** Stands for "none of them" in an answer that otherwise lists server IDs. */
+export const NO_SERVER_ANSWER = 0
+
+/** A server, log entry, link or message that a tour step highlights while everything else is dimmed. */
+export type HighlightTarget =
+  | { readonly kind: 'server'; readonly server: ServerId }
+  /** An entry in one server's log, or in every log if `server` is `null`. */
+  | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
+  | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
+  | { readonly kind: 'message'; readonly message: MessageId }
+  /** One of `CLOSE_UP_FIELDS`. The value of a `blank` is hidden until the step's question is answered. */
+  | { readonly kind: 'field'; readonly name: string }
+  | { readonly kind: 'blank'; readonly name: string }
+  /** The letter under which the `stages` close-up shows this step's logs. */
+  | { readonly kind: 'stage'; readonly name: string }
+
+/** The pictures that a tour step can show in place of the ring, or beside it if the step also shows `ring`. */
+export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'history', 'stages'] as const
+/** One of `CLOSE_UP_IDS`. */
+export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
+
+/**
+ * Everything that a tour step can ask to show. Links store positions in this list, so only append to it. `clients`
+ * has no effect, because the ring always shows the clients.
+ */
+export const PICTURE_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_UP_IDS] as const
+/** One of `PICTURE_IDS`. */
+export type PictureId = (typeof PICTURE_IDS)[number]
+
+/** What the user decides in place of a server. Links store the position in this list, so only append to it. */
+export const DECISION_KINDS = ['vote', 'append', 'commit', 'reply', 'snapshot'] as const
+/** One of `DECISION_KINDS`. */
+export type DecisionKind = (typeof DECISION_KINDS)[number]
+
+/** Asks the user to handle the next message from `sender` in place of `server`. Build it with `buildDecisionQuestion`. */
+export interface DecisionQuestion {
+  readonly kind: 'decide'
+  readonly text: string
+  readonly server: ServerId
+  readonly sender: ServerId
+  readonly decision: DecisionKind
+  /** What the Raft core does with the message, as a `DecisionAnswer`. */
+  readonly right: number
+  /** The position just after the server has handled the message. Playback goes there once the answer is revealed. */
+  readonly until: { readonly at: Micros; readonly skip: number }
+  readonly reply: string
+}
+
+/** What the two majorities that the user picks stand for. Links store the position in this list. */
+export const MAJORITY_SUBJECTS = ['any', 'entry'] as const
+
+/** Asks the user to pick two majorities, and marks the servers that they share. It has no wrong answer. */
+export interface MajoritiesQuestion {
+  readonly kind: 'majorities'
+  readonly text: string
+  /** With `entry`, the first stores an entry and the second votes, and a run with these majorities is offered. */
+  readonly subject: (typeof MAJORITY_SUBJECTS)[number]
+  readonly reply: string
+}
+
+/** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
+export type Question =
+  | GoalQuestion
+  | DecisionQuestion
+  | MajoritiesQuestion
+  | {
+      readonly kind: 'choice'
+      readonly text: string
+      readonly options: readonly { readonly text: string; readonly reply: string }[]
+      /** The index of the correct option, or `null` for an open question. */
+      readonly right: number | null
+    }
+  | {
+      readonly kind: 'servers'
+      readonly text: string
+      readonly right: readonly ServerId[]
+      readonly reply: string
+    }
+  /** Asks which servers can win an election now. The answer is computed by simulating each election. */
+  | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
+  | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
+  /**
+   * Asks the user what an intervention would change. The runs with and without it are then shown side by
+   * side.
+   * `until` is the time at which the comparison ends.
+   */
+  | {
+      readonly kind: 'what if'
+      readonly text: string
+      readonly act: Intervention
+      readonly until: Micros
+      readonly reply: string
+    }
+  /** Asks the user to click a button or a server, after which the script performs the action. */
+  | {
+      readonly kind: 'do'
+      readonly text: string
+      /** The button's label. */
+      readonly button: string
+      /** A server that can be clicked instead of the button, or `null`. */
+      readonly server: ServerId | null
+    }
+
+/**
+ * One step of a guided tour: a position at which playback pauses, with text, highlights and an optional
+ * question.
+ */
+export interface Step {
+  readonly at: Micros
+  /** How many of the events at exactly this step's time have already run, or `null` for all of them. */
+  readonly skip: number | null
+  /** The explanation shown at this tour step, in the subset of Markdown that `parseMarkup` reads. */
+  readonly text: string
+  readonly targets: readonly HighlightTarget[]
+  readonly shows: readonly PictureId[]
+  readonly question: Question | null
+  /** Speaker notes. They are stored in files but not in share URLs. */
+  readonly notes: string
+}
+
+/** Returns only those fields of a step that a scenario can hold. */
+export const pickScenarioStep = ({ at, skip, text, targets, shows, question, notes }: Step): Step => ({
+  at,
+  skip,
+  text,
+  targets,
+  shows,
+  question,
+  notes,
+})
+
+/** Builds the targets that highlight the given servers in a tour step. */
+export const highlightServers = (...ids: readonly number[]): readonly HighlightTarget[] =>
+  ids.map((id) => ({ kind: 'server', server: serverId(id) }))
+
+/** Builds the targets that highlight a log index on the given servers, or on all servers if none are given. */
+export const highlightEntry = (index: number, ...on: readonly number[]): readonly HighlightTarget[] =>
+  on.length === 0
+    ? [{ kind: 'entry', server: null, index: logIndex(index) }]
+    : on.map((id) => ({ kind: 'entry', server: serverId(id), index: logIndex(index) }))

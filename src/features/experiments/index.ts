@@ -1,3 +1,0 @@
-// What lectures use of experiments.
-
-export { createExperimentPart } from './model/experiment-source.ts'

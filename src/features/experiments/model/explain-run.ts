@@ -1,0 +1,59 @@
+import { type Micros, micros } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import { buildRunScenario, type Experiment, type ExperimentSeries } from './experiment.ts'
+import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
+import type { Measurement } from './metrics.ts'
+
+/**
+ * Returns the scenario that replays one run (0-based) of an experiment. Its tour has one step where the
+ * measurement starts and one where it ends.
+ */
+export function explainRun(
+  experiment: Experiment,
+  series: ExperimentSeries,
+  run: number,
+  { value, isFinished, from = micros(0), until = experiment.limit }: Measurement,
+): Scenario {
+  const { name, definition } = METRIC_TEXT[experiment.metric]
+  const formattedValue = formatMetricValue(experiment.metric, value)
+  const result = isFinished
+    ? t(/* id: measurementEnds */ 'The measurement ends here. {metric}: **{value}**.', {
+        metric: name,
+        value: formattedValue,
+      })
+    : t('The run was stopped here, before it had a final result. {metric} so far: **{value}**.', {
+        metric: name,
+        value: formattedValue,
+      })
+  const step = (at: Micros, text: string): Step => ({
+    at,
+    skip: null,
+    text,
+    targets: [],
+    shows: experiment.metric === 'repair-time' ? ['logs'] : [],
+    question: null,
+    notes: '',
+  })
+  return {
+    ...buildRunScenario(experiment, series, run),
+    name: t('{series}, run {number}: {value}', {
+      series: series.label,
+      number: run + 1,
+      value: formattedValue,
+    }).slice(0, MAX_SCENARIO_NAME_LENGTH),
+    view: { at: from, skip: null, selection: null },
+    steps: [
+      step(
+        from,
+        joinSentences(
+          t(/* id: measurementStarts */ 'The measurement starts here. **{metric}.**', { metric: name }),
+          definition,
+        ),
+      ),
+      step(until, result),
+    ],
+  }
+}

@@ -1,0 +1,215 @@
+import { sanitizeDisplayName } from '#core/base/visible.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
+import {
+  arrayCodec,
+  type Codec,
+  createValidationIssue,
+  type FieldCodecs,
+  formatValidationIssue,
+  isJsonObject,
+  objectCodec,
+  stringCodec,
+  taggedUnionCodec,
+  textCodec,
+  validateFields,
+  visibleTextCodec,
+} from '#core/scenario/encoding/codec.ts'
+import {
+  decodeUrlFragment,
+  encodeUrlFragment,
+  type UrlFragmentDecodeFailure,
+} from '#core/scenario/encoding/url-fragment.ts'
+import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from '#core/scenario/file.ts'
+import { MAX_LESSON_FILE_LENGTH, removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import { decodeScenarioBytes, encodeScenarioBytes } from '#core/scenario/scenario-codec.ts'
+import { validateScenario } from '#core/scenario/validate.ts'
+
+/** A sequence of lessons, scenarios and experiments that a teacher presents or shares. */
+export interface Lecture {
+  readonly name: string
+  /** A short description shown to people who open the lecture's link. */
+  readonly about: string
+  readonly parts: readonly LecturePart[]
+}
+
+/** One lesson, scenario or experiment in a lecture. Built-in content is referenced by ID to keep links short. */
+export type LecturePart =
+  | { readonly kind: 'lesson'; readonly id: string; readonly notes: string }
+  | { readonly kind: 'library'; readonly id: string; readonly notes: string }
+  | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
+  /** A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown. */
+  | { readonly kind: 'markdown'; readonly text: string; readonly notes: string }
+  | {
+      readonly kind: 'experiment'
+      /** What follows `#/experiments/` in its link: a built-in experiment's ID, or an encoded experiment. */
+      readonly source: string
+      /** The title of an encoded experiment. Empty for a built-in one. */
+      readonly title: string
+      readonly notes: string
+    }
+
+/** The maximum number of parts in one lecture. */
+export const MAX_LECTURE_PARTS = 40
+/** The maximum length of `Lecture.about`, in UTF-16 code units. */
+export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
+/** The maximum length of a lecture part's speaker notes, in UTF-16 code units. */
+export const MAX_LECTURE_NOTES_LENGTH = 2000
+
+/**
+ * The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them.
+ */
+const notes: Codec<string> = {
+  ...visibleTextCodec(MAX_LECTURE_NOTES_LENGTH),
+  write: () => undefined,
+  read: () => '',
+}
+const lessonText: Codec<string> = {
+  ...textCodec(MAX_LESSON_FILE_LENGTH),
+  write: (writer, text) => void writer.text(removeSpeakerNotes(text)),
+}
+const id = stringCodec(
+  (value) => /^[\w-]{1,60}$/.test(value),
+  (field) => t('{field} must be the ID of a lesson or scenario.', { field }),
+)
+const source = stringCodec(
+  (value) => /^[\w.-]{1,16384}$/.test(value),
+  (field) => t('{field} must be the ID or link of an experiment.', { field }),
+)
+
+const scenario: Codec<Scenario> = {
+  validate(value) {
+    const checked = validateScenario(value)
+    return checked.ok
+      ? null
+      : createValidationIssue(() => joinSentences(t('The scenario is invalid.'), checked.sentence))
+  },
+  write(writer, value) {
+    const bytes = encodeScenarioBytes(value, null)
+    writer.varint(bytes.length)
+    for (const byte of bytes) writer.byte(byte)
+  },
+  read(reader) {
+    const length = reader.varint()
+    const bytes: number[] = []
+    while (bytes.length < length) bytes.push(reader.byte())
+    return decodeScenarioBytes(Uint8Array.from(bytes)).scenario
+  },
+  referencedServers: () => [],
+}
+
+const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
+  name: textCodec(MAX_SCENARIO_NAME_LENGTH),
+  about: visibleTextCodec(MAX_LECTURE_DESCRIPTION_LENGTH),
+  parts: arrayCodec(
+    taggedUnionCodec<LecturePart>('part', {
+      lesson: [1, { id, notes }],
+      library: [2, { id, notes }],
+      own: [3, { scenario, notes }],
+      experiment: [4, { source, title: visibleTextCodec(MAX_SCENARIO_NAME_LENGTH), notes }],
+      markdown: [5, { text: lessonText, notes }],
+    }),
+    MAX_LECTURE_PARTS,
+  ),
+}
+/** A valid lecture, or an error message to show to the user. */
+type LectureValidationResult =
+  { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
+
+/**
+ * Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`.
+ */
+function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
+  const issue = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
+  if (issue !== null) return failure(joinSentences(errorPrefix, formatValidationIssue(issue)))
+  const lecture = value as Lecture
+  return { ok: true, lecture: { ...lecture, name: sanitizeDisplayName(lecture.name) } }
+}
+
+/** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
+const VERSION_FIELD = 'whitewaterLecture'
+
+/** Whether a file's text starts like a lecture file. Does not validate it. */
+export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)
+
+/** The version of the file format that added each kind of part. A file has the lowest version that can hold it. */
+const FILE_VERSIONS: Readonly<Record<LecturePart['kind'], number>> = {
+  lesson: 1,
+  library: 1,
+  own: 1,
+  experiment: 2,
+  markdown: 3,
+}
+
+/** Formats a lecture as a JSON file, including the speaker notes. */
+export function serializeLecture({ name, about, parts }: Lecture): string {
+  const written = parts.map((part) =>
+    part.kind === 'own' ? { ...part, scenario: JSON.parse(serializeScenario(part.scenario)) } : part,
+  )
+  const version = Math.max(1, ...parts.map(({ kind }) => FILE_VERSIONS[kind]))
+  return `${JSON.stringify({ [VERSION_FIELD]: version, name, about, parts: written }, null, 1)}\n`
+}
+
+/** Parses and validates a lecture file. Errors are returned, not thrown. */
+export function parseLectureFile(text: string): LectureValidationResult {
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure(t('This file is too large to be a lecture.'))
+  let json: unknown
+  try {
+    json = JSON.parse(text)
+  } catch {
+    return failure(t('This file is not a lecture: it is not valid JSON.'))
+  }
+  if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
+    return failure(t('This file is not a lecture.'))
+  const { [VERSION_FIELD]: version, ...fields } = json
+  if (version > Math.max(...Object.values(FILE_VERSIONS)))
+    return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
+  const lecture = { name: '', about: '', parts: [], ...fields }
+  const parts =
+    Array.isArray(lecture.parts) && lecture.parts.length <= MAX_LECTURE_PARTS
+      ? lecture.parts.map(readPart)
+      : lecture.parts
+  return validateLecture({ ...lecture, parts }, t('This file cannot be read as a lecture.'))
+}
+
+/**
+ * Fills in the omitted fields of a parsed lecture part. An invalid scenario is left for `validateLecture` to
+ * report.
+ */
+function readPart(part: unknown): unknown {
+  if (!isJsonObject(part)) return part
+  const read = part['kind'] === 'own' ? scenarioFromJson(part['scenario']) : null
+  return { notes: '', ...part, ...(read?.ok === true ? { scenario: read.scenario } : {}) }
+}
+
+const failure = (sentence: string): LectureValidationResult => ({ ok: false, sentence })
+
+const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
+
+const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
+  'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
+  'newer version': t('This link is from a newer version of Whitewater. Reload the page to update.'),
+  damaged: t('This link does not contain a valid lecture.'),
+  'too long': t('This link is too long to be a lecture link.'),
+}
+
+/** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */
+export async function encodeLectureLink(lecture: Lecture): Promise<string> {
+  const writer = new ByteWriter()
+  lectureCodec.write(writer, lecture)
+  return (await encodeUrlFragment('l', writer.toBytes())).slice(1)
+}
+
+/** Decodes and validates the output of `encodeLectureLink`. Errors are returned, not thrown. */
+export async function decodeLectureLink(text: string): Promise<LectureValidationResult> {
+  const payload = await decodeUrlFragment('l', text)
+  if (typeof payload === 'string') return { ok: false, sentence: LINK_ERRORS[payload] }
+  try {
+    return validateLecture(lectureCodec.read(new ByteReader(payload)), LINK_ERRORS.damaged)
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    return { ok: false, sentence: LINK_ERRORS[error.reason === 'newer' ? 'newer version' : 'damaged'] }
+  }
+}

@@ -1,0 +1,18 @@
+import type { LessonSource, OmittableDetail } from '#content/lessons/lesson.ts'
+import { getCurrentStep, type LessonState } from './lesson-state.ts'
+
+/** Whether the current step asks for a prediction, which is neither graded nor marked as wrong. */
+export const isPredictionStep = (state: LessonState): boolean => getCurrentStep(state)?.isPrediction === true
+
+/** Returns the reports that the current step is modeled on, if any. */
+export const getStepSources = (state: LessonState): readonly LessonSource[] | undefined =>
+  getCurrentStep(state)?.origin?.sources ?? state.lesson.sources
+
+/**
+ * Lists what the current step leaves out of the picture, as does a detour that follows up on its answer. The list
+ * keeps its identity while the step does.
+ */
+export const getOmittedDetails = (state: LessonState): readonly OmittableDetail[] =>
+  getCurrentStep(state.detourFrom?.answer?.isAnswerRevealed ? state.detourFrom : state)?.omits ?? NO_DETAILS
+
+const NO_DETAILS: readonly OmittableDetail[] = []

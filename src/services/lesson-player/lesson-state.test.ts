@@ -1,0 +1,352 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { findLesson } from '#content/built-in/find-lesson.ts'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
+import { pausePlayback } from '../actions/playback.ts'
+import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
+import { explainViolation } from './explain-violation.ts'
+import {
+  getLessonStore,
+  getReachedStepIndex,
+  goToAdjacentStep,
+  isAtStep,
+  isLessonSuspended,
+  jumpToStep,
+  leaveLesson,
+  returnToStep,
+  startLesson,
+} from './lesson-state.ts'
+import { revealAnswerOrAdvance } from './questions.ts'
+
+stubAnimationFrames()
+
+const stepAt = (ms: number, more: Partial<Step> = {}): Step => ({
+  at: millis(ms),
+  skip: null,
+  text: `At ${ms}.`,
+  targets: [],
+  shows: [],
+  question: null,
+  notes: '',
+  ...more,
+})
+const scenarioWithSteps: Scenario = {
+  ...DEFAULT_SCENARIO,
+  name: 'A story',
+  view: { ...DEFAULT_SCENARIO.view, at: millis(100) },
+  steps: [stepAt(100), stepAt(160), stepAt(400)],
+}
+
+let run: Run
+let port: InProcessSimulationWorker
+
+/** Runs animation frames and worker responses until any transition has finished. */
+async function settle(): Promise<void> {
+  for (let i = 0; i < 400; i++) {
+    runStubbedAnimationFrames()
+    await Promise.resolve()
+    if (port.requests.length > 0) await port.respondToAll()
+  }
+}
+
+const stepPosition = () => {
+  const state = getLessonStore(run).getState()
+  return {
+    index: getReachedStepIndex(run, state),
+    isAtStep: isAtStep(run, state),
+    now: run.player.now / 1000,
+  }
+}
+
+beforeEach(async () => {
+  run = new Run()
+  port = new InProcessSimulationWorker()
+  run.state.setState({ playing: false, autoRate: 4 })
+  run.player.start()
+  run.start(() => port)
+  getLessonStore(run)
+  void run.open(scenarioWithSteps)
+  await settle()
+})
+
+describe('the tour of a scenario', () => {
+  test('starts paused at the first step, titled with the scenario name', () => {
+    expect(getLessonStore(run).getState()).toMatchObject({ index: 0, isAnimating: false })
+    expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('A story')
+    expect(stepPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
+  })
+
+  test('plays to the next step and pauses', async () => {
+    expect(revealAnswerOrAdvance(run)).toBe(true)
+    expect(run.state.getState().playing).toBe(true)
+    expect(stepPosition()).toMatchObject({ index: 1, isAtStep: false })
+    await settle()
+    expect(run.state.getState().playing).toBe(false)
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+  })
+
+  test('is seeking until the frame of the step is displayed', async () => {
+    const isSeeking = () => getLessonStore(run).getState().isSeeking
+    void jumpToStep(run, 2)
+    expect([isSeeking(), stepPosition().now]).toEqual([true, 100])
+    await settle()
+    expect([isSeeking(), stepPosition().now]).toEqual([false, 400])
+    void jumpToStep(run, 2)
+    expect(isSeeking()).toBe(false)
+    void jumpToStep(run, 0)
+    void jumpToStep(run, 1)
+    await settle()
+    expect([isSeeking(), stepPosition().now]).toEqual([false, 160])
+  })
+
+  test('advances from a step that is still loading', async () => {
+    void jumpToStep(run, 1)
+    expect(stepPosition()).toMatchObject({ index: 1, isAtStep: false })
+    revealAnswerOrAdvance(run)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
+  })
+
+  test('continues from the current playback position', async () => {
+    void run.player.seek({ kind: 'time', at: millis(300), skip: null })
+    await settle()
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: false, now: 300 })
+    goToAdjacentStep(run, -1)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+    void run.player.seek({ kind: 'time', at: millis(50), skip: null })
+    await settle()
+    expect([stepPosition().index, goToAdjacentStep(run, -1)]).toEqual([-1, false])
+    goToAdjacentStep(run, 1)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
+  })
+
+  test('does not advance past the last step', async () => {
+    await Promise.all([jumpToStep(run, 2), settle()])
+    expect(stepPosition()).toMatchObject({ index: 2, isAtStep: true })
+    expect(revealAnswerOrAdvance(run)).toBe(false)
+  })
+
+  test('starts at the preceding step when opened between steps', async () => {
+    void run.open({ ...scenarioWithSteps, view: { ...scenarioWithSteps.view, at: millis(170) } })
+    await settle()
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: false, now: 170 })
+  })
+
+  test('survives a rename, is truncated by an intervention, and is restored by undo', async () => {
+    renameScenario(run, 'Mine')
+    await settle()
+    expect(getLessonStore(run).getState().index).toBe(0)
+    expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('Mine')
+    expect(stepPosition().isAtStep).toBe(true)
+    addIntervention(run, { kind: 'Crash', server: serverId(1) })
+    await settle()
+    expect(
+      getLessonStore(run)
+        .getState()
+        .entries.map(({ step }) => step.text),
+    ).toEqual(['At 100.'])
+    expect(stepPosition().isAtStep).toBe(false)
+    undoEdit(run)
+    await settle()
+    expect(getLessonStore(run).getState().steps).toHaveLength(3)
+  })
+
+  test('ends when it is closed, and when another scenario is opened', async () => {
+    leaveLesson(run)
+    expect(getLessonStore(run).getState().index).toBe(-1)
+    void run.open(scenarioWithSteps)
+    expect(getLessonStore(run).getState().index).toBe(0)
+    void run.open(DEFAULT_SCENARIO)
+    expect(getLessonStore(run).getState().index).toBe(-1)
+    await settle()
+  })
+})
+
+describe('an intervention in present mode', () => {
+  const crash = { kind: 'Crash', server: serverId(1) } as const
+  const isSuspended = () => isLessonSuspended(run, getLessonStore(run).getState())
+  const isDown = () => run.state.getState().frame?.servers[0]?.state === 'down'
+
+  beforeEach(async () => {
+    startPresenting()
+    setToast(null)
+    await Promise.all([jumpToStep(run, 1), settle()])
+  })
+  afterEach(() => stopPresenting())
+
+  test('is undone on return, even if a second one is still waiting for the worker', async () => {
+    for (const server of [1, 2]) addIntervention(run, { kind: 'Crash', server: serverId(server) })
+    void returnToStep(run)
+    await settle()
+    expect(run.state.getState().scenario.script).toEqual([])
+    expect(stepPosition().isAtStep).toBe(true)
+  })
+
+  test('leaves playback paused if the presenter has paused since the first one', async () => {
+    addIntervention(run, crash)
+    await settle()
+    pausePlayback(run)
+    addIntervention(run, { kind: 'Restart', server: serverId(1) })
+    await settle()
+    expect(run.state.getState().playing).toBe(false)
+  })
+
+  test('suspends the tour and starts playback', async () => {
+    addIntervention(run, crash)
+    await settle()
+    expect(run.state.getState().playing).toBe(true)
+    expect(isDown()).toBe(true)
+    expect(run.player.now).toBeGreaterThan(400_000)
+    expect(stepPosition().index).toBe(1)
+    expect([isSuspended(), getLessonStore(run).getState().steps.length, stepPosition().isAtStep]).toEqual([
+      true,
+      3,
+      false,
+    ])
+    expect(uiStore.getState().toast).toBeNull()
+  })
+
+  test.for([1, -1] as const)('is reverted, with all other edits, by a step of %i', async (by) => {
+    addIntervention(run, crash)
+    await settle()
+    const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
+    addIntervention(run, { kind: 'Crash', server: leader?.id ?? serverId(2) })
+    run.state.setState({ playing: false })
+    await settle()
+    expect(isSuspended()).toBe(true)
+    expect(goToAdjacentStep(run, by)).toBe(true)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+    expect([isSuspended(), isDown()]).toEqual([false, false])
+  })
+
+  test('preserves the given answer, and can be redone', async () => {
+    getLessonStore(run).setState({ isAnswerRevealed: true, chosenAnswers: [2] })
+    addIntervention(run, crash)
+    await settle()
+    await Promise.all([returnToStep(run), settle()])
+    expect(getLessonStore(run).getState()).toMatchObject({ isAnswerRevealed: true, chosenAnswers: [2] })
+    redoEdit(run)
+    await settle()
+    expect([isSuspended(), isDown()]).toEqual([true, true])
+  })
+
+  test('during a transition returns to the previous step', async () => {
+    goToAdjacentStep(run, 1)
+    for (let i = 0; i < 4; i++) runStubbedAnimationFrames()
+    addIntervention(run, crash)
+    await settle()
+    goToAdjacentStep(run, -1)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+  })
+
+  test('is reverted by jumping to a step', async () => {
+    addIntervention(run, crash)
+    await settle()
+    await Promise.all([jumpToStep(run, 2), settle()])
+    expect(stepPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
+    expect(isDown()).toBe(false)
+  })
+
+  test('in a later scene returns to that scene', async () => {
+    const other = {
+      ...scenarioWithSteps,
+      script: [{ at: millis(300), skip: 0, act: crash }],
+      steps: [stepAt(500)],
+    }
+    void startLesson(
+      run,
+      [{ title: 'Both', notes: '', fragment: null, scenes: [scenarioWithSteps, other] }],
+      3,
+    )
+    await settle()
+    expect(isDown()).toBe(true)
+    addIntervention(run, { kind: 'Restart', server: serverId(1) })
+    await settle()
+    expect(isDown()).toBe(false)
+    goToAdjacentStep(run, -1)
+    await settle()
+    expect(stepPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
+    expect(isDown()).toBe(true)
+  })
+
+  test('no longer suspends the tour once another scenario is opened', async () => {
+    addIntervention(run, crash)
+    await settle()
+    void run.open(DEFAULT_SCENARIO)
+    await settle()
+    expect([isSuspended(), getLessonStore(run).getState().steps]).toEqual([false, []])
+  })
+})
+
+test('a tour moves forward and backward across scenes', async () => {
+  const crash = { at: millis(300), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
+  const other = { ...scenarioWithSteps, script: [crash], steps: [stepAt(500)] }
+  void startLesson(run, [{ title: 'Both', notes: '', fragment: null, scenes: [scenarioWithSteps, other] }], 2)
+  await settle()
+  expect(stepPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
+  goToAdjacentStep(run, 1)
+  await settle()
+  expect(stepPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
+  expect(run.state.getState().frame?.servers[0]?.state).toBe('down')
+  goToAdjacentStep(run, -1)
+  await settle()
+  expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
+})
+
+test('a new scene that opens with a task plays only its lead-in', async () => {
+  const scenes = findLesson('is-a-majority-enough')?.scenes.map(({ scenario }) => scenario) ?? []
+  const steps = scenes.flatMap(({ steps }) => steps)
+  const index = steps.findIndex(({ question }) => question?.kind === 'goal')
+  void startLesson(run, [{ title: 'Figure 8', notes: '', fragment: null, scenes }], index - 1)
+  await settle()
+  const opened = vi.spyOn(run, 'open')
+  goToAdjacentStep(run, 1)
+  await settle()
+  expect(opened.mock.calls[0]?.[0].view.at).toBe((steps[index]?.at ?? 0) - millis(100))
+})
+
+test('a violation tour steps through the causes in the same run', async () => {
+  const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? DEFAULT_SCENARIO
+  void run.open({ ...found, steps: [], view: { ...found.view, at: millis(300) } })
+  await settle()
+  const { frame, scenario } = run.state.getState()
+  const event = frame?.end?.event ?? -1
+  const started = explainViolation(run, event)
+  await settle()
+  expect(await started).toBe(true)
+  const { steps } = getLessonStore(run).getState()
+  expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('How it happened')
+  expect(entries.length).toBeGreaterThan(1)
+  expect(run.state.getState().scenario).toBe(scenario)
+  expect(stepPosition()).toMatchObject({ index: 0, isAtStep: true })
+  for (const _ of entries.slice(1)) {
+    goToAdjacentStep(run, 1)
+    await settle()
+  }
+  expect(stepPosition()).toMatchObject({ index: entries.length - 1, isAtStep: true })
+  expect(run.state.getState().frame?.events).toBe(event + 1)
+})
+
+test('a goal in a cluster that has only been idle has no lead-in', async () => {
+  const scenes = findLesson('raft-in-ten-minutes')?.scenes.map(({ scenario }) => scenario) ?? []
+  void startLesson(run, [{ title: '', notes: '', fragment: null, scenes }], 3)
+  await settle()
+  const opened = vi.spyOn(run, 'open')
+  goToAdjacentStep(run, 1)
+  await settle()
+  expect(opened.mock.calls[0]?.[0].view.at).toBe(scenes.flatMap(({ steps }) => steps)[4]?.at)
+})

@@ -1,0 +1,396 @@
+import { createStore } from 'zustand/vanilla'
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { haveSameOrigin } from '#content/lessons/include.ts'
+import { BLANK_LESSON, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
+import type { Micros } from '#core/base/ids.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
+import { redoEdit, undoEdit } from '../actions/edit.ts'
+import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import { isPresenting } from '../ui-state/ui-store.ts'
+
+/** How far the lesson that a run plays has got. */
+export interface LessonState {
+  /** It has no steps if the run plays no lesson. */
+  readonly lesson: Lesson
+  /**
+   * The scene that the lesson last opened, and the copy of it that the run got. Comparing that with the run's scenario
+   * reveals the user's edits. `scene` is `null` while the run holds an attempt at a goal.
+   */
+  readonly opened: { readonly scene: Scenario | null; readonly scenario: Scenario } | null
+  /** The index of the step that is shown or that playback is moving toward; −1 without a lesson. */
+  readonly index: number
+  readonly isAnimating: boolean
+  /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
+  readonly isSeeking: boolean
+  /** The user's answer at this step: server ids, an option index or a number. */
+  readonly chosenAnswers: readonly number[]
+  /** Whether the answer to the current step's question has been revealed. */
+  readonly isAnswerRevealed: boolean
+  /** Whether the user has reopened the question after a wrong answer. The first answer is the one that is scored. */
+  readonly isRetry: boolean
+  /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
+  readonly electionForecasts: readonly ElectionForecast[] | null
+  /** The user's attempt at the current step's goal, or `null` if the cluster is not live. */
+  readonly attempt: GoalAttempt | null
+  /** Whether present mode shows the lesson's title in place of its first step. */
+  readonly isAtTitle: boolean
+  /** Whether the user has advanced past the last step. */
+  readonly isFinished: boolean
+  /** The step to return to, while one run of an experiment or a search result is being shown. */
+  readonly detourFrom: (LessonPosition & { readonly answer?: StepAnswer }) | null
+}
+
+/** A lesson and the index of one of its steps. */
+export type LessonPosition = Pick<LessonState, 'lesson' | 'index'>
+
+/** How far the user is with a goal. The step stays current meanwhile, wherever playback is. */
+export interface GoalAttempt {
+  /** The user has not started, is trying or has reached the goal, or else the solution is playing or has played. */
+  readonly phase: 'ready' | 'trying' | 'reached' | 'showing' | 'shown'
+  readonly hintCount: number
+  /** Whether the attempt has run into the step's `deadEnd`. */
+  readonly isAtDeadEnd: boolean
+  /** Once the user has reached the goal, the time at which the scene's own solution does. */
+  readonly resumeAt: Micros | null
+}
+
+type StepAnswer = Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts'>
+
+/** Returns the step that is shown or that playback is moving toward, if there is one. */
+export const getCurrentStep = ({ lesson, index }: LessonPosition): LessonStep | undefined =>
+  lesson.steps[index]
+
+/** Whether the current step is a goal that can be attempted, which takes a run of the lesson's own. */
+export const isLiveGoalStep = (state: LessonState): boolean =>
+  getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
+
+const INITIAL_STEP_STATE = {
+  chosenAnswers: [],
+  isAnswerRevealed: false,
+  isRetry: false,
+  electionForecasts: null,
+  attempt: null,
+  isAtTitle: false,
+  isFinished: false,
+} as const
+
+const NO_LESSON: LessonState = {
+  lesson: BLANK_LESSON,
+  opened: null,
+  index: -1,
+  isAnimating: false,
+  isSeeking: false,
+  detourFrom: null,
+  ...INITIAL_STEP_STATE,
+}
+
+/** Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited. */
+export const getLessonStore = memoizePerRun((run) => {
+  const store = createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
+  run.state.subscribe((state, before) => {
+    const { scenario, operations, positionAfterEdit } = state
+    // The list of edit operations is replaced whenever a scenario is opened or edited.
+    if (operations === before.operations) return
+    const { lesson, opened, index, isAnimating, attempt } = store.getState()
+    const isLessonScene = scenario !== before.scenario && scenario === opened?.scenario
+    if (isLessonScene) return
+    if (attempt !== null && isEdit(state, before))
+      return store.setState({ opened: { scene: null, scenario } })
+    if (opened !== null && isPresenterExperiment(state, before)) {
+      // The audience has not seen the next step yet, so fall back to the previous one.
+      if (isAnimating)
+        store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
+      // The lesson paused at its step, so the first edit plays on. Any later pause is the presenter's own.
+      if (before.scenario === opened.scenario) setPlaying(run, true)
+      return
+    }
+    if (operations.length === 0) return store.setState(createScenarioState(scenario), true)
+    // Only the scenario's own steps follow an edit. Any other lesson ends, and a closed one stays closed.
+    const { steps } = before.scenario
+    const isOwn = steps.length === 0 || lesson.steps[0]?.scene?.steps === steps
+    store.setState(isOwn ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON, true)
+  })
+  return store
+})
+
+/**
+ * Returns the state that plays a scenario's own steps. It starts at the last one that is at or before `position`.
+ * @param minIndex If several steps are at that position, the first one from this index on is chosen.
+ */
+function createScenarioState(
+  scenario: Scenario,
+  minIndex = 0,
+  position: PlaybackTimePosition = scenario.view,
+): LessonState {
+  const { steps } = scenario
+  if (steps.length === 0) return NO_LESSON
+  const lesson = toLesson(scenario)
+  const isAtPosition = ({ at, skip }: Step) =>
+    at === position.at && (skip ?? position.skip) === (position.skip ?? skip)
+  const found = steps.findIndex((step, i) => i >= minIndex && isAtPosition(step))
+  const first = found === -1 ? steps.findIndex(isAtPosition) : found
+  const index = first === -1 ? Math.max(0, findLastPassedIndex(lesson, scenario, position.at)) : first
+  return { ...NO_LESSON, lesson, opened: { scene: scenario, scenario }, index }
+}
+
+/** The longest that a lesson plays from one step to the next, in milliseconds. A longer way is sped up. */
+const MAX_STEP_ANIMATION_MS = 30_000
+/** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
+const TASK_LEAD_IN_MICROS = 100_000
+
+/** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
+export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> {
+  const { scenario } = run.state.getState()
+  const isOpen = lesson.steps.some(({ scene }) => scene === scenario)
+  getLessonStore(run).setState(
+    { ...NO_LESSON, lesson, opened: isOpen ? { scene: scenario, scenario } : null },
+    true,
+  )
+  return jumpToStep(run, Math.max(0, Math.min(index, lesson.steps.length - 1)))
+}
+
+/** Makes a step the current one without seeking or opening anything. The run must hold the step's scene already. */
+export function attachStep(run: Run, { lesson, index }: LessonPosition): void {
+  const opened = { scene: lesson.steps[index]?.scene ?? null, scenario: run.state.getState().scenario }
+  getLessonStore(run).setState({ ...NO_LESSON, lesson, index, opened }, true)
+}
+
+/** Shows a scenario's own steps. Stepping past either of their ends returns to the current step. */
+export function startDetour(run: Run, scenario: Scenario): void {
+  const store = getLessonStore(run)
+  const { lesson, index, chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } = store.getState()
+  const answer = { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts }
+  store.setState(
+    { ...createScenarioState(scenario), opened: null, detourFrom: { lesson, index, answer } },
+    true,
+  )
+  void jumpToStep(run, 0)
+}
+
+/** Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no detour. */
+export function endDetour(run: Run): boolean {
+  const { detourFrom } = getLessonStore(run).getState()
+  if (detourFrom === null) return false
+  const { answer, ...left } = detourFrom
+  getLessonStore(run).setState({ ...NO_LESSON, ...left }, true)
+  void jumpToStep(run, left.index, answer)
+  return true
+}
+
+/** Explains the open scenario with other steps than its own. Resolves when the first one is shown. */
+export function explainWithSteps(run: Run, { name, steps }: Pick<Scenario, 'name' | 'steps'>): Promise<void> {
+  attachStep(run, { lesson: toLesson({ ...run.state.getState().scenario, name, steps }), index: 0 })
+  return jumpToStep(run, 0)
+}
+
+/** Closes the lesson, keeping the scenario and the playback position. */
+export const leaveLesson = (run: Run): void => getLessonStore(run).setState(NO_LESSON, true)
+
+/** Whether the lesson is on hold because the presenter has edited its scenario to try something out. */
+export const isLessonSuspended = ({ state }: Run, { opened }: LessonState): boolean =>
+  opened !== null && state.getState().scenario !== opened.scenario
+
+/** Returns to the current step and undoes the presenter's edits. Keeps any answer to the step's question. */
+export function returnToStep(run: Run): Promise<void> {
+  run.state.setState({ tool: 'select' })
+  const state = getLessonStore(run).getState()
+  if (state.attempt !== null) return jumpToStep(run, state.index)
+  const step = getCurrentStep(state)
+  return step === undefined ? Promise.resolve() : showStep(run, step)
+}
+
+/** Whether playback is paused exactly at the current step. That always holds for a step without a cluster. */
+export function isAtStep(run: Run, state: LessonState): boolean {
+  const { frame, playing } = run.state.getState()
+  const { now } = run.player
+  const step = getCurrentStep(state)
+  if (isLessonSuspended(run, state)) return false
+  if (state.attempt !== null || step?.scene === null) return true
+  if (frame === null || state.isAnimating || step === undefined) return false
+  const { at, skip, question } = step
+  // The server's own decision plays as part of the answer.
+  if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
+  if (playing) return false
+  // A step past the end of the run counts as reached at the end.
+  if (frame.end !== null && at > frame.end.at) return true
+  return now === at && (skip === null || (frame.at === at ? frame.eventsNow : 0) === skip)
+}
+
+/** Whether playback is paused at the current step, or seeking to it. */
+export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
+  const { seekTarget } = run.player
+  const step = getCurrentStep(state)
+  const isSeekingStep =
+    seekTarget?.kind === 'time' && seekTarget.at === step?.at && seekTarget.skip === step.skip
+  return isSeekingStep || isAtStep(run, state)
+}
+
+/**
+ * Returns the index of the current step. If the user has moved the playhead elsewhere, returns that of the last step
+ * before the playhead, or −1 if there is none.
+ */
+export function getReachedStepIndex(run: Run, state: LessonState): number {
+  const scene = getCurrentStep(state)?.scene
+  return !scene || state.isAnimating || isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)
+    ? state.index
+    : findLastPassedIndex(state.lesson, scene, run.player.now)
+}
+
+function findLastPassedIndex({ steps }: Lesson, scene: Scenario, now: number): number {
+  const passed = steps.findLastIndex((step) => step.scene === scene && step.at <= now)
+  return passed === -1 ? steps.findIndex((step) => step.scene === scene) - 1 : passed
+}
+
+/** Plays to the next step (1) or jumps to the previous one (−1). Returns false if there is none. */
+export function goToAdjacentStep(run: Run, by: 1 | -1): boolean {
+  const state = getLessonStore(run).getState()
+  // A clicker has only these two keys, so both return from what the presenter tried out.
+  if (isLessonSuspended(run, state)) {
+    void returnToStep(run)
+    return true
+  }
+  // Pressing Next during a transition skips to its end.
+  const skipsAnimation = state.isAnimating && by === 1
+  const isElsewhere = !state.isAnimating && !isAtOrSeekingStep(run, state)
+  const current = getReachedStepIndex(run, state)
+  const next = skipsAnimation || ((isElsewhere || state.isFinished) && by === -1) ? current : current + by
+  const [from, to] = [state.lesson.steps[current], state.lesson.steps[next]]
+  if (to === undefined) return endDetour(run)
+  const animates = by === 1 && !skipsAnimation && leadsTo(run, from, to)
+  void (animates ? animateToStep(run, next) : jumpToStep(run, next))
+  return true
+}
+
+/** Whether playback can lead from one step to another. It cannot go backward, or between unrelated lessons. */
+function leadsTo(run: Run, from: LessonStep | undefined, to: LessonStep): boolean {
+  if (to.scene === null) return false
+  if (isSceneOpen(run, to)) return to.at >= Math.floor(run.player.now)
+  return from !== undefined && from.scene !== null && haveSameOrigin(from, to)
+}
+
+/** Seeks to step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */
+export async function jumpToStep(run: Run, index: number, answer?: Partial<StepAnswer>): Promise<void> {
+  const store = getLessonStore(run)
+  const { lesson } = store.getState()
+  const step = lesson.steps[index]
+  if (step === undefined) return
+  const isShown =
+    step.scene === null ||
+    (isSceneOpen(run, step) &&
+      isAtStep(run, { ...store.getState(), index, isAnimating: false, isAnswerRevealed: false }))
+  store.setState({ index, isAnimating: false, isSeeking: !isShown, ...INITIAL_STEP_STATE, ...answer })
+  await showStep(run, step)
+  if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
+}
+
+async function showStep(run: Run, step: LessonStep): Promise<void> {
+  const { opened, isAnswerRevealed } = getLessonStore(run).getState()
+  if (opened !== null) revertToScenario(run, opened.scenario)
+  pausePlayback(run)
+  const { question } = step
+  const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
+  await (isSceneOpen(run, step)
+    ? run.player.seek({ kind: 'time', at, skip })
+    : openScene(run, step, { at, skip }))
+}
+
+async function animateToStep(run: Run, index: number): Promise<void> {
+  const store = getLessonStore(run)
+  const { lesson, attempt } = store.getState()
+  const step = lesson.steps[index]
+  if (step === undefined) return
+  // Having reached a goal, the user need not watch the scene's solution get there too.
+  const resumeAt = lesson.steps[index - 1]?.scene === step.scene ? attempt?.resumeAt : null
+  store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
+  if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
+  else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
+  await run.player.playTo(getStepPosition(step), { maxMs: MAX_STEP_ANIMATION_MS })
+  if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
+}
+
+const isStillAt = (state: LessonState, { lesson, index }: LessonPosition): boolean =>
+  state.lesson === lesson && state.index === index
+
+function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
+  const { opened } = getLessonStore(run).getState()
+  return scene !== null && opened?.scene === scene && opened.scenario === run.state.getState().scenario
+}
+
+/** Opens a step's scene at a position. A step without one leaves the run as it is. */
+function openScene(run: Run, { scene }: LessonStep, { at, skip }: PlaybackTimePosition): Promise<void> {
+  if (scene === null) return Promise.resolve()
+  const scenario = { ...scene, view: { ...scene.view, at, skip } }
+  getLessonStore(run).setState({ opened: { scene, scenario } })
+  return run.open(scenario)
+}
+
+/**
+ * Opens the scene of a step at the current playback time. If the old and new scenarios diverge before that time, opens
+ * it just before they diverge. A task describes one moment, so only its lead-in is played.
+ */
+function transitionToScene(run: Run, step: LessonStep): Promise<void> {
+  const { scenario } = run.state.getState()
+  const next = step.scene ?? scenario
+  const kind = step.question?.kind
+  const leadIn = kind === 'goal' && isIdleUntil(next, step.at) ? 0 : TASK_LEAD_IN_MICROS
+  const earliest = kind === 'goal' || kind === 'decide' ? step.at - leadIn : 0
+  const commonTime = Math.min(Math.floor(run.player.now), lastCommonTime(scenario, next), step.at)
+  return openScene(run, step, { at: Math.max(commonTime, earliest) as Micros, skip: null })
+}
+
+/** Whether a scene starts with a leader and empty logs, and nobody intervenes before `at`, so there is nothing to watch. */
+function isIdleUntil({ initial, script }: Scenario, at: Micros): boolean {
+  if (initial === null || script.some((item) => item.at <= at)) return false
+  return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
+}
+
+/**
+ * Returns the last time (µs) at which two scenarios have the same history; 0 if their initial states differ.
+ */
+function lastCommonTime(a: Scenario, b: Scenario): number {
+  const start = ({ seed, servers, settings, initial }: Scenario) =>
+    JSON.stringify([seed, servers, settings, initial])
+  if (start(a) !== start(b)) return 0
+  const i = a.script.findIndex((item, i) => JSON.stringify(item) !== JSON.stringify(b.script[i]))
+  const next = (i === -1 ? [b.script[a.script.length]] : [a.script[i], b.script[i]]).map((item) => item?.at)
+  return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
+}
+
+/** Returns the playback position that a tour step shows. */
+export const getStepPosition = ({ at, skip }: Step): Position & { kind: 'time' } => ({
+  kind: 'time',
+  at,
+  skip,
+})
+
+/** Marks the tour as completed, when the user advances past its last step. */
+export const finishLesson = (run: Run): void => getLessonStore(run).setState({ isFinished: true })
+
+/**
+ * Whether a state change is a scenario edit made while presenting. Such an edit suspends the tour, and is
+ * undone when the tour resumes.
+ */
+const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
+  isPresenting() && isEdit(state, before)
+
+/** Whether a run state change was an edit, undo or redo, rather than the opening of another scenario. */
+const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
+  [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
+
+/** Undoes or redoes edits until the run holds `scenario`. Does nothing if it is not in the edit history. */
+function revertToScenario(run: Run, scenario: Scenario): void {
+  const isIn = (edits: readonly { readonly scenario: Scenario }[]) =>
+    edits.some((edit) => edit.scenario === scenario)
+  const { undoable, redoable } = run.state.getState()
+  const step = isIn(undoable) ? undoEdit : isIn(redoable) ? redoEdit : null
+  if (step === null) return
+  // Waiting edits would be undone too, and would make each undo wait behind them.
+  run.dropQueuedActions()
+  while (run.state.getState().scenario !== scenario) step(run)
+}

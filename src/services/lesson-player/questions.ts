@@ -1,0 +1,177 @@
+import { arePicksComplete, completePicks, togglePick } from '#analysis/decisions/majority-picks.ts'
+import type { LessonStep } from '#content/lessons/lesson.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { startComparison } from '../ui-state/ui-store.ts'
+import {
+  getCurrentStep,
+  getLessonStore,
+  getStepPosition,
+  goToAdjacentStep,
+  isAtOrSeekingStep,
+  jumpToStep,
+  type LessonState,
+} from './lesson-state.ts'
+
+/**
+ * Records a server id, option index or number as the user's answer to the current tour question. Toggles it
+ * if the question allows several answers.
+ */
+export function chooseAnswer(run: Run, choice: number): void {
+  const store = getLessonStore(run)
+  const { chosenAnswers, isAnswerRevealed, lesson, index, isAnimating } = store.getState()
+  const question = lesson.steps[index]?.question
+  if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
+  if (question.kind === 'goal') return
+  if (question.kind === 'do') return void (question.server === choice && goToAdjacentStep(run, 1))
+  if (question.kind === 'majorities') {
+    const count = countServers(run)
+    const picks = togglePick(chosenAnswers, choice, count)
+    return store.setState({ chosenAnswers: picks, isAnswerRevealed: arePicksComplete(picks, count) })
+  }
+  const isSingleChoice =
+    question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
+  if (isSingleChoice) store.setState({ chosenAnswers: [choice] })
+  else if (chosenAnswers.includes(choice))
+    store.setState({ chosenAnswers: chosenAnswers.filter((other) => other !== choice) })
+  else if (choice === NO_SERVER_ANSWER || chosenAnswers.includes(NO_SERVER_ANSWER))
+    store.setState({ chosenAnswers: [choice] })
+  else store.setState({ chosenAnswers: [...chosenAnswers, choice].sort((a, b) => a - b) })
+}
+
+const countServers = ({ state }: Run): number => state.getState().scenario.servers
+
+/** Lets the user pick two other majorities. */
+export const clearMajorityPicks = (run: Run): void =>
+  getLessonStore(run).setState({ chosenAnswers: [], isAnswerRevealed: false })
+
+/** Handles a click on a server in the picture. It does nothing unless the current step asks for one. */
+export function pickServerAsAnswer(run: Run, server: number): void {
+  if (isAwaitingServerClick(getLessonStore(run).getState())) chooseAnswer(run, server)
+}
+
+/** Withdraws the user's answer to the current tour question, unless the solution is already revealed. */
+export function clearAnswer(run: Run): void {
+  const store = getLessonStore(run)
+  if (!store.getState().isAnswerRevealed) store.setState({ chosenAnswers: [] })
+}
+
+/** Rewinds to the current step and asks its question again. Resolves when the step is displayed. */
+export const retryQuestion = (run: Run): Promise<void> =>
+  jumpToStep(run, getLessonStore(run).getState().index, { isRetry: true })
+
+/** Answers the current tour question and reveals the solution. It also brings back an earlier answer. */
+export function submitAnswer(run: Run, chosenAnswers: readonly number[]): void {
+  getLessonStore(run).setState({ chosenAnswers })
+  void revealAnswer(run)
+}
+
+/** The longest that a message takes to arrive after an answer. What other servers do meanwhile is not the subject. */
+const MAX_ANSWER_PLAY_MS = 1500
+
+/**
+ * Reveals the answer to the current tour question. For "who can win?", it first simulates the elections. For
+ * "what if?", it opens a side-by-side comparison. If the user was the server, it plays the server's own decision.
+ */
+async function revealAnswer(run: Run): Promise<void> {
+  const store = getLessonStore(run)
+  const { lesson, index, chosenAnswers } = store.getState()
+  const step = lesson.steps[index]
+  if (step?.question?.kind === 'what if') {
+    const { act: intervention, until, text: title } = step.question
+    startComparison({ intervention, until, title })
+  }
+  if (step?.question?.kind === 'majorities')
+    return store.setState({
+      isAnswerRevealed: true,
+      chosenAnswers: completePicks(chosenAnswers, countServers(run)),
+    })
+  if (step?.question?.kind === 'decide') {
+    store.setState({ isAnswerRevealed: true })
+    return run.player.playTo({ kind: 'time', ...step.question.until }, { maxMs: MAX_ANSWER_PLAY_MS })
+  }
+  if (step?.question?.kind !== 'winners') return store.setState({ isAnswerRevealed: true })
+  const found = await run.request({ kind: 'winners', position: getStepPosition(step) })
+  if (store.getState().index === index)
+    store.setState({
+      isAnswerRevealed: true,
+      chosenAnswers,
+      electionForecasts: found?.electionForecasts ?? [],
+    })
+}
+
+/**
+ * Handles a tour's Next button: reveals the answer to an open question, skips to the end of a goal's solution, or else
+ * moves to the next step. Returns false if there is nothing to do.
+ */
+export function revealAnswerOrAdvance(run: Run): boolean {
+  const state = getLessonStore(run).getState()
+  if (state.attempt?.phase === 'showing') {
+    run.player.jumpToDestination()
+    getLessonStore(run).setState({ attempt: { ...state.attempt, phase: 'shown' } })
+    return true
+  }
+  if (!hasUnrevealedAnswer(state) || !isAtOrSeekingStep(run, state)) return goToAdjacentStep(run, 1)
+  void revealAnswer(run)
+  return true
+}
+
+/** Whether the current tour step has a question whose answer has not been revealed yet. */
+export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonState): boolean {
+  const question = lesson.steps[index]?.question ?? null
+  // Homework withholds the solution to a challenge.
+  if (question?.kind === 'goal' && question.solution.length === 0 && !question.isImpossible) return false
+  return question !== null && question.kind !== 'do' && !isAnswerRevealed
+}
+
+/** Returns the goal toward which the user can act on the cluster now, or `null` if there is none. */
+export function getOpenGoal({ lesson, index, attempt, isAnswerRevealed }: LessonState): GoalQuestion | null {
+  const question = lesson.steps[index]?.question
+  return question?.kind === 'goal' && attempt !== null && !isAnswerRevealed ? question : null
+}
+
+/** Whether the current tour step asks for an answer and the user has not entered one yet. */
+export const isAwaitingAnswer = (state: LessonState): boolean =>
+  hasUnrevealedAnswer(state) &&
+  !state.isAnimating &&
+  state.chosenAnswers.length === 0 &&
+  getCurrentStep(state)?.question?.kind !== 'goal' &&
+  getCurrentStep(state)?.question?.kind !== 'what if'
+
+/** Whether the current tour step has a question that is answered by choosing servers. */
+export function isServerChoiceQuestion({ lesson, index }: LessonState): boolean {
+  const kind = lesson.steps[index]?.question?.kind
+  return kind === 'servers' || kind === 'winners'
+}
+
+/** Whether the current tour step asks the user to click a server. */
+export function isAwaitingServerClick(state: LessonState): boolean {
+  const question = getCurrentStep(state)?.question
+  if (question?.kind === 'do') return question.server !== null
+  return (isServerChoiceQuestion(state) || question?.kind === 'majorities') && !state.isAnswerRevealed
+}
+
+/**
+ * Returns the servers that correctly answer the current tour question, or `null` if it is not about servers
+ * or the answer is not known yet.
+ */
+export function getCorrectAnswerServers({
+  lesson,
+  index,
+  electionForecasts,
+}: LessonState): readonly ServerId[] | null {
+  const question = lesson.steps[index]?.question
+  if (question?.kind === 'servers') return question.right
+  if (question?.kind !== 'winners' || electionForecasts === null) return null
+  return electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
+}
+
+/** Returns the step whose text is on screen: the current one, or the one before while playback moves to a step without text. */
+export function getNarratedStep({ lesson, index, isAnimating }: LessonState): LessonStep | undefined {
+  const current = lesson.steps[index]
+  return isAnimating && current?.text === '' && lesson.steps[index - 1]?.scene
+    ? lesson.steps[index - 1]
+    : current
+}

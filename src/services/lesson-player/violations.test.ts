@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
+import { listFramesWithVisibleViolations, shouldShowViolation } from './violations.ts'
+
+const run = new Run()
+
+/** Displays a frame, and returns the event counts of the violations shown for it. */
+function showFrame(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
+  const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
+  run.state.setState({ frame, playing })
+  return listFramesWithVisibleViolations(run, frame).map((shown) => shown.events)
+}
+
+test('a violation stays visible while rewinding, until playback resumes', () => {
+  expect(showFrame(5, 'nothing')).toEqual([])
+  expect(showFrame(9, 'end')).toEqual([9])
+  expect(showFrame(4, 'nothing')).toEqual([9])
+  expect(showFrame(3, 'end')).toEqual([3, 9])
+  expect(showFrame(9, 'end')).toEqual([9])
+  expect(showFrame(12, 'nothing')).toEqual([])
+  expect(showFrame(8, 'nothing')).toEqual([9])
+  expect(showFrame(8, 'nothing', true)).toEqual([])
+  expect(showFrame(7, 'nothing')).toEqual([])
+})
+
+test('an edit clears the remembered violation', () => {
+  expect(showFrame(9, 'end', false, 2)).toEqual([9])
+  expect(showFrame(4, 'nothing', false, 3)).toEqual([])
+})
+
+test('a violation of an unguaranteed property is hidden until the last tour step', () => {
+  const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
+  const stepsTo = (ms: number) => ({
+    entries: [{ scene: 0, part: { title: '', notes: '', fragment: null }, step: { at: millis(ms) } as Step }],
+  })
+  expect(shouldShowViolation(frame, { entries: [] })).toBe(true)
+  expect(shouldShowViolation(frame, stepsTo(6))).toBe(true)
+  expect(shouldShowViolation(frame, stepsTo(9))).toBe(false)
+  const promised: Frame = { ...frame, safety: { ...frame.safety, pauseEvents: [6] } }
+  expect(shouldShowViolation(promised, stepsTo(9))).toBe(true)
+  expect(shouldShowViolation({ ...frame, violation: null }, { entries: [] })).toBe(false)
+})

@@ -1,0 +1,71 @@
+import {
+  findViolationCause,
+  NO_HARMLESS_FAULTS,
+  type ViolationCause,
+} from '#analysis/causes/violation-causes.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { getLessonStore, type LessonState } from './lesson-state.ts'
+
+/**
+ * Whether the simulation halted at this frame, or violated a safety property that Raft guarantees under the
+ * current settings.
+ */
+export const isHaltOrGuaranteeViolation = ({ end, safety, events }: Frame): boolean =>
+  end !== null || safety.pauseEvents.includes(events - 1)
+
+/**
+ * Whether the UI should report a safety violation or halt in `frame`. During a tour, a violation that the
+ * settings permit, such as a stale read, is shown only at the last step.
+ */
+export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {
+  if (frame.violation === null && frame.end === null) return false
+  return (
+    isHaltOrGuaranteeViolation(frame) ||
+    frame.time >= (lesson.steps.findLast(({ scene }) => scene !== null)?.at ?? 0)
+  )
+}
+
+/** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
+export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
+  const { violation, end, safety, events, harmlessFaults = NO_HARMLESS_FAULTS } = frame
+  if (violation === null && end?.fact?.kind !== 'Impossible') return null
+  return findViolationCause(
+    run.records.facts.slice(0, run.records.factsUpTo(events)),
+    violation,
+    safety.notes,
+    harmlessFaults,
+  )
+}
+
+/** Returns a run's record of the last displayed frame that had a safety violation or ended the run. */
+const getLastViolation = memoizePerRun((run) => {
+  const last: { frame: Frame | null } = { frame: null }
+  const update = ({ frame, playing }: RunState) => {
+    if (frame === null) return
+    const isBehind = isBefore(frame, last.frame)
+    // Clear it on replay, so that the user can watch it happen again.
+    if (isBehind && playing) last.frame = null
+    else if (!isBehind && shouldShowViolation(frame, getLessonStore(run).getState())) last.frame = frame
+  }
+  run.state.subscribe(update)
+  update(run.state.getState())
+  return last
+})
+
+const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
+  last !== null && last.epoch === frame.epoch && frame.events < last.events
+
+/**
+ * Returns up to two frames whose safety violations the UI should show: the given frame, and a later one if
+ * the user has rewound from its violation.
+ */
+export function listFramesWithVisibleViolations(run: Run, frame: Frame): readonly Frame[] {
+  const { frame: last } = getLastViolation(run)
+  const state = getLessonStore(run).getState()
+  return [
+    ...(shouldShowViolation(frame, state) ? [frame] : []),
+    ...(isBefore(frame, last) && shouldShowViolation(last, state) ? [last] : []),
+  ]
+}

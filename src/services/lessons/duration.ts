@@ -1,0 +1,65 @@
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import { UNSPACED_CHARACTER } from '#content/narration/terms.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Question } from '#core/scenario/step.ts'
+
+/** An unhurried speaking pace. */
+const WORDS_PER_MINUTE = 130
+/** How many Chinese characters say about as much as one English word. */
+const CHARACTERS_PER_WORD = 1.6
+/** The time to point things out at each step, and for the audience to take in the picture. */
+const SECONDS_PER_STEP = 10
+/** The time that the audience gets to decide on an answer. */
+const SECONDS_PER_QUESTION = 30
+/** The time that other kinds of question and task take, apart from their words. */
+const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { do: 5, 'what if': 35, goal: 35 }
+/** Playback at Auto speed, averaged over the course. Longer ways between steps are mostly quiet, and so faster. */
+const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.09
+const MAX_PLAYBACK_SECONDS = 15
+
+const MINUTES_PER_EXPERIMENT = 3
+
+/**
+ * Estimates how many whole minutes it takes to present a lesson to an audience: to play each step, say its text,
+ * and let the audience answer its question. Questions from the audience are not included.
+ */
+export const estimatePresentationMinutes = ({ steps }: Pick<Lesson, 'steps'>): number =>
+  Math.ceil(steps.reduce((sum, step, i) => sum + estimateStepSeconds(step, steps[i - 1]), 0) / 60)
+
+/** Summarizes a lesson's length, as in "34 steps, about 40 minutes". */
+export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>
+  t(
+    '{steps, plural, one {# step} other {# steps}}, about {minutes, plural, one {# minute} other {# minutes}}',
+    {
+      steps: lesson.steps.length,
+      minutes: estimatePresentationMinutes(lesson),
+    },
+  )
+
+function estimateStepSeconds(
+  { at, text, question, experiment }: LessonStep,
+  previous: LessonStep | undefined,
+): number {
+  if (experiment !== undefined) return 60 * MINUTES_PER_EXPERIMENT
+  const simulatedMs = Math.max(0, at - (previous?.at ?? at)) / 1000
+  const playback = Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
+  const words = countWords([text, ...listSpokenTexts(question)].join(' '))
+  const thinking = question === null ? 0 : (SECONDS_BY_KIND[question.kind] ?? SECONDS_PER_QUESTION)
+  return SECONDS_PER_STEP + playback + (60 * words) / WORDS_PER_MINUTE + thinking
+}
+
+/** Lists what a presenter says for a question: the question, its options and the reason for one answer. */
+function listSpokenTexts(question: Question | null): string[] {
+  if (question === null) return []
+  if (question.kind !== 'choice') return [question.text, 'reply' in question ? question.reply : '']
+  const { text, options, right } = question
+  return [text, ...options.map((option) => option.text), options[right ?? 0]?.reply ?? '']
+}
+
+const UNSPACED_CHARACTERS = new RegExp(UNSPACED_CHARACTER, 'gu')
+
+function countWords(text: string): number {
+  const characters = text.match(UNSPACED_CHARACTERS)?.length ?? 0
+  const words = text.replace(UNSPACED_CHARACTERS, ' ').split(/\s+/)
+  return characters / CHARACTERS_PER_WORD + words.filter((word) => /[\p{L}\p{N}]/u.test(word)).length
+}

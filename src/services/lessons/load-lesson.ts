@@ -1,0 +1,37 @@
+import { findLesson } from '#content/built-in/find-lesson.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { RouteOfKind } from '../routing/routes.ts'
+
+/**
+ * Resolves to the built-in, saved or encoded lesson with this ID, or to an error message. Rejects if the parser, which
+ * a built-in lesson does not need, cannot be downloaded.
+ */
+export const loadLesson = async (id: string): Promise<Lesson | string> =>
+  findLesson(id) ?? (await import('./lesson-links.ts')).loadWrittenLesson(id)
+
+/** Returns a lesson with its number in the course before its title. The introduction and outages have none. */
+export function withCourseNumber(lesson: Lesson): Lesson {
+  const number = COURSE_LESSONS.indexOf(lesson)
+  return number > 0 && lesson.chapter !== 'Outages'
+    ? { ...lesson, title: `${number} · ${lesson.title}` }
+    : lesson
+}
+
+/** Returns the 1-based step that a link to a lesson opens, with a notice if the lesson has no step with the link's ID. */
+export function resolveLessonStep(
+  lesson: Lesson,
+  route: Pick<RouteOfKind<'lesson'>, 'stepNumber' | 'stepId'> & { readonly id?: string },
+): { readonly stepNumber: number; readonly notice: string } {
+  const { id = lesson.id, stepNumber, stepId } = route
+  // A step of a replaced lesson means nothing in its successor.
+  if (lesson.formerIds?.includes(id)) return { stepNumber: 1, notice: '' }
+  if (stepId === undefined) return { stepNumber, notice: '' }
+  const index = lesson.steps.findIndex(({ id }) => id === stepId)
+  if (index !== -1) return { stepNumber: index + 1, notice: '' }
+  return {
+    stepNumber: 1,
+    notice: t('There is no step “{stepId}”, so this link opens the first step.', { stepId }),
+  }
+}

@@ -1,0 +1,227 @@
+import { t } from '#core/i18n/translate.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { downloadLessonFile } from '../persistence/files.ts'
+import { createRandomId } from '../persistence/random.ts'
+import type { StoredDocumentListing, UnreadableStoredRecord } from '../persistence/repository.ts'
+import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/save-warning.ts'
+import { currentUrlFragment } from '../routing/navigation.ts'
+import { lessonEditorUrlFragment } from '../routing/routes.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+import type { IncludedSteps } from './included-changes.ts'
+import {
+  applyTextPatch,
+  diffText,
+  lessonRepository,
+  type SavedLesson,
+  type TextPatch,
+  versionVectorIncludes,
+} from './lesson-repository.ts'
+
+interface SavedLessonsState {
+  /** The saved lessons; `null` until loaded. */
+  readonly all: readonly SavedLesson[] | null
+  /** The lessons deleted since the page was loaded, kept so that they can be restored. */
+  readonly deleted: readonly SavedLesson[]
+  readonly unreadable: readonly UnreadableStoredRecord[]
+  /** Whether the list may be incomplete because storage has not responded yet. */
+  readonly isPartial: boolean
+  /** The IDs of the lessons that have edits which storage has not confirmed. */
+  readonly unsaved: readonly string[]
+  /** The latest time that this tab's edits went to a copy, because another tab had changed the lesson too. */
+  readonly fork: { readonly from: string; readonly to: string } | null
+}
+
+/** The in-memory list of the lessons saved in this browser. `loadSavedLessons` fills it. */
+export const savedLessonStore = createErrorIsolatingStore<SavedLessonsState>({
+  all: null,
+  deleted: [],
+  unreadable: [],
+  isPartial: false,
+  unsaved: [],
+  fork: null,
+})
+
+const MAX_UNDO_STEPS = 100
+/** The undo stack is saved at every key press, so its older steps go once they have this many characters. */
+const MAX_UNDO_LENGTH = 300_000
+/** How long the user must stop typing for their next edit to start a new undo step. */
+const TYPING_PAUSE_MS = 2000
+
+/** A random ID that identifies this tab's writes in a lesson's version vector. */
+const writerId = createRandomId()
+/**
+ * Maps the ID of each lesson that is still being saved to a spare ID. If another tab has made conflicting
+ * edits, a copy is saved under the spare ID.
+ */
+const spareIds = new Map<string, string>()
+let lastEdit: { readonly result: SavedLesson; readonly field: string | undefined } | null = null
+
+/** Refreshes `savedLessonStore` from storage. If storage hangs, resolves with a partial list and completes it later. */
+export async function loadSavedLessons(): Promise<void> {
+  mergeStored(await lessonRepository.all(mergeStored))
+}
+
+/** Loads the saved lessons now and whenever another tab may have changed them. Returns a cleanup function. */
+export function watchSavedLessons(): () => void {
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('storage', (event) => lessonRepository.isCommitEvent(event) && loadSavedLessons(), {
+    signal,
+  })
+  for (const type of ['focus', 'pageshow']) addEventListener(type, loadSavedLessons, { signal })
+  void loadSavedLessons()
+  return () => listening.abort()
+}
+
+/**
+ * Merges stored lessons into `savedLessonStore`. Keeps unsaved edits, and keeps the lesson that is open in the editor
+ * even if another tab has deleted it.
+ */
+function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<SavedLesson>): void {
+  const { all, deleted, unsaved } = savedLessonStore.getState()
+  const isRetained = ({ id }: SavedLesson) =>
+    isPartial || unsaved.includes(id) || currentUrlFragment() === lessonEditorUrlFragment(id)
+  const merged = new Map(all?.filter(isRetained).map((entry) => [entry.id, entry]))
+  for (const stored of records) {
+    const covers = (entry: SavedLesson) =>
+      entry.id === stored.id && versionVectorIncludes(entry.version, stored.version)
+    if (!unsaved.includes(stored.id) && !deleted.some(covers))
+      merged.set(stored.id, all?.find(covers) ?? stored)
+  }
+  savedLessonStore.setState({
+    all: [...merged.values()],
+    deleted: deleted.filter(({ id }) => !merged.has(id)),
+    unreadable,
+    isPartial,
+  })
+}
+
+/** Returns a lesson from `savedLessonStore`, if it is there. */
+export const findSavedLesson = (id: string | null): SavedLesson | undefined =>
+  savedLessonStore.getState().all?.find((entry) => entry.id === id)
+
+/** Saves a new lesson and returns its ID. */
+export const addLesson = (text: string): string =>
+  saveVersion({ id: `my-${createRandomId()}`, savedAt: 0, text, version: {}, undo: [], redo: [] }).id
+
+/**
+ * Changes and saves a lesson's text, as an undoable edit.
+ * @param options.field Names what is being typed in. Continuous typing in one field forms a single undo step.
+ */
+export function updateLesson(
+  id: string,
+  text: string,
+  { field, included }: { readonly field?: string | undefined; readonly included?: IncludedSteps } = {},
+): void {
+  const entry = findSavedLesson(id)
+  if (entry === undefined) return
+  if (text === entry.text) return void saveVersion({ ...entry, included })
+  const isTyping =
+    field !== undefined &&
+    lastEdit?.field === field &&
+    lastEdit.result === entry &&
+    Date.now() - entry.savedAt < TYPING_PAUSE_MS
+  const joined = isTyping ? entry.undo.at(-1) : undefined
+  const undo = joined
+    ? entry.undo.with(-1, diffText(text, applyTextPatch(entry.text, joined)))
+    : limitUndoStack([...entry.undo, diffText(text, entry.text)])
+  lastEdit = { result: saveVersion({ ...entry, text, included, undo, redo: [] }), field }
+}
+
+function limitUndoStack(stack: readonly TextPatch[]): readonly TextPatch[] {
+  let length = 0
+  const lastExcess = stack.findLastIndex(({ text }) => {
+    length += text.length
+    return length > MAX_UNDO_LENGTH
+  })
+  return stack.slice(Math.min(lastExcess + 1, stack.length - 1)).slice(-MAX_UNDO_STEPS)
+}
+
+/** Undoes or redoes one change to a lesson, if there is one. The undo history is saved with the lesson. */
+export function undoOrRedoLesson(id: string, direction: 'undo' | 'redo'): void {
+  const entry = findSavedLesson(id)
+  const patch = entry?.[direction].at(-1)
+  if (entry === undefined || patch === undefined) return
+  const text = applyTextPatch(entry.text, patch)
+  const opposite = direction === 'undo' ? 'redo' : 'undo'
+  saveVersion({
+    ...entry,
+    text,
+    included: undefined,
+    [direction]: entry[direction].slice(0, -1),
+    [opposite]: [...entry[opposite], diffText(text, entry.text)],
+  })
+}
+
+/** Deletes a lesson. `restoreLesson` undoes this for as long as the page is open. */
+export function removeLesson({ id }: SavedLesson): void {
+  const entry = findSavedLesson(id)
+  if (entry === undefined) return
+  savedLessonStore.setState(({ all, deleted }) => ({ all: without(all, id), deleted: [...deleted, entry] }))
+  stopTracking(id)
+  void warnIfDeletionFails(lessonRepository.remove(id)).then((isDeleted) => {
+    if (!isDeleted) void restoreLesson(entry)
+  })
+}
+
+/** Restores a deleted lesson, including any edits that other tabs made before the deletion. */
+export async function restoreLesson(entry: SavedLesson): Promise<void> {
+  const { id } = entry
+  savedLessonStore.setState(({ all, deleted }) => ({
+    all: [entry, ...without(all, id)],
+    deleted: without(deleted, id),
+  }))
+  await watchSave(id, lessonRepository.restore(id))
+  await loadSavedLessons()
+}
+
+/** Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid. */
+export const peekLessonTitle = (text: string): string =>
+  /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', ''))?.[2]?.trim() || t('Untitled lesson')
+
+/** Downloads a lesson as a file, including the speaker notes. */
+export const downloadLesson = (text: string): void => downloadLessonFile(peekLessonTitle(text), text)
+
+const without = (list: readonly SavedLesson[] | null, id: string) =>
+  (list ?? []).filter((entry) => entry.id !== id)
+
+const watchSave = createSaveFailureNotifier(lessonRepository, (id) => {
+  const entry = findSavedLesson(id)
+  if (entry !== undefined) downloadLesson(entry.text)
+})
+
+/** Gives an edited lesson a new version, updates the store and starts saving. Returns the new entry. */
+function saveVersion(edited: SavedLesson): SavedLesson {
+  const { id, version } = edited
+  const savedAt = Math.max(Date.now(), edited.savedAt + 1)
+  const entry = { ...edited, savedAt, version: { ...version, [writerId]: savedAt } }
+  const copyId = spareIds.get(id) ?? `my-${createRandomId()}`
+  spareIds.set(id, copyId)
+  savedLessonStore.setState(({ all }) => ({
+    all: [entry, ...without(all, id)],
+    unsaved: [...spareIds.keys()],
+  }))
+  void watchSave(id, lessonRepository.save(entry, copyId)).then((saved) => {
+    // Only the latest of several overlapping saves settles the outcome.
+    if (saved.problem !== null || findSavedLesson(id) !== entry) return
+    stopTracking(id)
+    if (saved.id !== id) switchToCopy(entry, saved.id)
+  })
+  return entry
+}
+
+function stopTracking(id: string): void {
+  spareIds.delete(id)
+  savedLessonStore.setState({ unsaved: [...spareIds.keys()] })
+}
+
+function switchToCopy(entry: SavedLesson, copyId: string): void {
+  savedLessonStore.setState(({ all }) => ({
+    all: [{ ...entry, id: copyId }, ...without(all, copyId)],
+    fork: { from: entry.id, to: copyId },
+  }))
+  showToast(
+    t(/* id: lessonForked */ 'Another tab has changed this lesson too. Both versions are saved under Teach.'),
+  )
+  void loadSavedLessons()
+}

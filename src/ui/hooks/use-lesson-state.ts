@@ -1,0 +1,70 @@
+import { useStore } from 'zustand'
+import type { LessonStep } from '#content/lessons/lesson.ts'
+import type { RuleId } from '#core/raft/model/rules.ts'
+import {
+  getCurrentStep,
+  getLessonStore,
+  getReachedStepIndex,
+  isAtStep,
+  isLessonSuspended,
+  type LessonState,
+} from '#services/lesson-player/lesson-state.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { useRun, useRunState } from './run-context.ts'
+
+/** Selects a value from the current run's tour state and re-renders when it changes. */
+export function useLessonState<T>(selector: (state: LessonState) => T): T {
+  return useStore(getLessonStore(useRun()), selector)
+}
+
+/** Returns the step that is shown or that playback is moving toward, if there is one. */
+export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
+
+/** Whether the playhead is at the tour's current step rather than elsewhere in the run. */
+export function useIsAtStep(): boolean {
+  const run = useRun()
+  const state = useLessonState((state) => state)
+  return useRunState(() => isAtStep(run, state))
+}
+
+/** Whether a step's text belongs on screen: the playhead is at the step or is playing toward it. */
+export function useShowsStep(): boolean {
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  return useIsAtStep() || isAnimating
+}
+
+/** Whether the current step asks the user to decide for a server. Its board stays once the answer is revealed. */
+export function useShowsDecisionBoard(): boolean {
+  const isDecision = useLessonState((state) => getCurrentStep(state)?.question?.kind === 'decide')
+  return useIsAtStep() && isDecision
+}
+
+/** Whether the tour is suspended because the user has edited its scenario. */
+export function useIsLessonSuspended(): boolean {
+  const run = useRun()
+  const state = useLessonState((state) => state)
+  return useRunState(() => isLessonSuspended(run, state))
+}
+
+/** Returns the 0-based index of the tour step that the playhead has reached, or -1 before the first. */
+export function useStepIndex(): number {
+  const run = useRun()
+  const state = useLessonState((state) => state)
+  return useRunState(() => getReachedStepIndex(run, state))
+}
+
+/** Returns the ID or encoding of the experiment that the current tour step shows, if it shows one. */
+export const useStepExperiment = (): string | undefined =>
+  useLessonState((state) => getCurrentStep(state)?.experiment)
+
+const NO_RULES: readonly RuleId[] = []
+
+/** Returns the rules that the current lesson step teaches, even if they would give away the answer to its question. */
+export const useAllStepRules = (): readonly RuleId[] =>
+  useLessonState((state) => (state.isFinished ? NO_RULES : (getCurrentStep(state)?.rules ?? NO_RULES)))
+
+/** Returns the rules that the current lesson step teaches. They are withheld until its question is answered. */
+export function useStepRules(): readonly RuleId[] {
+  const rules = useAllStepRules()
+  return useLessonState(hasUnrevealedAnswer) ? NO_RULES : rules
+}

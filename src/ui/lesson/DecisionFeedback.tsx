@@ -1,0 +1,81 @@
+import { Play, RotateCcw } from 'lucide-react'
+import { type ComponentType, useMemo } from 'react'
+import { findMistake } from '#analysis/decisions/decision.ts'
+import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
+import { explainDecision } from '#content/decisions/explanation.ts'
+import { buildPlainHarmScenario } from '#content/decisions/plain-harm.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
+import type { DecisionQuestion } from '#core/scenario/step.ts'
+import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { startDetour } from '#services/lesson-player/lesson-state.ts'
+import { retryQuestion } from '#services/lesson-player/questions.ts'
+import { useDecision } from '../cluster/decision/use-decision.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
+
+interface Props {
+  readonly question: DecisionQuestion
+  /** Shows the verdict and a question's reply. */
+  readonly Feedback: ComponentType<{ question: DecisionQuestion }>
+}
+
+/**
+ * Explains a server's decision with the rule that the core applied, ahead of the author's reply. After a mistake, it
+ * offers another try, and a run in which that mistake does harm if one is known.
+ */
+export function DecisionFeedback({ question, Feedback }: Props) {
+  const run = useRun()
+  const decision = useDecision()
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  const isGradedRetry = useLessonState((state) => state.isRetry && !isPredictionStep(state))
+  if (decision === null) return <Feedback question={question} />
+  const reply = joinSentences(explainDecision(decision), question.reply)
+  return (
+    <>
+      <Feedback question={{ ...question, right: decision.answer, reply }} />
+      {isGradedRetry && (
+        <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
+      )}
+      {chosen !== undefined && chosen !== decision.answer && (
+        <div className="question-follow-ups" ref={scrollIntoView}>
+          <Button onClick={() => void retryQuestion(run)}>
+            <RotateCcw aria-hidden="true" /> {t('Try again')}
+          </Button>
+          <HarmButton onSelect={(scenario) => startDetour(run, scenario)} />
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Offers a run in which the user's wrong decision does harm. Renders nothing if none is known. */
+export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenario) => void }) {
+  const decision = useDecision()
+  const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
+  const scene = useCurrentStep()?.scene
+  const isPlain = useLessonState(getOmittedDetails).includes('names')
+  const harmScenario = useMemo(() => {
+    if (decision === null || chosen === undefined || !scene) return null
+    const mistake = findMistake(decision, chosen)
+    const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === mistake)
+    if (variant === undefined) return null
+    return isPlain ? buildPlainHarmScenario(scene, decision, variant) : buildHarmScenario(variant)
+  }, [decision, chosen, scene, isPlain])
+  if (harmScenario === null) return null
+  return (
+    <Button onClick={() => onSelect(harmScenario)}>
+      <Play aria-hidden="true" /> {t('Watch this mistake do harm')}
+    </Button>
+  )
+}
+
+const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
+
+function buildHarmScenario(variant: UnsafeRaftVariant): Scenario {
+  const scenario = explainDemonstration(variant)
+  return { ...scenario, steps: scenario.steps.map((step) => ({ ...step, shows: ['logs'] })) }
+}

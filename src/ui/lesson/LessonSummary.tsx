@@ -1,0 +1,83 @@
+import { Check, Minus, X } from 'lucide-react'
+import { useStore } from 'zustand'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { jumpToStep } from '#services/lesson-player/lesson-state.ts'
+import { gradeLesson, type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
+import { courseProgressStore } from '#services/persistence/progress.ts'
+import { experimentUrlFragment } from '#services/routing/routes.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { MarkupText } from './MarkupText.tsx'
+import './lesson-summary.css'
+
+interface Props {
+  readonly lesson: Lesson
+  readonly answers: LessonAnswers
+  /** Discards the answers. Without it, the lesson cannot be retaken. */
+  readonly onRetry: (() => void) | undefined
+}
+
+const RESULT_ICONS = {
+  correct: <Check role="img" aria-label={t('Correct')} />,
+  incorrect: <X role="img" aria-label={t('Incorrect')} />,
+  unanswered: <Minus role="img" aria-label={t('Not answered')} />,
+}
+
+/** The end of a lesson: the score, the recap, and each question's result with a way back to it. */
+export function LessonSummary({ lesson, answers, onRetry }: Props) {
+  const run = useRun()
+  const { score, total, questions } = gradeLesson(lesson, answers)
+  const steps = listGradedQuestions(lesson).map(({ stepIndex }) => stepIndex)
+  // A lesson stays done when it is retaken, or when a revision replaces its questions.
+  const isDone = useStore(courseProgressStore, ({ done }) => done.includes(lesson.id))
+  const { recap, experiment } = lesson
+  const retry = () => {
+    onRetry?.()
+    void jumpToStep(run, 0)
+  }
+  return (
+    <div className="lesson-summary">
+      {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
+      {onRetry !== undefined && !isDone && questions.some(({ isAnswered }) => !isAnswered) && (
+        <p>
+          {t(
+            /* id: lessonIncomplete */ 'To complete this lesson, answer every question without revealing the answer first.',
+          )}
+        </p>
+      )}
+      {total > 0 && (
+        <ol className="lesson-results" aria-label={t('Results')}>
+          {questions.map(({ id, text, isAnswered, isCorrect }, i) => {
+            const result = isCorrect ? 'correct' : isAnswered ? 'incorrect' : 'unanswered'
+            return (
+              <li key={id} data-result={result}>
+                <button type="button" onClick={() => void jumpToStep(run, steps[i] ?? 0)}>
+                  {RESULT_ICONS[result]} {text}
+                </button>
+              </li>
+            )
+          })}
+        </ol>
+      )}
+      {recap.length > 0 && (
+        <>
+          <h2>{t('Recap')}</h2>
+          <ul className="lesson-recap">
+            {recap.map((sentence) => (
+              <li key={sentence}>
+                <MarkupText text={sentence} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <div className="lesson-summary-actions">
+        {onRetry !== undefined && total > 0 && <Button onClick={retry}>{t('Try again')}</Button>}
+        {experiment !== undefined && (
+          <a href={experimentUrlFragment(experiment)}>{t('Run the experiment')}</a>
+        )}
+      </div>
+    </div>
+  )
+}

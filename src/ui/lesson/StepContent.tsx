@@ -1,0 +1,307 @@
+import { ArrowRight, Check, X } from 'lucide-react'
+import { type ReactNode, use } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '#content/narration/futures/election-forecasts.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
+import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import {
+  chooseAnswer,
+  clearAnswer,
+  getCorrectAnswerServers,
+  getNarratedStep,
+} from '#services/lesson-player/questions.ts'
+import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
+import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { formatServerName } from '../components/format.ts'
+import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { LazyGoalTask } from './goal/lazy.ts'
+import { ShuffleSeedContext } from './lesson-answers.ts'
+import { MarkupText } from './MarkupText.tsx'
+import { useFamiliarTerms } from './use-familiar-terms.ts'
+
+const DecisionFeedback = lazyComponent(() =>
+  import('./DecisionFeedback.tsx').then((module) => module.DecisionFeedback),
+)
+const MajorityPicker = lazyComponent(() =>
+  import('./MajorityPicker.tsx').then((module) => module.MajorityPicker),
+)
+
+const NO_SERVER_LABEL = tInContext('no server', 'None')
+
+/**
+ * Shows the text and question of the tour's current step. While playback moves toward the step, it shows only the
+ * text. Renders nothing if there is no step.
+ * @param props.controls The buttons that act on the cluster, to go right below the sentence that asks for them.
+ */
+export function StepContent({ controls }: { readonly controls?: ReactNode }) {
+  const step = useLessonState(getNarratedStep)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const familiarTerms = useFamiliarTerms(step)
+  if (step === undefined) return null
+  const { question } = step
+  // The election results need the space, so they replace the text.
+  const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
+  return (
+    <FamiliarTermsContext value={familiarTerms}>
+      {/* The text of a text step is its picture. */}
+      {!showsElectionResults && !isTextStep(step) && (
+        <p className="step-text" data-animating={isAnimating ? '' : undefined}>
+          <MarkupText text={step.text} />
+        </p>
+      )}
+      {isAnimating ? controls : question !== null && <QuestionForm question={question} controls={controls} />}
+    </FamiliarTermsContext>
+  )
+}
+
+/** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
+function QuestionForm({ question, controls }: { question: Question; controls: ReactNode }) {
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
+  const isPrediction = useLessonState(isPredictionStep)
+  return (
+    <div className="question">
+      {isPrediction && !showsElectionResults && question.kind !== 'decide' && (
+        <p className="question-label">{t('Make a prediction')}</p>
+      )}
+      {!showsElectionResults && <h2>{question.text}</h2>}
+      {controls}
+      {question.kind === 'choice' && <ChoiceOptions question={question} />}
+      {question.kind === 'servers' && !isAnswerRevealed && (
+        <ServerOptions isSingle={question.right.length === 1} />
+      )}
+      {question.kind === 'winners' && !isAnswerRevealed && <ServerOptions isSingle={false} />}
+      {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
+      {question.kind === 'majorities' && <MajorityPicker question={question} />}
+      {showsElectionResults && <ElectionResults />}
+      {question.kind === 'goal' && <LazyGoalTask question={question} Reply={Reply} />}
+      {isAnswerRevealed &&
+        (question.kind === 'decide' ? (
+          <DecisionFeedback question={question} Feedback={Feedback} />
+        ) : (
+          <Feedback question={question} />
+        ))}
+    </div>
+  )
+}
+
+function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }) {
+  const run = useRun()
+  const lesson = useLessonState((state) => state.lesson)
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const isPrediction = useLessonState(isPredictionStep)
+  const { options, right } = question
+  return (
+    <div className="question-options">
+      {getOptionOrder(question, lesson, use(ShuffleSeedContext)).map((i) => {
+        const isSolution = isAnswerRevealed && i === right
+        const isCorrect = isSolution && !isPrediction
+        const isOutcome = isSolution && isPrediction
+        const isWrong = isAnswerRevealed && i === chosen && right !== null && !isSolution && !isPrediction
+        return (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen === i}
+            data-correct={isCorrect ? '' : undefined}
+            data-outcome={isOutcome ? '' : undefined}
+            data-wrong={isWrong ? '' : undefined}
+            disabled={isAnswerRevealed}
+            onClick={() => chooseAnswer(run, i)}
+          >
+            {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
+            {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
+            {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
+            {options[i]?.text}
+          </button>
+        )
+      })}
+    </div>
+  )
+}
+
+/**
+ * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A
+ * prediction gets the explanations without a verdict.
+ */
+function Feedback({ question }: { question: Question }) {
+  const state = useLessonState((state) => state)
+  const chosen = state.chosenAnswers
+  const correct = findCorrectAnswer(question, getCorrectAnswerServers(state) ?? undefined)
+  const explain = ([option = 0]: readonly number[]) =>
+    question.kind === 'choice'
+      ? (question.options[option]?.reply ?? '')
+      : 'reply' in question
+        ? question.reply
+        : ''
+  if (question.kind === 'goal') return null
+  if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
+  const isPrediction = isPredictionStep(state)
+  if (isPrediction && isCorrectAnswer(chosen, correct)) {
+    const lead =
+      question.kind === 'decide'
+        ? t('That is what Raft does.')
+        : t(/* id: predictionHeld */ 'As you predicted.')
+    return <Reply lead={lead} text={explain(correct)} />
+  }
+  if (isCorrectAnswer(chosen, correct))
+    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
+  const mistake =
+    question.kind !== 'choice'
+      ? t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
+      : explain(chosen) === explain(correct)
+        ? ''
+        : explain(chosen)
+  if (isPrediction)
+    return (
+      <>
+        {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
+        <Reply
+          lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })}
+          text={explain(correct)}
+        />
+      </>
+    )
+  return (
+    <>
+      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={mistake} />}
+      <Reply
+        lead={t('Correct answer: {answer}', { answer: formatAnswer(question, correct) })}
+        text={explain(correct)}
+      />
+    </>
+  )
+}
+
+function formatAnswer(question: Question, answer: readonly number[]): string {
+  if (question.kind === 'choice') return question.options[answer[0] ?? 0]?.text ?? ''
+  if (question.kind === 'decide') return formatDecisionAnswer(question.decision, answer[0] ?? 0)
+  if (question.kind === 'number') return `${answer[0]}`
+  return answer.includes(NO_SERVER_ANSWER) ? NO_SERVER_LABEL : formatList(answer.map(formatServerName))
+}
+
+function Reply({ verdict, lead, text }: { verdict?: 'correct' | 'wrong'; lead?: string; text: string }) {
+  return (
+    <p className="question-feedback" data-verdict={verdict} ref={revealReply}>
+      {lead !== undefined && (
+        <strong>
+          {verdict === 'correct' && <Check aria-hidden="true" />}
+          {verdict === 'wrong' && <X aria-hidden="true" />}
+          {lead}
+        </strong>
+      )}{' '}
+      <MarkupText text={text} />
+    </p>
+  )
+}
+
+/** Scrolls the feedback on an answer and the rules below it into view, from its first paragraph if they do not fit. */
+function revealReply(element: Element | null): void {
+  const rules = element?.closest('.step-content')?.querySelector('.step-rules')
+  const last = rules ?? element
+  last?.scrollIntoView({ block: 'nearest' })
+  element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
+}
+
+function ServerOptions({ isSingle }: { isSingle: boolean }) {
+  const run = useRun()
+  const chosen = useLessonState((state) => state.chosenAnswers)
+  const states = useRunState(useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)))
+  return (
+    <>
+      <p className="question-hint">
+        {isSingle
+          ? t('Select a server here or in the diagram.')
+          : t('Select all that apply, here or in the diagram.')}
+      </p>
+      <div className="question-options">
+        {states.map((state, i) => (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(i + 1)}
+            disabled={state === 'down'}
+            title={state === 'down' ? t('{server} is down', { server: formatServerName(i + 1) }) : undefined}
+            onClick={() => chooseAnswer(run, i + 1)}
+          >
+            {formatServerName(i + 1)}
+          </button>
+        ))}
+        {!isSingle && (
+          <button
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(NO_SERVER_ANSWER)}
+            onClick={() => chooseAnswer(run, NO_SERVER_ANSWER)}
+          >
+            {NO_SERVER_LABEL}
+          </button>
+        )}
+      </div>
+    </>
+  )
+}
+
+function NumberField({ isAnswerRevealed }: { isAnswerRevealed: boolean }) {
+  const run = useRun()
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  return (
+    <input
+      className="question-number"
+      type="number"
+      min={0}
+      inputMode="numeric"
+      aria-label={t('Your answer')}
+      disabled={isAnswerRevealed}
+      value={chosen ?? ''}
+      onChange={({ target }) =>
+        target.value === '' ? clearAnswer(run) : chooseAnswer(run, Number(target.value))
+      }
+    />
+  )
+}
+
+/** Shows which servers could win an election, and highlights those that the user guessed wrong. */
+function ElectionResults() {
+  const electionForecasts = useLessonState((state) => state.electionForecasts) ?? []
+  const chosen = useLessonState((state) => state.chosenAnswers)
+  return (
+    <>
+      <h2>{formatElectionWinnersHeading(electionForecasts)}</h2>
+      <p className="question-hint">
+        <MarkupText text={t('Each server started an election in a separate copy of this cluster.')} />
+      </p>
+      <ul className="question-results">
+        {electionForecasts
+          .filter(({ noElectionReason }) => noElectionReason !== 'down')
+          .map((candidacy) => {
+            const { server, wins } = candidacy
+            const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
+            return (
+              <li key={server} className={isSurprise ? 'surprise' : undefined}>
+                <span className={wins ? 'question-mark good' : 'question-mark bad'}>
+                  {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+                </span>
+                <b>{formatServerName(server)}</b>
+                <span>{describeElectionForecast(candidacy)}</span>
+              </li>
+            )
+          })}
+      </ul>
+    </>
+  )
+}

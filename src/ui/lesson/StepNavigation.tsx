@@ -1,0 +1,139 @@
+import { ChevronLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import {
+  finishLesson,
+  getCurrentStep,
+  goToAdjacentStep,
+  type LessonState,
+} from '#services/lesson-player/lesson-state.ts'
+import {
+  getOpenGoal,
+  hasUnrevealedAnswer,
+  isAwaitingAnswer,
+  revealAnswerOrAdvance,
+} from '#services/lesson-player/questions.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { useIsAtStep, useLessonState, useStepIndex } from '../hooks/use-lesson-state.ts'
+import { StepProgress } from './StepProgress.tsx'
+import './step-content.css'
+
+/** Explains why a question that requires an answer cannot be checked yet. */
+export const ANSWER_REQUIRED_MESSAGE = t('Answer the question first.')
+
+/** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
+export interface LessonEndAction {
+  readonly label: string
+  readonly onSelect: () => void
+}
+
+/** What a tour's page decides about its navigation. */
+export interface StepNavigationProps {
+  /** Replaces Next at the last step. */
+  readonly endAction: LessonEndAction | null
+  /** Whether a summary comes between the last step and `endAction`. */
+  readonly hasSummary?: boolean
+  /** Whether a solution is shown only after the user has entered an answer. */
+  readonly requiresAnswer?: boolean
+  /** The index of the last step that the progress bar leads to. By default, it leads to all. */
+  readonly lastOpenStep?: number | undefined
+  /** Replaces Back and the progress bar, for an exercise. */
+  readonly seriesButtons?: ReactNode
+  readonly hotkey?: string | undefined
+}
+
+/** A tour's Back and Next buttons, and its progress. */
+export function StepNavigation({
+  endAction,
+  hasSummary = false,
+  requiresAnswer = false,
+  lastOpenStep = Number.POSITIVE_INFINITY,
+  seriesButtons,
+  hotkey,
+}: StepNavigationProps) {
+  const run = useRun()
+  const stepIndex = useStepIndex()
+  const isAtStep = useIsAtStep()
+  const count = useLessonState((state) => state.lesson.steps.length)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const nextLabel = useNextButtonLabel()
+  const isFinished = useLessonState((state) => state.isFinished)
+  const hasTask = useLessonState(
+    (state) => hasUnrevealedAnswer(state) || getCurrentStep(state)?.question?.kind === 'do',
+  )
+  // The picture is then the thing to click.
+  const isTrying = useLessonState(
+    (state) =>
+      getOpenGoal(state) !== null ||
+      (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide'),
+  )
+  const isBlocked = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
+  const isOver = stepIndex === count - 1 && !isAnimating && !(isAtStep && hasTask)
+  return (
+    <div className="step-nav">
+      {seriesButtons ?? (
+        <>
+          <Button
+            variant="quiet"
+            disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
+            onClick={() => goToAdjacentStep(run, -1)}
+          >
+            <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
+          </Button>
+          <StepProgress lastOpenStep={lastOpenStep} />
+        </>
+      )}
+      {isOver && hasSummary && !isFinished ? (
+        <Button variant="primary" onClick={() => finishLesson(run)} hotkey={hotkey}>
+          {t('Finish lesson')}
+        </Button>
+      ) : isOver ? (
+        // Show "The end" only while the playhead is actually at the last step.
+        (isAtStep || endAction !== null) && (
+          <Button
+            variant="primary"
+            className={isTrying ? 'task-skip' : undefined}
+            disabled={endAction === null}
+            singleClick
+            onClick={endAction?.onSelect}
+          >
+            {endAction?.label ?? t('The end')}
+          </Button>
+        )
+      ) : (
+        <Button
+          variant="primary"
+          className={isTrying ? 'task-skip' : undefined}
+          disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
+          onClick={() => revealAnswerOrAdvance(run)}
+          hotkey={hotkey}
+        >
+          {isBlocked ? t('Check answer') : nextLabel}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Returns the current label of the tour's forward button, such as "Next", "Check answer" or "Skip ahead". */
+export function useNextButtonLabel(): string {
+  const isAtStep = useIsAtStep()
+  return useLessonState((state) => getNextLabel(state, isAtStep))
+}
+
+/** Returns the label that `useNextButtonLabel` has for a tour in this state. */
+export function getNextLabel(state: LessonState, isAtStep: boolean): string {
+  const { isAnimating, isAnswerRevealed, chosenAnswers } = state
+  const question = getCurrentStep(state)?.question ?? null
+  if (isAnimating || state.attempt?.phase === 'showing') return t('Skip ahead')
+  if (!isAtStep || question === null) return t('Next')
+  if (question.kind === 'do') return question.button
+  if (isAnswerRevealed) return t('Next')
+  if (question.kind === 'what if') return t('Compare runs')
+  if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
+  if (question.kind === 'majorities') return t('Pick for me')
+  const isGuess = isPredictionStep(state) && question.kind !== 'decide'
+  return chosenAnswers.length === 0 || isGuess ? t('Show answer') : t('Check answer')
+}

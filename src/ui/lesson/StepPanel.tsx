@@ -1,0 +1,116 @@
+import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { getStepSources } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { useLessonState, useShowsStep } from '../hooks/use-lesson-state.ts'
+import { LazyGoalBar } from './goal/lazy.ts'
+import { LessonSources } from './LessonSources.tsx'
+import { StepContent } from './StepContent.tsx'
+import { StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
+import { StepRules } from './StepRules.tsx'
+import './step-panel.css'
+
+interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
+  /** A row above the step, for a page whose header does not have the tour's title and buttons. */
+  readonly header?: ReactNode
+  /** What follows the text of every step, such as a link. */
+  readonly afterStep?: ReactNode
+  /** What to show after the last step, if anything. */
+  readonly summary?: ReactNode
+  /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
+  readonly whileAway?: ReactNode
+  /** A notice below the step, such as why the run has stopped. */
+  readonly banner?: ReactNode
+  readonly ref?: Ref<HTMLElement>
+}
+
+/** The text, question and navigation of the current step of a lesson or tour. */
+export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, ...navigation }: Props) {
+  const hasSummary = summary !== undefined
+  const showsSummary = useLessonState((state) => state.isFinished) && hasSummary
+  const isSeeking = useLessonState((state) => state.isSeeking)
+  const isAway = !useShowsStep()
+  const isReplaced = isAway && !isSeeking && whileAway !== undefined
+  const content = useNeededHeight(!isSeeking && !isReplaced)
+  return (
+    <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
+      {header}
+      {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
+      <div className="step-content" ref={content} aria-live={isReplaced ? 'off' : 'polite'}>
+        {showsSummary ? (
+          summary
+        ) : isSeeking ? (
+          // The text refers to the stage, so after a jump it waits for the stage.
+          <p className="step-loading">{t('Simulating…')}</p>
+        ) : isReplaced ? (
+          whileAway
+        ) : (
+          <>
+            <Step isAway={isAway} />
+            {afterStep}
+          </>
+        )}
+        {banner}
+      </div>
+      <StepNavigation {...navigation} hasSummary={hasSummary} />
+    </section>
+  )
+}
+
+/**
+ * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option or button. It is measured
+ * once for each step, so that feedback does not resize the picture. Returns the ref for the panel's content.
+ */
+function useNeededHeight(isShown: boolean) {
+  const ref = useRef<HTMLDivElement>(null)
+  const step = useLessonState((state) => (state.isAnimating ? undefined : getCurrentStep(state)))
+  // A goal's buttons appear once its attempt has been set up.
+  const hasAttempt = useLessonState(({ attempt }) => attempt !== null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `hasAttempt` changes what is measured.
+  useLayoutEffect(() => {
+    const content = ref.current
+    if (content === null || !isShown || step === undefined) return
+    const measure = () => measureNeededHeight(content)
+    measure()
+    addEventListener('resize', measure)
+    return () => removeEventListener('resize', measure)
+  }, [isShown, step, hasAttempt])
+  return ref
+}
+
+function measureNeededHeight(content: HTMLElement): void {
+  const panel = content.parentElement
+  const last = [
+    ...content.querySelectorAll('.step-text, .question-option, .question-number, .goal-actions'),
+  ].at(-1)
+  if (panel === null || last === undefined) return
+  const overflow =
+    last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
+  panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
+}
+
+function Step({ isAway }: { isAway: boolean }) {
+  const run = useRun()
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const hasGoal = useLessonState(isLiveGoalStep)
+  const sources = useLessonState(getStepSources)
+  const section = useLessonState((state) => getCurrentStep(state)?.section)
+  return (
+    <>
+      {section && <h2 className="step-section">{section}</h2>}
+      {isAway && (
+        <p className="step-away">
+          {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
+          <Button small onClick={() => void returnToStep(run)}>
+            {t('Return to this step')}
+          </Button>
+        </p>
+      )}
+      <StepContent controls={hasGoal && <LazyGoalBar />} />
+      {!isAnimating && <StepRules />}
+      <LessonSources sources={sources} />
+    </>
+  )
+}

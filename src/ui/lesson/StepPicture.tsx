@@ -1,0 +1,49 @@
+import { isTextStep } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
+import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
+import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { useCurrentStep } from '../hooks/use-lesson-state.ts'
+import { useOmittedDetailsAttribute } from './omitted-details.ts'
+import { TextSlide } from './TextSlide.tsx'
+import './lesson-layout.css'
+
+/** Returns which of the ring and the logs the current step gives the space to. */
+export function usePictureSubject(): 'ring' | 'logs' | 'both' {
+  const { needsLogsPane } = useCloseUp()
+  const shows = useCurrentStep()?.shows ?? []
+  if (needsLogsPane) return 'logs'
+  if (!shows.includes('logs')) return 'ring'
+  return shows.includes('ring') ? 'both' : 'logs'
+}
+
+/**
+ * The picture of the current step: the ring and perhaps the logs, a close-up, or a text step's text.
+ * @param props.isLesson Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator.
+ */
+export function StepPicture({ isLesson }: { readonly isLesson: boolean }) {
+  const step = useCurrentStep()
+  const closeUp = useCloseUp()
+  const subject = usePictureSubject()
+  return (
+    <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
+      <div className="lesson-stage">
+        {step !== undefined && isTextStep(step) ? (
+          <TextSlide step={step} />
+        ) : closeUp.ring ? (
+          <LazyCloseUp id={closeUp.ring} />
+        ) : (
+          <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+        )}
+      </div>
+      {subject !== 'ring' && (
+        <div className="lesson-logs">
+          <PanelErrorBoundary name={t('The log view')}>
+            {closeUp.logs ? <LazyCloseUp id={closeUp.logs} /> : <LogsOrDecision />}
+          </PanelErrorBoundary>
+        </div>
+      )}
+    </div>
+  )
+}

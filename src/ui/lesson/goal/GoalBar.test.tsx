@@ -1,0 +1,313 @@
+// @vitest-environment jsdom
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
+import { buildGoal, buildMoves } from '#analysis/goals/testing/build-goal.ts'
+import type { Lesson, StepDetails } from '#content/lessons/lesson.ts'
+import { millis } from '#core/base/ids.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  crashServer,
+  expireElectionTimer,
+  restartServer,
+} from '#core/simulation/model/script-builders.ts'
+import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import {
+  getLessonStore,
+  goToAdjacentStep,
+  isAtStep,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
+import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
+import { applyStageToolToServer } from '#services/selection/selection.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { RunContext } from '../../hooks/run-context.ts'
+import { GoalBar } from './GoalBar.tsx'
+import { GoalTask } from './GoalTask.tsx'
+import { GoalReachedContext } from './goal-reached.ts'
+
+stubAnimationFrames()
+let run: Run
+afterEach(() => {
+  cleanup()
+  run.close()
+})
+
+/** Plays a lesson with a goal at 300 ms, when S3 leads, and a second step at which its solution has reached it. */
+async function renderGoal(
+  question: GoalQuestion,
+  settings = {},
+  { deadEnd, ...part }: Partial<TourPart> & Pick<StepDetails, 'deadEnd'> = {},
+) {
+  const step: Step = {
+    at: millis(300),
+    skip: null,
+    text: '',
+    targets: [],
+    shows: [],
+    question,
+    notes: '',
+  }
+  const cluster = { ...FRESH_SCENARIO, settings: { ...FRESH_SCENARIO.settings, ...settings } }
+  const solved = withGoalMoves(cluster, step, question.solution)
+  const next = { ...step, ...findSolutionEnd(solved, step, question), question: null }
+  const scene = { ...solved, steps: [step, next] }
+  const scenes: Lesson['scenes'] = [{ scenario: scene, steps: [{ deadEnd } as StepDetails] }]
+  const lesson = { scenes } as Lesson
+  const port = new InProcessSimulationWorker()
+  run = new Run({ ...scene })
+  run.state.setState({ playing: false, autoRate: 4 })
+  void startLesson(run, [{ title: '', notes: '', fragment: null, scenes: [scene], lesson, ...part }])
+  run.player.start()
+  run.start(() => port)
+  const onReached = vi.fn()
+  render(
+    <RunContext value={run}>
+      <GoalReachedContext value={onReached}>
+        <GoalBar />
+        <GoalTask question={question} Reply={({ text }) => <p>{text}</p>} />
+      </GoalReachedContext>
+    </RunContext>,
+  )
+  /** Does something, and lets playback run until it pauses. */
+  const perform = async (action: () => unknown) => {
+    await act(async () => void (await action()))
+    await act(async () => {
+      for (let idle = 0; idle < 10; idle = run.state.getState().playing ? 0 : idle + 1) {
+        runStubbedAnimationFrames()
+        await port.respondToAll()
+      }
+    })
+  }
+  await perform(() => {})
+  return {
+    scene,
+    onReached,
+    perform,
+    click: (name: string) => perform(() => fireEvent.click(screen.getByRole('button', { name }))),
+    clickServer: (id: number) => perform(() => applyStageToolToServer(run, id)),
+  }
+}
+
+const getLessonState = () => getLessonStore(run).getState()
+const getStatus = () => screen.getByRole('status').textContent
+const listLeaders = () =>
+  run.state.getState().frame?.servers.flatMap(({ id, role }) => (role === 'leader' ? id : []))
+const listButtons = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
+
+const TWO_LEADERS = buildGoal({
+  goal: { leadersInOneTerm: 2 },
+  allow: ['time-out'],
+  solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
+})
+
+test('moves that belong together but were made apart lead to a reset', async () => {
+  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  await click('Play')
+  await clickServer(5)
+  expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
+})
+
+test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', async () => {
+  const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalFrozen')])
+  await clickServer(5)
+  expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
+  expect(onReached).toHaveBeenCalledWith(run.state.getState().scenario.script)
+  expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
+
+  const times: number[] = []
+  run.state.subscribe(({ frame }) => times.push(frame?.time ?? 0))
+  await perform(() => revealAnswerOrAdvance(run))
+  expect([getLessonState().index, isAtStep(run, getLessonState()), listLeaders()]).toEqual([1, true, [1, 2]])
+  expect(run.state.getState().scenario.script).toEqual(scene.script)
+  expect(Math.min(...times), 'nothing is replayed').toBeGreaterThan(millis(310))
+})
+
+test('Next plays the solution first, which does not count as reaching the goal', async () => {
+  const { onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await clickServer(4)
+  await perform(() => revealAnswerOrAdvance(run))
+  expect([getLessonState().index, getLessonState().attempt?.phase, listLeaders()]).toEqual([
+    0,
+    'shown',
+    [1, 2],
+  ])
+  expect(onReached).not.toHaveBeenCalled()
+  await perform(() => revealAnswerOrAdvance(run))
+  expect([getLessonState().index, isAtStep(run, getLessonState())]).toEqual([1, true])
+  await perform(() => goToAdjacentStep(run, -1))
+  expect([getLessonState().attempt?.phase, run.player.now, listLeaders()]).toEqual([
+    'ready',
+    millis(300),
+    [3],
+  ])
+})
+
+test('Next skips to the end of a solution that is playing, and shows the reply before it moves on', async () => {
+  const { perform } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await act(async () => void revealAnswerOrAdvance(run))
+  expect([getLessonState().attempt?.phase, screen.queryByText(TWO_LEADERS.reply)]).toEqual(['showing', null])
+  await perform(() => revealAnswerOrAdvance(run))
+  expect([getLessonState().index, getLessonState().attempt?.phase, listLeaders()]).toEqual([
+    0,
+    'shown',
+    [1, 2],
+  ])
+  expect(screen.queryByText(TWO_LEADERS.reply)).not.toBeNull()
+})
+
+test('Play does not run the solution, a failed attempt says so, and Reset starts over', async () => {
+  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await click('Hint')
+  await click('Play')
+  expect([run.player.now > millis(300), listLeaders()]).toEqual([true, [3]])
+  await clickServer(1)
+  await clickServer(1)
+  expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
+  await click('Reset')
+  expect([run.player.now, run.state.getState().scenario.script]).toEqual([millis(300), []])
+  expect(TWO_LEADERS.hints.map((hint) => screen.queryByText(hint) !== null)).toEqual([true, false])
+})
+
+test('a named attempt continues after a reload, until it is reset or reaches the goal', async () => {
+  const reload = (attemptName = 'ada') => {
+    cleanup()
+    run?.close()
+    return renderGoal(TWO_LEADERS, { voteTwice: true }, { attemptName })
+  }
+  const readAttempt = () => [getLessonState().attempt?.phase, run.state.getState().scenario.script.length]
+  await (await reload()).clickServer(4)
+  await reload('bob')
+  expect(readAttempt()).toEqual(['ready', 0])
+  const { clickServer } = await reload()
+  expect(readAttempt()).toEqual(['trying', 1])
+  await clickServer(5)
+  expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
+
+  const again = await reload()
+  expect(readAttempt()).toEqual(['ready', 0])
+  await again.clickServer(4)
+  await again.click('Reset')
+  await reload()
+  expect(readAttempt()).toEqual(['ready', 0])
+})
+
+test('only the allowed actions are offered, and the cluster reacts to each', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { click, clickServer } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 1, down: [3] },
+      buttons: [write],
+      solution: buildMoves(write, 100, crashServer(3)),
+    }),
+  )
+  await click('Send x←1 to S3')
+  expect([run.state.getState().frame?.committed, getLessonState().attempt?.phase]).toEqual([1, 'trying'])
+  await clickServer(3)
+  expect(listButtons()).toEqual(['Crash', 'Time out', '', 'Hint'])
+  await click('Crash')
+  expect(getStatus()).toBe(sourceText('goalReached'))
+})
+
+test('a move out of order reminds the user of Reset, and a click on a server sends its only command', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { clickServer } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 1, down: [1] },
+      allow: [],
+      buttons: [crashServer(1), write],
+      solution: buildMoves(crashServer(1), 100, write),
+    }),
+  )
+  await clickServer(3)
+  expect([run.state.getState().frame?.committed, getStatus()]).toEqual([1, sourceText('goalNotYet')])
+})
+
+test('a run that a violation has stopped asks for a reset', async () => {
+  const { click, clickServer } = await renderGoal(
+    { ...TWO_LEADERS, goal: { termAtLeast: 9 } },
+    { voteTwice: true },
+  )
+  await clickServer(1)
+  await clickServer(2)
+  for (let i = 0; i < 3; i++) await click('Play')
+  expect(getStatus()).toBe(sourceText('goalRunEnded'))
+})
+
+test('the first move counts, although it is made at the time of the step', async () => {
+  const goal = { happened: [{ kind: 'crashed', server: 1 }] } as const
+  const { clickServer } = await renderGoal(
+    buildGoal({ goal, allow: ['crash'], solution: buildMoves(crashServer(1)) }),
+  )
+  await clickServer(1)
+  expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalReached')])
+})
+
+test('when every button needs a server that is down, the attempt is called a dead end', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const { click } = await renderGoal(
+    buildGoal({
+      goal: { writesAcknowledged: 2, down: [3] },
+      allow: [],
+      buttons: [write, crashServer(3)],
+      solution: buildMoves(write, 100, write, 100, crashServer(3)),
+    }),
+  )
+  await click('Send x←1 to S3')
+  expect(getStatus()).toBe(sourceText('goalPaused'))
+  await click('Crash S3')
+  expect(getStatus()).toBe(sourceText('goalDeadEnd'))
+})
+
+test.for([
+  [false, 'goalDeadEnd'],
+  [true, 'goalAttemptFailed'],
+] as const)(
+  'a step’s dead end is announced with its hint until a reset (impossible: %s)',
+  async ([isImpossible, status]) => {
+    const question = buildGoal({
+      goal: { down: [2, 4] },
+      allow: [],
+      buttons: [1, 2, 4].map((id) => crashServer(id)),
+      solution: [],
+      hints: ['Spare S1.'],
+      isImpossible,
+    })
+    const { click } = await renderGoal(question, {}, { deadEnd: { down: [1, 2] } })
+    await click('Crash S2')
+    expect(screen.queryByText('Spare S1.')).toBeNull()
+    await click('Crash S1')
+    expect(getStatus()).toBe(sourceText(status))
+    expect(screen.queryByText('Spare S1.')).not.toBeNull()
+    await click('Reset')
+    await click('Crash S4')
+    expect(getStatus()).toBe(sourceText(isImpossible ? 'goalHolds' : 'goalPaused'))
+  },
+)
+
+test('a crash is no dead end if a button restarts the server', async () => {
+  const buttons = [crashServer(1), restartServer(1)]
+  const { click } = await renderGoal(buildGoal({ goal: { down: [2] }, allow: [], buttons, solution: [] }))
+  await click('Crash S1')
+  expect(getStatus()).not.toBe(sourceText('goalDeadEnd'))
+})
+
+test('giving up on an impossible goal leaves the attempt on screen', async () => {
+  const { perform, clickServer } = await renderGoal({ ...TWO_LEADERS, solution: [], isImpossible: true })
+  await clickServer(1)
+  await perform(() => revealAnswerOrAdvance(run))
+  expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
+  expect(run.state.getState().scenario.script.map(({ act }) => act)).toEqual([expireElectionTimer(1)])
+})

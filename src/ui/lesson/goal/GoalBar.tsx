@@ -1,0 +1,271 @@
+import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
+import { useLayoutEffect } from 'react'
+import { MESSAGE_CONTROLS } from '#analysis/goals/attempt.ts'
+import { allowsKind } from '#analysis/goals/controls.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
+import type { GoalAttempt } from '#services/lesson-player/lesson-state.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
+import { setSelection, toggleStageTool } from '#services/selection/selection.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
+import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
+import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
+import { isMessageSelected } from '../../cluster/selectors/messages.ts'
+import { Button } from '../../components/Button.tsx'
+import { DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
+import {
+  actsOnServerClick,
+  createGoalButton,
+  type GoalAction,
+  hasNoMoveLeft,
+  hasServerControls,
+  listGoalInstructions,
+  listGoalServerActions,
+} from './goal-actions.ts'
+import { useGoalClock } from './goal-clock.ts'
+import '../../cluster/actions/action-bar.css'
+import './goal.css'
+
+/** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
+export function GoalBar() {
+  const { playing } = useGoalClock()
+  const question = useCurrentStep()?.question
+  const phase = useLessonState(({ attempt }) => attempt?.phase)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isOpen = useLessonState(getOpenGoal) !== null
+  const frame = useThrottledRunState((state) => state.frame)
+  if (question?.kind !== 'goal' || phase === undefined || frame === null)
+    return (
+      <div className="action-bar goal-bar">
+        {question?.kind === 'goal' && isAnimating && (
+          <p className="goal-status">{t('Watch first. Your turn is next.')}</p>
+        )}
+      </div>
+    )
+  const awaitsMove = phase === 'ready' || (phase === 'trying' && !playing && needsSimultaneousMoves(question))
+  return (
+    <div
+      className="action-bar goal-bar"
+      data-phase={phase}
+      data-has-instruction={listGoalInstructions(question, picksMessages(question)).length > 0 || undefined}
+      aria-live="off"
+      data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
+    >
+      <GoalStatus question={question} phase={phase} />
+      {isOpen ? (
+        <GoalControls question={question} frame={frame} />
+      ) : (
+        <div className="action-row goal-actions">
+          <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
+        </div>
+      )}
+    </div>
+  )
+}
+
+const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
+
+/** Whether all moves of the solution come at one moment, so that pressing Play would spoil it. */
+const needsSimultaneousMoves = ({ solution }: GoalQuestion): boolean =>
+  solution.length > 1 && solution.every(({ wait }) => wait === 0)
+
+/** Whether the user has to reset before they can get any closer to the goal. */
+function useIsStuck(question: GoalQuestion): boolean {
+  const isAtDeadEnd = useLessonState(({ attempt }) => attempt?.isAtDeadEnd === true)
+  return useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame)) || isAtDeadEnd
+}
+
+function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
+  const { playing, suggestsReset } = useGoalClock()
+  const isChoosing = useRunState(({ selection }) => selection !== null)
+  const hasTool = useRunState(({ tool }) => tool !== 'select')
+  const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const isStuck = useIsStuck(question)
+  const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
+  function describe(): string {
+    if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
+    if (phase === 'showing')
+      return question.isImpossible ? t('Watch one attempt.') : t('Watch one way to do it.')
+    if (phase === 'shown') return ''
+    if (isChoosing) return t('Choose an action.')
+    if (hasTool) return ''
+    if (phase === 'ready') return instruction
+    if (playing) return t('Watch what happens…')
+    if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
+    if (isStuck && question.isImpossible)
+      return t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')
+    if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
+    if (question.isImpossible)
+      return t(/* id: goalHolds */ 'That has not worked yet. Keep going, or give up.')
+    if (suggestsReset && needsSimultaneousMoves(question))
+      return t(/* id: goalMoveAtOnce */ 'Reset, and make all your moves while time stands still.')
+    if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
+    return needsSimultaneousMoves(question)
+      ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
+      : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
+  }
+  return (
+    <p className="goal-status" role="status">
+      {phase === 'reached' && <Check aria-hidden="true" />}
+      {describe()}
+    </p>
+  )
+}
+
+interface ControlsProps {
+  readonly question: GoalQuestion
+  readonly frame: Frame
+}
+
+function GoalControls({ question, frame }: ControlsProps) {
+  const run = useRun()
+  const selection = useRunState((state) => state.selection)
+  const tool = useRunState((state) => state.tool)
+  const server = selection?.kind === 'server' ? frame.servers[selection.server - 1] : undefined
+  const actions = server === undefined ? [] : listGoalServerActions(run, question, frame, server)
+  const flight = picksMessages(question)
+    ? frame.inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
+    : undefined
+  const showsServer = server !== undefined && (actions.length > 1 || !actsOnServerClick(question))
+  // A selection that offers no choice is used up at once.
+  useLayoutEffect(() => {
+    if (run.state.getState().selection === null || showsServer || flight !== undefined) return
+    setSelection(run, null)
+    const [action] = actions
+    if (action?.disabledReason) showToast(action.disabledReason)
+    else action?.onSelect()
+  })
+  const choice =
+    tool !== 'select' ? (
+      <ToolControls tool={tool} />
+    ) : showsServer ? (
+      <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
+        {actions.map(renderAction)}
+        {question.allow.includes('cut-link') && <LinkMenu frame={frame} server={server} />}
+      </SelectionToolbar>
+    ) : flight !== undefined ? (
+      <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
+        <MessageActions message={flight.name} showLabels isOffered={(kind) => allowsKind(question, kind)} />
+      </SelectionToolbar>
+    ) : null
+  // The buttons keep their room while a choice covers them, so that the picture does not move.
+  return (
+    <div className="goal-controls">
+      <div aria-hidden={choice !== null || undefined}>
+        <GoalButtons question={question} frame={frame} />
+      </div>
+      {choice}
+    </div>
+  )
+}
+
+function GoalButtons({ question, frame }: ControlsProps) {
+  const run = useRun()
+  const { playing, suggestsReset, execute } = useGoalClock()
+  const { allow, buttons } = question
+  const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
+  const hasEnded = frame.end !== null
+  const isStuck = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
+  return (
+    <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
+      {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
+        .map((act) => createGoalButton(run, frame, act))
+        .map(renderAction)}
+      {allow.includes('partition') && (
+        <Button className="goal-action" disabled={hasEnded} onClick={() => toggleStageTool(run, 'partition')}>
+          {t('Split the network')}
+        </Button>
+      )}
+      {picksMessages(question) && <MessageMenu flights={frame.inFlightMessages} />}
+      <span className="goal-clock">
+        <Button className="goal-play" disabled={hasEnded} onClick={() => execute(playing ? 'pause' : 'play')}>
+          {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+          <span>{playing ? t('Pause') : t('Play')}</span>
+        </Button>
+        <ResetButton label={t('Reset')} isPrimary={(hasEnded || isStuck) && !playing} />
+      </span>
+    </div>
+  )
+}
+
+const renderAction = ({ label, disabledReason, onSelect }: GoalAction, i: number) => (
+  <Button key={i} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
+    {label}
+  </Button>
+)
+
+function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: boolean }) {
+  const { execute } = useGoalClock()
+  const isAtStart = useLessonState(({ attempt }) => attempt?.phase === 'ready')
+  return (
+    <Button variant={isPrimary ? 'primary' : 'quiet'} disabled={isAtStart} onClick={() => execute('reset')}>
+      <RotateCcw aria-hidden="true" />
+      <span>{label}</span>
+    </Button>
+  )
+}
+
+const renderMenuButton = (label: string, isDisabled = false) => (
+  <Button className="goal-action" disabled={isDisabled}>
+    {label}
+    <ChevronDown aria-hidden="true" />
+  </Button>
+)
+
+/** The keyboard's way to a server's links. */
+function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewModel }) {
+  const run = useRun()
+  return (
+    <DropdownMenu trigger={renderMenuButton(t('Links'))} side="top">
+      {frame.servers
+        .filter((other) => other.id !== id)
+        .map((other) => {
+          const isCut = getLinkCut(frame.cuts, [id, other.id]) !== 'none'
+          const names = { a: formatNodeName(id), b: formatNodeName(other.id) }
+          return (
+            <Menu.Item
+              key={other.id}
+              className="menu-item"
+              onClick={() => setLinkCut(run, [id, other.id], isCut ? 'none' : 'both')}
+            >
+              {isCut
+                ? t('Restore the link between {a} and {b}', names)
+                : t('Cut the link between {a} and {b}', names)}
+            </Menu.Item>
+          )
+        })}
+    </DropdownMenu>
+  )
+}
+
+/** The keyboard's way to the messages in flight. */
+function MessageMenu({ flights }: { flights: readonly InFlightMessage[] }) {
+  const run = useRun()
+  const trigger = renderMenuButton(t('Messages'), flights.length === 0)
+  if (flights.length === 0) return trigger
+  return (
+    <DropdownMenu trigger={trigger} side="top">
+      {flights.map((flight) => (
+        <Menu.Item
+          key={flight.serial}
+          className="menu-item"
+          onClick={() => setSelection(run, { kind: 'message', message: flight.name })}
+        >
+          {formatFlight(flight)}
+        </Menu.Item>
+      ))}
+    </DropdownMenu>
+  )
+}
+
+const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
+  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
