@@ -3,13 +3,15 @@ import { describe, expect, test } from 'vitest'
 import { micros } from '#core/base/ids.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import { MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
 import { INTERVENTION_SCHEMAS } from '#core/simulation/model/script.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
-import type { Lesson } from '../lessons/lesson.ts'
+import { type Lesson, listScenes } from '../lessons/lesson.ts'
+import { formatLesson } from '../lessons/markdown/format-lesson.ts'
 import { interventionSyntax } from '../lessons/markdown/interventions.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
+import { toLesson } from '../lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { parseLessonFile, withSharedLessonBudget } from './lesson-file.ts'
 
@@ -52,26 +54,28 @@ Which one?
 `
 
 test('reads scenes, wrapped text, notes, and a question in the last paragraph', () => {
-  const { title, scenes } = parse(EXAMPLE)
-  expect([title, scenes.length, scenes[0]?.steps.map(({ id }) => id)]).toEqual([
-    'Example',
-    1,
-    ['first', 'second'],
+  const lesson = parse(EXAMPLE)
+  expect(listScenes(lesson)).toMatchObject([
+    {
+      servers: 3,
+      script: [
+        { at: 10_000, act: { kind: 'TimeOut', server: 1 } },
+        { at: 100_000, act: { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } } },
+      ],
+    },
   ])
-  expect(scenes[0]?.scenario).toMatchObject({
-    servers: 3,
-    script: [
-      { at: 10_000, act: { kind: 'TimeOut', server: 1 } },
-      { at: 100_000, act: { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } } },
-    ],
+  expect(lesson).toMatchObject({
+    title: 'Example',
     steps: [
       {
+        id: 'first',
         at: 90_000,
         text: 'One sentence, wrapped.',
         notes: 'A note.',
         targets: [{ kind: 'server', server: 1 }],
       },
       {
+        id: 'second',
         text: 'Some text.',
         question: {
           text: 'Which one?',
@@ -108,15 +112,14 @@ test.for<[from: string, to: string, line: number, id: string]>([
   ['wrapped.', '![](https://example.com/a.png)', 17, 'noHtmlOrImages'],
   ['<!-- A note. -->', '<script>alert(1)</script>', 19, 'noHtmlOrImages'],
   ['<!-- A note. -->', '<!-- --><iframe src="https://example.com"></iframe><!-- -->', 19, 'noHtmlOrImages'],
-  ['<!-- A note. -->', '| a |\n|---|\n| b |', 19, 'noTables'],
-  ['<!-- A note. -->', '```\ncode\n```', 19, 'unsupportedBlock'],
+  ['<!-- A note. -->', '> A quotation.', 19, 'unsupportedBlock'],
   ['wrapped.', '[a](javascript:alert(1))', 17, 'unsupportedLink'],
   ['servers: 3', 'servers: 3\nservers: 4', 7, 'duplicateField'],
   ['<!-- A note. -->', '### Why?', 12, 'questionLacksAnswer'],
   ['## Second', '## Second {#first}', 21, 'duplicateStepId'],
   ['- [ ] No', '- [x] No', 21, 'severalCorrectOptions'],
   ['Some text.', 'Some text.\n\n### Why?\n\n1. A hint.', 21, 'hintsWithoutGoal'],
-  ['Some text.', 'x'.repeat(601), 21, 'stepTextTooLong'],
+  ['Some text.', 'x'.repeat(MAX_STEP_TEXT_LENGTH + 1), 21, 'stepTextTooLong'],
 ])('reports a mistake with its line: %s → %s', ([from, to, line, id]) =>
   expect(parseLessonFile(EXAMPLE.replace(from, to))).toEqual({
     ok: false,
@@ -128,10 +131,10 @@ test.for<[from: string, to: string, line: number, id: string]>([
 test('restore-link restores both directions, and is written as one move', () => {
   const goal = '> at: 90 ms\n> goal: {leader: S1}\n> solution: [restore-link S1 S2]'
   const lesson = parse(EXAMPLE.replace('> at: 90 ms', goal))
-  expect(lesson.scenes[0]?.scenario.steps[0]?.question).toMatchObject({
+  expect(lesson.steps[0]?.question).toMatchObject({
     solution: [{ act: { kind: 'Mend', from: 1, to: 2 } }, { act: { kind: 'Mend', from: 2, to: 1 } }],
   })
-  expect(formatLessonCopy(lesson)).toContain('[restore-link S1 S2]')
+  expect(formatLesson(lesson)).toContain('[restore-link S1 S2]')
 })
 
 test('a source cannot link to a script', () => {
@@ -146,7 +149,7 @@ test.for([
   ['deep brackets', `title: ${'['.repeat(20_000)}\n---\n## A`],
   ['deep quotes', `title: A\n---\n## A\n${'>'.repeat(20_000)} a`],
   ['a prototype key', 'title: A\n__proto__: {x: 1}\n---\n## A'],
-  ['a huge file', `title: A\n---\n## A\n${'a\n\n'.repeat(30_000)}`],
+  ['a huge file', `title: A\n---\n## A\n${'a\n\n'.repeat(MAX_LESSON_FILE_LENGTH / 3)}`],
 ])('rejects %s', ([, rest]) => expect(parseLessonFile(`---\n${rest}`).ok).toBe(false))
 
 // Unguarded, each of these takes the parsers seconds or minutes, or exhausts memory.
@@ -154,7 +157,7 @@ test.for<[string, string, string]>([
   ['unmatched emphasis', '*a '.repeat(9000) + 'b* '.repeat(9000), 'stepTextTooLong'],
   ['unclosed links', '[a](*~~'.repeat(8000), 'stepTextTooLong'],
   ['nested lists', `${'- '.repeat(25_000)}a`, 'stepTextTooLong'],
-  ['a wide table', `${'|a'.repeat(7000)}\n${'|-'.repeat(7000)}\n${'a\n'.repeat(15_000)}`, 'noTables'],
+  ['a wide table', `${'|a'.repeat(7000)}\n${'|-'.repeat(7000)}\n${'a\n'.repeat(15_000)}`, 'stepTextTooLong'],
   ['nested fields', `> ${'- '.repeat(25_000)}a`, 'yamlTooDeep'],
 ])('names the mistake in a step with %s', ([, text, id]) =>
   expect(parseLessonFile(`---\ntitle: A\n---\n## A\n${text}`)).toMatchObject({
@@ -165,14 +168,14 @@ test.for<[string, string, string]>([
 test('code and escapes may contain what looks like HTML', () =>
   expect(parseLessonFile(EXAMPLE.replace('wrapped.', '`<b>`, \\<b> and 1 < 2 > 0.')).ok).toBe(true))
 
-test('the lessons of a lecture or an assignment share one budget', () => {
+test('the lessons of an assignment share one budget', () => {
   const padded = EXAMPLE.padEnd(MAX_LESSON_FILE_LENGTH, '\n')
   const results = withSharedLessonBudget(() => Array.from({ length: 40 }, () => parseLessonFile(padded).ok))
   expect([results[0], results.at(-1), parseLessonFile(padded).ok]).toEqual([true, false, true])
 })
 
 test('a damaged lesson is read or rejected with one of its lines, and never throws', { tags: 'slow' }, () => {
-  const files = COURSE_LESSONS.slice(1, 8).map(formatLessonCopy)
+  const files = COURSE_LESSONS.slice(1, 8).map((lesson) => formatLesson(lesson))
   const insertion = fc.constantFrom(
     '',
     '\n',
@@ -207,27 +210,31 @@ test('a damaged lesson is read or rejected with one of its lines, and never thro
 })
 
 describe('a copy', () => {
+  const copySteps = (name: string, steps: readonly Step[]) =>
+    parse(formatLesson(toLesson({ ...DEFAULT_SCENARIO, name, steps })))
+
   test.for(COURSE_LESSONS)('of the lesson $id plays the same', (lesson) => {
-    const { title, scenes, recap } = lesson
-    expect(parse(formatLessonCopy(lesson))).toMatchObject({ title, scenes, recap })
+    const { title, steps, recap } = lesson
+    expect(parse(formatLesson(lesson))).toMatchObject({ title, steps, recap })
   })
 
   test('of each library scenario plays the same', () => {
-    for (const { title, scenario, steps } of SCENARIO_LIBRARY.slice(1)) {
-      const { name: _, view: __, ...run } = scenario
-      expect(parse(formatTourAsLesson(title, scenario, steps)).scenes).toMatchObject([
-        { scenario: run, steps },
-      ])
+    for (const { scenario } of SCENARIO_LIBRARY.slice(1)) {
+      const { name: _, view: __, steps: ___, ...run } = scenario
+      const lesson = toLesson(scenario)
+      expect(parse(formatLesson(lesson)).steps).toMatchObject(
+        lesson.steps.map((step) => ({ ...step, scene: run })),
+      )
     }
   })
 
-  test('of a tour keeps text that looks like Markdown structure', () => {
+  test('keeps text that looks like Markdown structure', () => {
     const texts = [
       '# Not a title\n> not fields\n---',
       'a <b>tag</b>, ![an image](x) and a backslash \\ or \\# two',
       '- [x] not an option',
       '- one\n- two\n\nand 1. three',
-      '```scenario',
+      '```yaml\n## code\n> at: 1 ms\n```',
       '1. First',
       'answer: not a field',
       '<!-- not a note -->',
@@ -239,21 +246,19 @@ describe('a copy', () => {
         skip: null,
         text,
         targets: [],
-        shows: [],
+        shows: ['logs'],
         notes: 'Two\n\nparagraphs.',
         question: { kind: 'number', text: '# of <votes>?', right: 3, reply: text },
       }),
     )
-    const [scene] = parse(formatTourAsLesson('A: "title"', { ...DEFAULT_SCENARIO, steps })).scenes
-    expect(scene?.scenario.steps).toEqual(steps)
+    expect(copySteps('A: "title"', steps)).toMatchObject({ title: 'A: "title"', steps })
   })
 
-  test('of a tour keeps an option that was left blank', () => {
+  test('keeps an option that was left blank', () => {
     const options = ['Yes', ''].map((text) => ({ text, reply: 'Why' }))
     const question = { kind: 'choice', text: 'Really?', options, right: 1 } as const
     const step = { at: micros(0), skip: null, text: '', targets: [], shows: [], notes: '', question }
-    const [scene] = parse(formatTourAsLesson('Blank', { ...DEFAULT_SCENARIO, steps: [step] })).scenes
-    expect(scene?.scenario.steps[0]?.question).toMatchObject({
+    expect(copySteps('Blank', [step]).steps[0]?.question).toMatchObject({
       options: [options[0], { reply: 'Why' }],
       right: 1,
     })

@@ -49,7 +49,8 @@ const read = (source: string) => readLesson(parseMarkdownDocument(source))
 test('the step after a goal shows the moment at which its solution reaches it', () => {
   const lesson = read(SOURCE)
   expect(findLessonProblems(lesson, 3)).toEqual([])
-  const { script, steps } = lesson.scenes[0]?.scenario ?? expect.fail()
+  const { steps } = lesson
+  const { script } = steps[0]?.scene ?? expect.fail()
   expect(script.map(({ act }) => act.kind)).toEqual(['Cut', 'Cut', 'TimeOut', 'TimeOut', 'Crash'])
   expect(steps[0]?.question).toMatchObject({
     allow: ['time-out', 'cut-link'],
@@ -72,6 +73,11 @@ test('a false claim and a broken solution are reported at their steps', () => {
 })
 
 test('a scene with a goal survives a link', () => {
-  for (const { scenario } of read(SOURCE).scenes)
+  for (const { scene, at, skip, text, targets, shows, question, notes } of read(SOURCE).steps) {
+    const scenario = {
+      ...(scene ?? expect.fail()),
+      steps: [{ at, skip, text, targets, shows, question, notes }],
+    }
     expect(decodeScenarioBytes(encodeScenarioBytes(scenario, null)).scenario).toEqual(scenario)
+  }
 })
