@@ -28,6 +28,7 @@ import {
   type Submission,
 } from './data/result-file.ts'
 import { normalizeStudentName } from './data/variant.ts'
+import { readStoredJson } from './saved-assignments.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 /** Takes the place of a question's ID in the key that holds a student's name as it was typed. */
@@ -43,17 +44,9 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
   lastStage: 0,
 }
 
-function readJson(key: string): unknown {
-  try {
-    return JSON.parse(safeLocalStorage.get(key) ?? 'null')
-  } catch {
-    return null
-  }
-}
-
 /** Returns the assignment that the teacher last edited, without any lessons that no longer exist. */
 export function loadDraft(): AssignmentDefinition {
-  const draft = upgradeAssignmentDraft(readJson(DRAFT_KEY))
+  const draft = upgradeAssignmentDraft(readStoredJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
   const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
   return {
@@ -85,7 +78,7 @@ export function listSavedStudents(assignment: Assignment): string[] {
   return safeLocalStorage
     .keys()
     .filter((key) => key.startsWith(prefix))
-    .map(readJson)
+    .map(readStoredJson)
     .filter((name) => typeof name === 'string')
     .sort(new Intl.Collator(activeCatalog().locale).compare)
 }
@@ -99,7 +92,7 @@ export const getAnswerKey = (assignment: Assignment, student: string, id: string
 
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: string): Submission {
-  const read = (id: string) => readJson(getAnswerKey(assignment, student, id))
+  const read = (id: string) => readStoredJson(getAnswerKey(assignment, student, id))
   const answers = readAnswers(assignment, student, (id) => read(id) ?? undefined).filter(isAnswerEntry)
   const scripts = assignment.challenges.flatMap((challenge) => {
     const script = read(challenge.id)
@@ -127,7 +120,7 @@ export function saveFirstAnswer(
   answer: readonly number[],
 ): void {
   const key = getAnswerKey(assignment, student, id)
-  if (!isAnswer(readJson(key))) saveHomeworkAnswer(key, answer)
+  if (!isAnswer(readStoredJson(key))) saveHomeworkAnswer(key, answer)
 }
 
 /** Merges a result file's work into what its student has done in this browser, and saves the outcome. */
@@ -161,7 +154,7 @@ export function saveCheckedProgram(id: string, source: string, verdict: LabVerdi
 
 /** Until a version has passed a stage, the editor's text is the one to grade. */
 function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
-  const best = readJson(id)
+  const best = readStoredJson(id)
   // Text that is too long to run must not make the whole result file too large to grade.
   const draft = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
   if (!isSubmittedProgram(best) || best.passedStage === 0)
