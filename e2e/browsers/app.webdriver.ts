@@ -205,9 +205,7 @@ test('opens a link after an edit and a visit to another site', async () => {
 
 test('simulates every step of a lesson', async () => {
   const id = 'is-a-majority-enough'
-  const steps = COURSE_LESSONS.filter((lesson) => lesson.id === id).flatMap(({ scenes }) =>
-    scenes.flatMap(({ scenario }) => scenario.steps),
-  ).length
+  const steps = COURSE_LESSONS.filter((lesson) => lesson.id === id).flatMap(({ steps }) => steps).length
   expect(steps).toBeGreaterThan(1)
   await open(`${site}#/learn/${id}/${steps}`)
   // A worker can die after its first response, so one step is not enough. Going backward skips the questions.

@@ -10,7 +10,7 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await openApp(page, '#/learn/two-leaders/2')
   await chooseLessonOption(page, 'Print as a handout')
   const paper = page.getByRole('article')
-  const steps = lesson.scenes.flatMap(({ scenario }) => scenario.steps)
+  const { steps } = lesson
   const questions = steps.flatMap(({ question }) => (question?.kind === 'choice' ? [question] : []))
   await expect(paper.getByRole('heading').first()).toContainText(lesson.title)
   await expect(paper.locator('.handout-steps .stage')).toHaveCount(steps.length)

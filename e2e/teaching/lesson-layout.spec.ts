@@ -121,7 +121,7 @@ function findOverlappingCells(cells: Element[]): string[] {
 
 test('the rules that an answer reveals do not resize the ring', async ({ page }) => {
   const [found] = COURSE_LESSONS.flatMap((lesson) => {
-    const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
+    const rules = lesson.steps.map((step) => step.rules)
     const graded = listGradedQuestions(lesson).find(
       ({ stepIndex, question }) =>
         question.kind === 'choice' &&
@@ -143,7 +143,7 @@ test('the rules that an answer reveals do not resize the ring', async ({ page })
 
 test('a step’s rules are marked on a laptop, on a phone and in present mode', async ({ page }) => {
   const lesson = getLesson('when-is-a-command-safe')
-  const rules = lesson.scenes.flatMap(({ steps }) => steps.map((step) => step.rules))
+  const rules = lesson.steps.map((step) => step.rules)
   const index = listLessonSteps(lesson.id).findIndex(({ question }, i) => !question && rules[i]?.length)
   const texts = (rules[index] ?? []).map((id) => RULE_TEXT[id].text)
   const marks = page.getByRole('region', { name: 'Algorithm', exact: true }).locator('mark')

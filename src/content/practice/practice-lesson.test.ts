@@ -23,8 +23,8 @@ const questionsOf = (kind: PracticeKind) =>
 
 /** Opens a question's lesson at its step, and checks that the logs are those of the question. */
 function open(question: PracticeQuestion) {
-  const scenario = buildPracticeLesson(question).scenes[0]?.scenario ?? expect.unreachable()
-  const step = scenario.steps[0] ?? expect.unreachable()
+  const step = buildPracticeLesson(question).steps[0] ?? expect.unreachable()
+  const scenario = step.scene ?? expect.unreachable()
   expect(validateScenario(scenario)).toMatchObject({ ok: true })
   const world = new World(scenario)
   advanceWorldTo(world, step.at, step.skip)
@@ -86,7 +86,7 @@ test('the servers that win a simulated election are those that are graded as rig
 
 test('the step shows the rule that decided', () => {
   const rulesOf = (kind: PracticeKind, seed: number) =>
-    buildPracticeLesson(generatePracticeQuestion(kind, seed)).scenes[0]?.steps[0]?.rules
+    buildPracticeLesson(generatePracticeQuestion(kind, seed)).steps[0]?.rules
   expect([rulesOf('vote', 0), rulesOf('vote', 1), rulesOf('append', 0), rulesOf('append', 1)]).toEqual([
     ['requestVote.upToDate'],
     ['requestVote.votedFor'],

@@ -60,7 +60,7 @@ test.for([
 ] as const)('the first result for "%s" is %s, at the step %s', ([query, lesson, step]) => {
   const found = searchCourse(query)[0] ?? expect.fail()
   expect(found.lesson.id).toBe(lesson)
-  expect(found.lesson.scenes.flatMap(({ steps }) => steps)[found.step - 1]?.id).toBe(step)
+  expect(found.lesson.steps[found.step - 1]?.id).toBe(step)
 })
 
 test.for([
@@ -68,7 +68,7 @@ test.for([
   ['when is the election timer reset', 'when-to-reset'],
 ] as const)('"%s" leads first to the step %s', ([query, stepId]) => {
   const { lesson, step } = searchCourse(query)[0] ?? expect.fail()
-  expect(lesson.scenes.flatMap(({ steps }) => steps)[step - 1]?.id).toBe(stepId)
+  expect(lesson.steps[step - 1]?.id).toBe(stepId)
 })
 
 test('a lesson that mentions a subject in passing does not hide the scenarios about it', () => {
@@ -89,7 +89,7 @@ test('every title and common question finds its lesson', () => {
 
 test('the text of a step leads to that step', () => {
   for (const lesson of COURSE_LESSONS) {
-    const steps = lesson.scenes.flatMap(({ scenario }) => scenario.steps)
+    const { steps } = lesson
     const found = searchCourse(steps.at(-1)?.text ?? '').find((result) => result.lesson === lesson)
     expect(found?.step, lesson.id).toBe(steps.length)
   }

@@ -15,8 +15,8 @@ vi.mock('./HandoutSheets.tsx', () => ({
   HandoutSheets: () => <article>{formatNodeName(serverId(1))}</article>,
 }))
 vi.mock('./handout-content.ts', () => ({
-  loadLessonForHandout: async () => ({ parts: [{ scenes: [scenario] }] }),
-  captureHandoutSteps: async () => [{ frozenRun: new Run(scenario, { isRecorded: true }) }],
+  loadLessonForHandout: async () => ({ lesson: { steps: [{ scene: scenario }] } }),
+  captureHandoutSteps: async () => [{ step: {}, frozenRun: new Run(scenario, { isRecorded: true }) }],
 }))
 
 test('a handout uses the server names of its scenario', async () => {

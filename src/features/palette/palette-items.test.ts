@@ -43,7 +43,7 @@ test.for(['nextIndex', 'matchIndex'])('%s opens a moment at which the two differ
   const [first] = searchPaletteItems(items, term)
   expect(first).toMatchObject({ category: 'Glossary', run: expect.any(Function) })
   const lesson = COURSE_LESSONS.find(({ id }) => id === first?.opens?.id)
-  const steps = lesson?.scenes.flatMap(({ steps }) => steps)
+  const steps = lesson?.steps
   expect(steps?.[(first?.opens?.step ?? 0) - 1]?.id).toBe('next-and-match')
 })
 

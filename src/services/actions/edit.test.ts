@@ -322,14 +322,6 @@ describe('edits made during a slow seek', () => {
     await port.respondToAll()
     expect(script().map(({ act }) => act)).toEqual([crash(1)])
   })
-
-  test('a tour step is added at the position of the last edit', async () => {
-    addIntervention(run, crash(1))
-    await respondUntilPartialFrame()
-    addTourStep(run)
-    await port.respondToAll()
-    expect(run.state.getState().scenario.steps).toMatchObject([{ at: 5_000_000, skip: 1 }])
-  })
 })
 
 describe('undo and redo', () => {

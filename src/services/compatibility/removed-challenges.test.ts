@@ -11,7 +11,7 @@ test.for([
 ] as const)('%s opens the goal that replaces the challenge', async ([fragment, goal]) => {
   const content = await loadRouteContent(parseRoute(fragment))
   assert(typeof content !== 'string' && content.kind === 'lesson')
-  const steps = content.lesson.scenes.flatMap(({ scenario }) => scenario.steps)
+  const { steps } = content.lesson
   expect(steps[content.stepNumber - 1]?.question).toMatchObject({ kind: 'goal', goal })
   expect(content.notice).toBe('')
 })

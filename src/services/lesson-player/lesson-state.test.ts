@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { findLesson } from '#content/built-in/find-lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON } from '#content/lessons/lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -59,6 +62,15 @@ async function settle(): Promise<void> {
   }
 }
 
+const getLesson = () => getLessonStore(run).getState().lesson
+
+/** Returns a lesson of the steps of several scenarios. */
+const joinScenes = (...scenes: Scenario[]): Lesson => ({
+  ...BLANK_LESSON,
+  id: 'joined',
+  steps: scenes.flatMap((scene) => toLesson(scene).steps),
+})
+
 const stepPosition = () => {
   const state = getLessonStore(run).getState()
   return {
@@ -79,10 +91,10 @@ beforeEach(async () => {
   await settle()
 })
 
-describe('the tour of a scenario', () => {
+describe('the steps of a scenario, as a lesson', () => {
   test('starts paused at the first step, titled with the scenario name', () => {
     expect(getLessonStore(run).getState()).toMatchObject({ index: 0, isAnimating: false })
-    expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('A story')
+    expect(getLesson().title).toBe('A story')
     expect(stepPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
   })
 
@@ -148,19 +160,20 @@ describe('the tour of a scenario', () => {
     renameScenario(run, 'Mine')
     await settle()
     expect(getLessonStore(run).getState().index).toBe(0)
-    expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('Mine')
+    expect(getLesson().title).toBe('Mine')
     expect(stepPosition().isAtStep).toBe(true)
     addIntervention(run, { kind: 'Crash', server: serverId(1) })
     await settle()
-    expect(
-      getLessonStore(run)
-        .getState()
-        .entries.map(({ step }) => step.text),
-    ).toEqual(['At 100.'])
+    expect(getLesson().steps.map(({ text }) => text)).toEqual(['At 100.'])
+    expect(uiStore.getState().toast?.text).toBe('Your change removed the later steps.')
+    // The step is positioned before the crash.
     expect(stepPosition().isAtStep).toBe(false)
+    goToAdjacentStep(run, -1)
+    await settle()
+    expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
     undoEdit(run)
     await settle()
-    expect(getLessonStore(run).getState().steps).toHaveLength(3)
+    expect(getLesson().steps).toHaveLength(3)
   })
 
   test('ends when it is closed, and when another scenario is opened', async () => {
@@ -203,18 +216,14 @@ describe('an intervention in present mode', () => {
     expect(run.state.getState().playing).toBe(false)
   })
 
-  test('suspends the tour and starts playback', async () => {
+  test('suspends the lesson and starts playback', async () => {
     addIntervention(run, crash)
     await settle()
     expect(run.state.getState().playing).toBe(true)
     expect(isDown()).toBe(true)
     expect(run.player.now).toBeGreaterThan(400_000)
     expect(stepPosition().index).toBe(1)
-    expect([isSuspended(), getLessonStore(run).getState().steps.length, stepPosition().isAtStep]).toEqual([
-      true,
-      3,
-      false,
-    ])
+    expect([isSuspended(), getLesson().steps.length, stepPosition().isAtStep]).toEqual([true, 3, false])
     expect(uiStore.getState().toast).toBeNull()
   })
 
@@ -267,11 +276,7 @@ describe('an intervention in present mode', () => {
       script: [{ at: millis(300), skip: 0, act: crash }],
       steps: [stepAt(500)],
     }
-    void startLesson(
-      run,
-      [{ title: 'Both', notes: '', fragment: null, scenes: [scenarioWithSteps, other] }],
-      3,
-    )
+    void startLesson(run, joinScenes(scenarioWithSteps, other), 3)
     await settle()
     expect(isDown()).toBe(true)
     addIntervention(run, { kind: 'Restart', server: serverId(1) })
@@ -283,19 +288,19 @@ describe('an intervention in present mode', () => {
     expect(isDown()).toBe(true)
   })
 
-  test('no longer suspends the tour once another scenario is opened', async () => {
+  test('no longer suspends the lesson once another scenario is opened', async () => {
     addIntervention(run, crash)
     await settle()
     void run.open(DEFAULT_SCENARIO)
     await settle()
-    expect([isSuspended(), getLessonStore(run).getState().steps]).toEqual([false, []])
+    expect([isSuspended(), getLesson().steps]).toEqual([false, []])
   })
 })
 
-test('a tour moves forward and backward across scenes', async () => {
+test('a lesson moves forward and backward across scenes', async () => {
   const crash = { at: millis(300), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
   const other = { ...scenarioWithSteps, script: [crash], steps: [stepAt(500)] }
-  void startLesson(run, [{ title: 'Both', notes: '', fragment: null, scenes: [scenarioWithSteps, other] }], 2)
+  void startLesson(run, joinScenes(scenarioWithSteps, other), 2)
   await settle()
   expect(stepPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
   goToAdjacentStep(run, 1)
@@ -308,10 +313,10 @@ test('a tour moves forward and backward across scenes', async () => {
 })
 
 test('a new scene that opens with a task plays only its lead-in', async () => {
-  const scenes = findLesson('is-a-majority-enough')?.scenes.map(({ scenario }) => scenario) ?? []
-  const steps = scenes.flatMap(({ steps }) => steps)
+  const lesson = findLesson('is-a-majority-enough') ?? expect.fail()
+  const { steps } = lesson
   const index = steps.findIndex(({ question }) => question?.kind === 'goal')
-  void startLesson(run, [{ title: 'Figure 8', notes: '', fragment: null, scenes }], index - 1)
+  void startLesson(run, lesson, index - 1)
   await settle()
   const opened = vi.spyOn(run, 'open')
   goToAdjacentStep(run, 1)
@@ -319,7 +324,7 @@ test('a new scene that opens with a task plays only its lead-in', async () => {
   expect(opened.mock.calls[0]?.[0].view.at).toBe((steps[index]?.at ?? 0) - millis(100))
 })
 
-test('a violation tour steps through the causes in the same run', async () => {
+test('the explanation of a violation steps through the causes in the same run', async () => {
   const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? DEFAULT_SCENARIO
   void run.open({ ...found, steps: [], view: { ...found.view, at: millis(300) } })
   await settle()
@@ -328,25 +333,25 @@ test('a violation tour steps through the causes in the same run', async () => {
   const started = explainViolation(run, event)
   await settle()
   expect(await started).toBe(true)
-  const { steps } = getLessonStore(run).getState()
-  expect(getCurrentTourPart(getLessonStore(run).getState()).title).toBe('How it happened')
-  expect(entries.length).toBeGreaterThan(1)
+  const { steps } = getLesson()
+  expect(getLesson().title).toBe('How it happened')
+  expect(steps.length).toBeGreaterThan(1)
   expect(run.state.getState().scenario).toBe(scenario)
   expect(stepPosition()).toMatchObject({ index: 0, isAtStep: true })
-  for (const _ of entries.slice(1)) {
+  for (const _ of steps.slice(1)) {
     goToAdjacentStep(run, 1)
     await settle()
   }
-  expect(stepPosition()).toMatchObject({ index: entries.length - 1, isAtStep: true })
+  expect(stepPosition()).toMatchObject({ index: steps.length - 1, isAtStep: true })
   expect(run.state.getState().frame?.events).toBe(event + 1)
 })
 
 test('a goal in a cluster that has only been idle has no lead-in', async () => {
-  const scenes = findLesson('raft-in-ten-minutes')?.scenes.map(({ scenario }) => scenario) ?? []
-  void startLesson(run, [{ title: '', notes: '', fragment: null, scenes }], 3)
+  const lesson = findLesson('raft-in-ten-minutes') ?? expect.fail()
+  void startLesson(run, lesson, 3)
   await settle()
   const opened = vi.spyOn(run, 'open')
   goToAdjacentStep(run, 1)
   await settle()
-  expect(opened.mock.calls[0]?.[0].view.at).toBe(scenes.flatMap(({ steps }) => steps)[4]?.at)
+  expect(opened.mock.calls[0]?.[0].view.at).toBe(lesson.steps[4]?.at)
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
@@ -34,16 +34,19 @@ test('an edit clears the remembered violation', () => {
   expect(showFrame(4, 'nothing', false, 3)).toEqual([])
 })
 
-test('a violation of an unguaranteed property is hidden until the last tour step', () => {
+test('a violation of an unguaranteed property is hidden until the last step that shows a run', () => {
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
   const stepsTo = (ms: number) => ({
-    entries: [{ scene: 0, part: { title: '', notes: '', fragment: null }, step: { at: millis(ms) } as Step }],
+    lesson: {
+      ...BLANK_LESSON,
+      steps: [{ ...BLANK_STEP, scene: DEFAULT_SCENARIO, at: millis(ms) }, BLANK_STEP],
+    },
   })
-  expect(shouldShowViolation(frame, { entries: [] })).toBe(true)
+  expect(shouldShowViolation(frame, { lesson: BLANK_LESSON })).toBe(true)
   expect(shouldShowViolation(frame, stepsTo(6))).toBe(true)
   expect(shouldShowViolation(frame, stepsTo(9))).toBe(false)
   const promised: Frame = { ...frame, safety: { ...frame.safety, pauseEvents: [6] } }
   expect(shouldShowViolation(promised, stepsTo(9))).toBe(true)
-  expect(shouldShowViolation({ ...frame, violation: null }, { entries: [] })).toBe(false)
+  expect(shouldShowViolation({ ...frame, violation: null }, { lesson: BLANK_LESSON })).toBe(false)
 })

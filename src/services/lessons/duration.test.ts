@@ -1,23 +1,18 @@
 import { expect, test } from 'vitest'
+import type { LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_STEP } from '#content/lessons/lesson.ts'
+import type { Micros } from '#core/base/ids.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
 import { estimatePresentationMinutes } from './duration.ts'
 
-const STEP: Step = {
-  at: millis(0),
-  skip: null,
-  text: '',
-  targets: [],
-  shows: [],
-  question: null,
-  notes: '',
-}
+const STEP: LessonStep = { ...BLANK_STEP, scene: DEFAULT_SCENARIO }
 
-/** Returns the minutes that a change to a tour's second step adds. */
-function addedMinutes(change: Partial<Step>): number {
-  const estimate = (step: Step) => estimatePresentationMinutes([{ ...DEFAULT_SCENARIO, steps: [STEP, step] }])
-  return estimate({ ...STEP, ...change }) - estimate(STEP)
+/** Returns the minutes that a change to a step adds. The estimate is in whole minutes, so this averages 100 of them. */
+function addedMinutes(change: Partial<LessonStep>): number {
+  const estimate = (step: LessonStep) =>
+    estimatePresentationMinutes({ steps: Array(100).fill([STEP, step]).flat() })
+  return (estimate({ ...STEP, ...change }) - estimate(STEP)) / 100
 }
 
 test('words take time in any script, and punctuation does not', () => {
@@ -31,5 +26,7 @@ test('a question takes time beyond its words', () =>
 test('playback takes time up to a limit, and going back takes none', () => {
   expect(addedMinutes({ at: millis(100) })).toBeGreaterThan(0.1)
   expect(addedMinutes({ at: millis(60_000) })).toBeLessThanOrEqual(0.5)
-  expect(addedMinutes({ at: millis(-100) })).toBe(0)
+  const estimate = (at: Micros) =>
+    estimatePresentationMinutes({ steps: [{ ...STEP, at }, ...Array(5).fill(STEP)] })
+  expect([estimate(millis(0)), estimate(millis(60_000))]).toEqual([1, 1])
 })

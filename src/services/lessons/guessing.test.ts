@@ -83,10 +83,8 @@ describe.each([
 test('always choosing the first server does little better than choosing one at random', () => {
   const advantages = GRADED.flatMap(({ lesson, question, correct }) => {
     if (question.kind !== 'servers' && question.kind !== 'winners') return []
-    const scene = lesson.scenes.find(({ scenario }) =>
-      scenario.steps.some((step) => step.question === question),
-    )
-    return correct.length === 1 ? Number(correct[0] === 1) - 1 / (scene?.scenario.servers ?? 1) : 0
+    const scene = lesson.steps.find((step) => step.question === question)?.scene
+    return correct.length === 1 ? Number(correct[0] === 1) - 1 / (scene?.servers ?? 1) : 0
   })
   expect(average(advantages)).toBeLessThanOrEqual(MAX_ADVANTAGE)
 })

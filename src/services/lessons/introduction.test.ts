@@ -5,8 +5,7 @@ import { listGradedQuestions } from './grading.ts'
 import { resolveLessonStep } from './load-lesson.ts'
 
 const lesson = findLesson('raft-in-ten-minutes') ?? expect.fail()
-const steps = lesson.scenes.flatMap(({ scenario }) => scenario.steps)
-const details = lesson.scenes.flatMap((scene) => scene.steps)
+const { steps } = lesson
 
 const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'button'])
 
@@ -19,8 +18,8 @@ function listTexts(value: unknown, isText = false): string[] {
 test('the introduction has at most 1,200 words, including titles, hints and every reply', () => {
   const texts = [
     lesson.title,
-    ...new Set(details.map(({ section }) => section)),
-    ...details.map(({ title }) => title),
+    ...new Set(steps.map(({ section }) => section)),
+    ...steps.map(({ title }) => title),
     ...listTexts(steps),
     ...lesson.recap,
   ]

@@ -45,9 +45,7 @@ describe.each(
 
   test('shows the options in the same order', () => {
     const listOrders = (lesson: Lesson, getOrder: typeof getOptionOrder) =>
-      lesson.scenes
-        .flatMap(({ scenario }) => scenario.steps)
-        .map(({ question }) => question?.kind === 'choice' && getOrder(question, lesson, 7))
+      lesson.steps.map(({ question }) => question?.kind === 'choice' && getOrder(question, lesson, 7))
     expect(listOrders(translated, chinese.getOptionOrder)).toEqual(listOrders(english, getOptionOrder))
   })
 })

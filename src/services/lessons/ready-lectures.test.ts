@@ -3,7 +3,7 @@ import { importInChinese } from '#content/locales/testing/chinese.ts'
 
 const importModules = async () => ({
   ...(await import('#content/lectures/ready-lectures.ts')),
-  ...(await import('./lecture-parts.ts')),
+  ...(await import('./duration.ts')),
 })
 const english = await importModules()
 const chinese = await importInChinese(importModules)
@@ -14,10 +14,10 @@ const TOLERANCE = 0.1
 describe.each([
   ['English', english],
   ['Chinese', chinese],
-] as const)('in %s', (_, { READY_LECTURES, estimateLectureMinutes, resolveLectureParts }) => {
-  test.for(READY_LECTURES)('$id has all its parts, and takes as long as it says', ({ lecture, minutes }) => {
-    expect(resolveLectureParts(lecture)).toHaveLength(lecture.parts.length)
-    const estimate = estimateLectureMinutes(lecture)
+] as const)('in %s', (_, { READY_LECTURES, estimatePresentationMinutes }) => {
+  test.for(READY_LECTURES)('$id takes as long as it says', (lecture) => {
+    const { minutes } = lecture
+    const estimate = estimatePresentationMinutes(lecture)
     expect(Math.abs(estimate - minutes), `estimated ${estimate}`).toBeLessThanOrEqual(
       Math.ceil(TOLERANCE * minutes),
     )
@@ -25,11 +25,15 @@ describe.each([
 })
 
 test('the 45-minute lecture has finished Figure 8 by minute 38', () => {
-  const { lecture } = english.findReadyLecture('raft-in-45-minutes') ?? expect.fail()
-  const index = lecture.parts.findIndex(
-    (part) => part.kind === 'lesson' && part.id === 'is-a-majority-enough',
-  )
+  const { steps } = english.READY_LECTURES.find(({ minutes }) => minutes === 45) ?? expect.fail()
+  const index = steps.findLastIndex(({ origin }) => origin?.id === 'is-a-majority-enough')
   expect(index).not.toBe(-1)
-  const parts = lecture.parts.slice(0, index + 1)
-  expect(english.estimateLectureMinutes({ ...lecture, parts })).toBeLessThanOrEqual(38)
+  expect(english.estimatePresentationMinutes({ steps: steps.slice(0, index + 1) })).toBeLessThanOrEqual(38)
+})
+
+test('every lesson that a lecture names exists', () => {
+  const counts = english.READY_LECTURES.map(
+    ({ steps }) => new Set(steps.map(({ origin }) => origin?.id)).size,
+  )
+  expect(counts).toEqual([3, 4, 10])
 })

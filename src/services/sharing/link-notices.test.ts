@@ -15,7 +15,7 @@ async function loadNotice(fragment: string): Promise<string> {
 }
 
 const loadLectureNotice = async (...parts: LecturePart[]): Promise<string> =>
-  loadNotice(`${lecturePlaybackUrlFragment(await encodeLectureLink({ name: '', about: '', parts }))})`)
+  loadNotice(`#/talk/${await encodeLectureLink({ name: '', about: '', parts })})`)
 
 test.for([
   [1, 0, ''],
@@ -23,7 +23,7 @@ test.for([
   [6, 6, ''],
   [7, 6, 'There is no step 7, so this link opens step 6 of 6.'],
   [0, 6, 'There is no step 0, so this link opens step 1 of 6.'],
-  [2, 0, 'This scenario has no tour, so there is no step 2.'],
+  [2, 0, 'This scenario has no steps, so there is no step 2.'],
 ] as const)('step %i of %i', ([stepNumber, stepCount, notice]) => {
   expect(describeMissingStep(stepNumber, stepCount)).toBe(notice)
 })

@@ -1,7 +1,9 @@
 // @vitest-environment jsdom
+
 import { act, render } from '@testing-library/react'
 import { memo } from 'react'
 import { expect, test, vi } from 'vitest'
+import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { formatNodeName, serverId, term } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -36,12 +38,12 @@ test('the children show the names of each new scenario, and the defaults return 
   expect(formatNodeName(serverId(2))).toBe('S2')
 })
 
-test('a lecture uses the server names of its scenario', () => {
-  const parts = [{ title: '', notes: '', fragment: null, scenes: [withNames('(a)', '(b)')] }]
+test('a lesson uses the server names of its scenario', () => {
+  const lesson = { ...BLANK_LESSON, steps: [{ ...BLANK_STEP, scene: withNames('(a)', '(b)') }] }
   const home = { label: '', fragment: '' }
   const { container } = render(
     <RunContext value={new Run()}>
-      <LessonPage parts={parts} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
+      <LessonPage lesson={lesson} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
     </RunContext>,
   )
   expect(container.textContent).toBe('(a) (b)')

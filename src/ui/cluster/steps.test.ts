@@ -40,10 +40,10 @@ const SIDEWAYS_PHONE = {
   logs: { width: 282, height: 342 },
 }
 
-describe.for(BUILT_IN_LESSONS)('$id', ({ id, scenes }) => {
+describe.for(BUILT_IN_LESSONS)('$id', ({ id, steps }) => {
   const screens = id === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
   test('every step rests on a finished picture of its subject', () => {
-    const problems = listRestingPictures(scenes).flatMap((picture) =>
+    const problems = listRestingPictures(steps).flatMap((picture) =>
       Object.entries(screens).flatMap(([screen, panes]) =>
         findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),
       ),
@@ -53,7 +53,7 @@ describe.for(BUILT_IN_LESSONS)('$id', ({ id, scenes }) => {
 })
 
 function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]): string[] {
-  const { scenario, step, details, moment, subject } = picture
+  const { scenario, step, moment, subject } = picture
   const hasCloseUp = CLOSE_UP_IDS.some((id) => step.shows.includes(id))
   if (hasCloseUp && !step.shows.includes('ring')) return []
   const isAlone = !hasCloseUp && !step.shows.includes('logs')
@@ -70,7 +70,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     ...panes.logs,
     initialLength: measureInitialLength(scenario),
     plannedLength: estimateLogLength(scenario, step),
-    omitted: details?.omits ?? [],
+    omitted: step.omits ?? [],
   })
   return [...problems, ...findProblemsAtRest(logs, subject), ...findEmptyBands(logs)]
 }

@@ -59,7 +59,7 @@ async function renderDecision(lesson: Lesson, stepId: string) {
   run = new Run()
   run.state.setState({ playing: false, autoRate: 4 })
   const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, stepId })
-  void startLesson(run, [lessonToTourPart(lesson)], stepNumber - 1)
+  void startLesson(run, lesson, stepNumber - 1)
   run.player.start()
   run.start(() => port)
   const onAnswer = vi.fn()
@@ -125,7 +125,7 @@ test('the introduction shows the harm of a mistake on its own cluster, and still
   await answer(APPEND_ANSWERS.accept)
   await click(/^Watch/)
   await perform(() => goToAdjacentStep(run, 1))
-  expect(getLessonState().steps[getLessonState().index].text.replaceAll('**', '')).toBe(
+  expect(getCurrentStep(getLessonState())?.text.replaceAll('**', '')).toBe(
     sourceText('plainHarm', { server: 'S1', ownCommand: 'x←8', command: 'x←9' }),
   )
   expect(run.state.getState().frame?.servers.map(({ commitIndex }) => commitIndex)).toEqual([2, 2, 2])

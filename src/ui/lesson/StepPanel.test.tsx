@@ -2,6 +2,7 @@
 
 import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
+import { listScenes } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -26,17 +27,13 @@ const parse = (...blocks: readonly unknown[]) =>
 const LESSON = parse(...STEPS)
 
 function renderPanel(state: Partial<LessonState>, lesson = LESSON) {
-  const part = lessonToTourPart(lesson)
-  const [scenario] = part.scenes
-  if (scenario === undefined) throw new Error('The lesson has no scene.')
-  const run = new Run(scenario)
-  const entries = scenario.steps.map((step) => ({ scene: 0, part, step }))
+  const run = new Run(listScenes(lesson)[0])
   const view = render(
     <RunContext value={run}>
       <StepPanel endAction={null} />
     </RunContext>,
   )
-  act(() => getLessonStore(run).setState({ steps, ...state }))
+  act(() => getLessonStore(run).setState({ lesson, ...state }))
   return view.container
 }
 

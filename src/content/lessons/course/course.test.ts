@@ -6,7 +6,6 @@ import type { HighlightTarget, Step } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
-import type { Lesson } from '../lesson.ts'
 import { findLessonProblems } from '../markdown/check-lesson.ts'
 import { COURSE_LESSONS } from './course.ts'
 
@@ -44,40 +43,33 @@ test('lesson IDs are unique', () => {
 })
 
 test('every FAQ entry refers to an existing step', () => {
-  const countSteps = (id: string) =>
-    COURSE_LESSONS.find((lesson) => lesson.id === id)?.scenes.flatMap(({ scenario }) => scenario.steps)
-      .length ?? 0
+  const countSteps = (id: string) => COURSE_LESSONS.find((lesson) => lesson.id === id)?.steps.length ?? 0
   expect(RAFT_FAQ.filter(({ lesson, step }) => step > countSteps(lesson))).toEqual([])
   expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
 })
 
-const listSteps = ({ scenes }: Lesson) =>
-  scenes.flatMap(({ scenario, steps }) => scenario.steps.map((step, i) => ({ ...step, ...steps[i] })))
 const isPlayed = ({ question }: Step) => question?.kind === 'goal' || question?.kind === 'decide'
 
 test('every lesson has a goal to reach or a server to be', () => {
-  expect(COURSE_LESSONS.filter((lesson) => !listSteps(lesson).some(isPlayed)).map(({ id }) => id)).toEqual([])
+  expect(COURSE_LESSONS.filter((lesson) => !lesson.steps.some(isPlayed)).map(({ id }) => id)).toEqual([])
 })
 
 test('at least a third of all steps, recaps included, ask the learner to act or predict', () => {
-  const steps = COURSE_LESSONS.flatMap(listSteps)
+  const steps = COURSE_LESSONS.flatMap(({ steps }) => steps)
   const activeSteps = steps.filter((step) => isPlayed(step) || step.isPrediction)
   expect(activeSteps.length / (steps.length + COURSE_LESSONS.length)).toBeGreaterThanOrEqual(1 / 3)
 })
 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, lesson) => {
-  const { scenes } = lesson
-  const steps = scenes.flatMap((scene) =>
-    scene.scenario.steps.map((step, i) => ({ scene, step, claims: scene.steps[i]?.claims ?? {} })),
-  )
+  const { steps } = lesson
 
   // The introduction covers all of Raft. Its own test limits its words instead.
   const isShort = lesson.id !== 'raft-in-ten-minutes'
   test.runIf(isShort)('has 5 to 14 steps and a question', () => {
     expect(steps.length).toBeGreaterThanOrEqual(5)
     expect(steps.length).toBeLessThanOrEqual(14)
-    expect(steps.some(({ step }) => step.question !== null)).toBe(true)
-    const answers = steps.filter(({ step: { question } }) => question !== null && question.kind !== 'do')
+    expect(steps.some(({ question }) => question !== null)).toBe(true)
+    const answers = steps.filter(({ question }) => question !== null && question.kind !== 'do')
     expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(18)
   })
 
@@ -85,27 +77,25 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     expect(findLessonProblems(lesson, byTestSize({ quick: 5, full: 100, long: 400 }))).toEqual([])
   })
 
-  test.each(steps.map((testCase) => [testCase.step.text, testCase] as const))(
-    '%s',
-    (_, { scene, step, claims }) => {
-      const world = new World(scene.scenario)
-      advanceWorldTo(world, step.at, step.skip)
-      const before = scene.scenario.steps[scene.scenario.steps.indexOf(step) - 1]
-      expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
-      expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
-      expect(
-        step.targets.filter((target) => !isOpenedUp(target, step) && !targetExists(target, world)),
-        'highlight targets exist',
-      ).toEqual([])
-      const { question } = step
-      if (question?.kind === 'servers') {
-        const exists = (id: ServerId) => id <= world.hosts.length
-        expect(question.right.every(exists)).toBe(true)
-      }
-      if (question?.kind === 'what if')
-        expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
-      if (question?.kind === 'winners')
-        expect(claims.winners, 'a winners question needs a claim').toBeDefined()
-    },
-  )
+  test.each(steps.map((step) => [step.text, step] as const))('%s', (_, step) => {
+    const { scene, claims } = step
+
+    const world = new World(scene ?? expect.unreachable())
+    advanceWorldTo(world, step.at, step.skip)
+    const before = steps.slice(0, steps.indexOf(step)).findLast((other) => other.scene === scene)
+    expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
+    expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
+    expect(
+      step.targets.filter((target) => !isOpenedUp(target, step) && !targetExists(target, world)),
+      'highlight targets exist',
+    ).toEqual([])
+    const { question } = step
+    if (question?.kind === 'servers') {
+      const exists = (id: ServerId) => id <= world.hosts.length
+      expect(question.right.every(exists)).toBe(true)
+    }
+    if (question?.kind === 'what if')
+      expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
+    if (question?.kind === 'winners') expect(claims.winners, 'a winners question needs a claim').toBeDefined()
+  })
 })

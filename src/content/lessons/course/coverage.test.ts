@@ -42,17 +42,8 @@ const FIGURE_3_PROPERTIES = [
   'State Machine Safety',
 ]
 
-const STEPS = COURSE_LESSONS.flatMap(({ id, scenes }) =>
-  scenes
-    .flatMap(({ scenario, steps }) =>
-      scenario.steps.map((step, i) => ({
-        scenario,
-        step,
-        rules: steps[i]?.rules ?? [],
-        teaches: steps[i]?.teaches ?? [],
-      })),
-    )
-    .map((entry, i) => ({ ...entry, name: `${id}, step ${i + 1}` })),
+const STEPS = COURSE_LESSONS.flatMap(({ id, steps }) =>
+  steps.map((step, i) => ({ ...step, name: `${id}, step ${i + 1}` })),
 )
 
 /** Runs a scenario up to a step, and returns the rules that its servers have evaluated by then. */
@@ -83,9 +74,9 @@ describe('the course teaches', () => {
 })
 
 test('a step names every property and concept that it teaches', () => {
-  const unnamed = STEPS.flatMap(({ name, step, teaches }) =>
+  const unnamed = STEPS.flatMap(({ name, text, teaches }) =>
     teaches
-      .filter((concept) => !step.text.toLowerCase().includes(concept.toLowerCase()))
+      .filter((concept) => !text.toLowerCase().includes(concept.toLowerCase()))
       .map((concept) => `${name}: ${concept}`),
   )
   expect(unnamed).toEqual([])
@@ -93,8 +84,8 @@ test('a step names every property and concept that it teaches', () => {
 
 test.each(STEPS.filter(({ rules }) => rules.length > 0))(
   'the servers have run the rules of $name',
-  ({ scenario, step, rules }) => {
-    const reported = collectReportedRules(scenario, step)
+  ({ scene, rules, ...step }) => {
+    const reported = collectReportedRules(scene ?? expect.unreachable(), step)
     expect(rules.filter((rule) => !reported.has(rule))).toEqual([])
   },
 )

@@ -3,10 +3,12 @@ import { listReplies } from '#analysis/goals/measures.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Step } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { RAFT_FAQ } from '../faq.ts'
+import { listScenes } from '../lesson.ts'
 import { getOutageRuns, OUTAGES } from './course.ts'
 
 const SEEDS = Array.from({ length: 25 }, (_, i) => 100 + i)
@@ -27,16 +29,18 @@ const SYMPTOMS: Readonly<Record<string, (world: World) => boolean>> = {
   'data-center-lost': failsToReadItsWrite,
 }
 
-function runToLastStep(scenario: Scenario, seed: number): World {
+function runToLastStep(scenario: Scenario, steps: readonly Step[], seed: number): World {
   const world = new World({ ...scenario, seed })
-  for (const { at } of scenario.steps) advanceWorldTo(world, at, null)
+  for (const { at } of steps) advanceWorldTo(world, at, null)
   return world
 }
 
 describe.each(OUTAGES)('$id', (lesson) => {
-  const { id, sources = [], scenes } = lesson
+  const { id, sources = [], steps } = lesson
   const { outage, remedied } = getOutageRuns(lesson)
-  const hasSymptom = (scenario: Scenario) => (seed: number) => SYMPTOMS[id]?.(runToLastStep(scenario, seed))
+  const listStepsOf = (scenario: Scenario) => steps.filter(({ scene }) => scene === scenario)
+  const hasSymptom = (scenario: Scenario) => (seed: number) =>
+    SYMPTOMS[id]?.(runToLastStep(scenario, listStepsOf(scenario), seed))
 
   test('occurs with other seeds', { tags: 'slow' }, () =>
     expect(SEEDS.filter(hasSymptom(outage))).toEqual(SEEDS),
@@ -47,10 +51,10 @@ describe.each(OUTAGES)('$id', (lesson) => {
   )
 
   test('reaches every step without a violation that would stop the run', () => {
-    for (const { scenario } of scenes) {
+    for (const scenario of listScenes(lesson)) {
       const world = new World(scenario)
       const checker = new RunChecker(world)
-      const end = scenario.steps.at(-1)?.at ?? 0
+      const end = listStepsOf(scenario).at(-1)?.at ?? expect.unreachable()
       while (world.nextAt() <= end && world.advance()) expect(checker.afterEvent(world)).toBeNull()
     }
   })

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
@@ -8,6 +6,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import { centerOf } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
+import { BUILT_IN_LESSONS } from '../../cluster/testing/resting-pictures.ts'
 import { replayToStep } from '../replay.ts'
 import { fields, link, stepAt, TWO_WRITES } from '../testing/close-up-lesson.ts'
 import { buildMessageScene } from './message-scene.ts'
@@ -156,11 +155,11 @@ test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and a
     }
 })
 
-test('every field that a lesson or tour highlights is drawn', () => {
-  const scenes = [...COURSE_LESSONS.flatMap((lesson) => lesson.scenes), ...SCENARIO_LIBRARY]
-  for (const { scenario } of scenes)
-    for (const step of scenario.steps) {
-      const { shows, targets, text } = step
+test('every field that a lesson or scenario highlights is drawn', () => {
+  for (const { steps } of BUILT_IN_LESSONS)
+    for (const step of steps) {
+      const { scene: scenario, shows, targets, text } = step
+      if (scenario === null) continue
       const names = targets.flatMap((one) => (one.kind === 'field' || one.kind === 'blank' ? [one.name] : []))
       if (names.length === 0 && !shows.includes('message')) continue
       const { servers, flight } = replayToStep(scenario, step) ?? expect.unreachable(text)

@@ -1,13 +1,14 @@
 // @vitest-environment jsdom
+
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { buildGoal, buildMoves } from '#analysis/goals/testing/build-goal.ts'
 import type { Lesson, StepDetails } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -46,27 +47,19 @@ afterEach(() => {
 async function renderGoal(
   question: GoalQuestion,
   settings = {},
-  { deadEnd, ...part }: Partial<TourPart> & Pick<StepDetails, 'deadEnd'> = {},
+  { deadEnd, ...fields }: Partial<Lesson> & Pick<StepDetails, 'deadEnd'> = {},
 ) {
-  const step: Step = {
-    at: millis(300),
-    skip: null,
-    text: '',
-    targets: [],
-    shows: [],
-    question,
-    notes: '',
-  }
+  const step = { ...BLANK_STEP, at: millis(300), question }
   const cluster = { ...FRESH_SCENARIO, settings: { ...FRESH_SCENARIO.settings, ...settings } }
-  const solved = withGoalMoves(cluster, step, question.solution)
-  const next = { ...step, ...findSolutionEnd(solved, step, question), question: null }
-  const scene = { ...solved, steps: [step, next] }
-  const scenes: Lesson['scenes'] = [{ scenario: scene, steps: [{ deadEnd } as StepDetails] }]
-  const lesson = { scenes } as Lesson
+  const scene = withGoalMoves(cluster, step, question.solution)
+  const steps = [
+    { ...step, scene, ...(deadEnd && { deadEnd }) },
+    { ...BLANK_STEP, scene, ...findSolutionEnd(scene, step, question) },
+  ]
   const port = new InProcessSimulationWorker()
   run = new Run({ ...scene })
   run.state.setState({ playing: false, autoRate: 4 })
-  void startLesson(run, [{ title: '', notes: '', fragment: null, scenes: [scene], lesson, ...part }])
+  void startLesson(run, { ...BLANK_LESSON, id: 'goal', steps, ...fields })
   run.player.start()
   run.start(() => port)
   const onReached = vi.fn()

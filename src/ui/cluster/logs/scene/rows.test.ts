@@ -4,8 +4,8 @@ import { buildLogsScene } from './logs-scene.ts'
 
 /** Builds the logs on which each step of a lesson rests. */
 function listScenes(lesson: string) {
-  const { scenes } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
-  return listRestingPictures(scenes).map(({ name, moment, subject }) => ({
+  const { steps } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  return listRestingPictures(steps).map(({ name, moment, subject }) => ({
     name,
     ...buildLogsScene(moment, { width: 745, height: 420, subject, isAtRest: true }),
   }))

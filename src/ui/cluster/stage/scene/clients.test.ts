@@ -66,8 +66,8 @@ test.for([
   ['carried-out-twice', 'Client C1, x+1: expired'],
   ['stale-follower-read', 'Client C1, x not found: stale'],
 ])('in %s, a step shows "%s"', ([lesson, text]) => {
-  const { scenes } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
-  const texts = listRestingPictures(scenes).map(({ moment }) => {
+  const { steps } = BUILT_IN_LESSONS.find(({ id }) => id === lesson) ?? expect.unreachable()
+  const texts = listRestingPictures(steps).map(({ moment }) => {
     const [client] = buildRingScene(moment, { width: 935, height: 600 }).clients
     return client?.label.rows
       .flat()

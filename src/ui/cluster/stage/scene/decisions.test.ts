@@ -42,9 +42,9 @@ test.for([
   ['raft-in-ten-minutes', 'step 19, answered', /^S3: S2’s log is behind$/],
   ['which-can-win', 'step 2, answered', /^S[123]: votes anyway$/],
 ] as const)('%s, %s, rests on the vote that its text is about', ([id, name, card]) => {
-  const { scenes = [] } = COURSE_LESSONS.find((lesson) => lesson.id === id) ?? {}
+  const { steps = [] } = COURSE_LESSONS.find((lesson) => lesson.id === id) ?? {}
   const { moment, subject } =
-    listRestingPictures(scenes).find((other) => other.name === name) ?? expect.unreachable()
+    listRestingPictures(steps).find((other) => other.name === name) ?? expect.unreachable()
   const cards = readCards(buildRingScene(moment, { ...PANE, subject, isAtRest: true }))
   expect(cards).toEqual([expect.stringMatching(card)])
 })
