@@ -62,7 +62,7 @@ test.describe('no axe violations in either theme', () => {
     }
   })
 
-  test('in a search and in the counterexample’s tour', async ({ page }) => {
+  test('in a search and in the counterexample’s steps', async ({ page }) => {
     await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
     await press(page, 'f')
     const finder = dialogByTitle(page, 'Find a violation')

@@ -91,7 +91,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   expect(await clickLastStep(other)).toBe(count - 1)
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
   await expect(stepPanel(other).locator('.step-text')).toHaveText(last)
-  // An edit closes the tour. Escape clears the selection that came with the link.
+  // An edit closes the lesson. Escape clears the selection that came with the link.
   await click(stepPanel(other).getByRole('button', { name: 'Step 1', exact: true }))
   await press(other, 'Escape', '1', 'x')
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()
@@ -126,7 +126,7 @@ test('without sessions, a command that is applied twice is found', async ({ page
   ).toBeVisible()
 })
 
-test('in presentation mode, the tour uses large text and follows a clicker', async ({ page }) => {
+test('in presentation mode, the steps use large text and follow a clicker', async ({ page }) => {
   await page.clock.install({ time: 0 })
   await openPaused(page, scenarioWithServers(3, { countMinority: true }), 1)
   await press(page, 'f')
@@ -151,10 +151,10 @@ test('in presentation mode, the tour uses large text and follows a clicker', asy
   const stage = await clusterStage(page).boundingBox()
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
   await page.getByRole('button', { name: 'Leave present mode' }).click()
-  await expect(stepPanel(page).getByRole('button', { name: 'Close the tour' })).toBeVisible()
+  await expect(stepPanel(page).getByRole('button', { name: 'Close the steps' })).toBeVisible()
 })
 
-test('a run that does not recover is found, and its tour ends at the time limit', async ({ page }) => {
+test('a run that does not recover is found, and its steps end at the time limit', async ({ page }) => {
   await openPaused(page, scenarioWithServers(3, { skipHeartbeats: true }), 1)
   await press(page, 'f')
   await expect(searchDialog(page).getByRole('combobox', { name: 'Look for' })).toHaveValue('recovery')

@@ -110,7 +110,6 @@ const DIALOG_COMMANDS = [
   'Export an image or video',
   'Show a QR code for this moment',
   'Show keyboard shortcuts',
-  'Edit the tour',
 ]
 
 const LESSON_ID = 'two-leaders'
@@ -151,8 +150,8 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
       await press(walker.page, 'Escape')
     }
   },
-  async 'tours and comparisons'(walker) {
-    await walker.open('tour', '#/scenario/figure-7/2')
+  async 'steps and comparisons'(walker) {
+    await walker.open('scenario with steps', '#/scenario/figure-7/2')
     await walker.open('handout', '#/handout/scenario/figure-7')
     await walker.open('partition', partitioned)
     await walker.open('bad link', '#w1.AAAA')
@@ -165,11 +164,11 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.open('unsafe', await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
     await walker.command('Find a violation')
     await walker.page.getByRole('button', { name: walker.text('Start'), exact: true }).click()
-    const state = walker.page.getByRole('region', { name: walker.text('Current step') })
-    await expect(state).toBeVisible({ timeout: 60_000 })
+    const panel = walker.page.getByRole('region', { name: walker.text('Current step') })
+    await expect(panel).toBeVisible({ timeout: 60_000 })
     await walker.visit('first step')
     // Not a click, because a phone has no room for the steps' buttons.
-    await state.locator('li button').last().dispatchEvent('click')
+    await panel.locator('li button').last().dispatchEvent('click')
     await walker.visit('violation')
     await walker.press('d', 'debugger')
     await walker.tabs('violation')
@@ -194,13 +193,12 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     for (const kind of PRACTICE_KINDS) await walker.open(`practice ${kind}`, `#/learn/practice/${kind}/1`)
   },
   async teaching(walker) {
-    await walker.open('lectures', '#/lectures')
-    await walker.click('Edit a copy')
-    await walker.open('lecture title page', '#/talk/raft-in-15-minutes')
-    await walker.press('p', 'title slide')
+    await walker.open('teach', '#/teach')
+    await walker.open('lecture', '#/learn/raft-in-15-minutes')
+    await walker.press('p', 'present mode')
+    await walker.press('PageUp', 'title slide')
     await walker.press('o', 'outline')
-    await press(walker.page, 'Escape')
-    await walker.press('p', 'lecture title page again')
+    await press(walker.page, 'Escape', 'p')
     await walker.open('assignment editor', '#/homework')
     await walker.page.getByRole('textbox').first().fill('第三周')
     await walker.page.getByRole('checkbox').first().check()

@@ -117,7 +117,7 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   baseURL,
   visitHost,
 }) => {
-  // Without a tour, nothing but scrolling pauses playback.
+  // Without steps, nothing but scrolling pauses playback.
   const link = await scenarioLinkAt(libraryScenarioWithoutSteps('figure-7'), 0)
   const cluster = `<raft-scenario src="${link}" style="height: 600px" autoplay></raft-scenario>`
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(8)}`)

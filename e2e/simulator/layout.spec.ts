@@ -169,14 +169,14 @@ test.describe('on a phone', () => {
       for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 })
     })
 
-  test('a tour fits on the screen, and the menu leads to the other pages', async ({ page }) => {
+  test('a scenario’s steps fit on the screen, and the menu leads to the other pages', async ({ page }) => {
     await openApp(page, '#/scenario/unwritten/1')
     await expect(stepPanel(page)).not.toBeFocused()
     await expect(stepPanel(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({
       ratio: 1,
     })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
-    await expectNoAxeViolations(page, 'the tour', '.step-panel')
+    await expectNoAxeViolations(page, 'the steps', '.step-panel')
     await page.getByRole('button', { name: 'Menu' }).tap()
     await page.getByRole('link', { name: 'Log board' }).tap()
     await expect(page).toHaveURL(/#\/board/)

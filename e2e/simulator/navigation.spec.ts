@@ -21,7 +21,7 @@ test('every page has the same navigation, with its own section marked', async ({
     ['#/', 'Explore'],
     ['#/learn', 'Learn'],
     ['#/learn/two-leaders', 'Learn'],
-    ['#/lectures', 'Teach'],
+    ['#/teach', 'Teach'],
     ['#/experiments', 'Tools'],
     ['#/board', 'Tools'],
     ['#/trace', 'Tools'],
@@ -80,7 +80,7 @@ test.describe('the command palette', () => {
   const palette = (page: Page) => dialogByTitle(page, 'Command palette')
 
   test('offers only the page’s own actions, but opens settings, scenarios and lessons', async ({ page }) => {
-    await openApp(page, '#/lectures')
+    await openApp(page, '#/teach')
     await press(page, 'Control+k')
     await expect(palette(page).locator('[data-category=Action]')).toHaveText([
       /light and dark/,
@@ -92,7 +92,7 @@ test.describe('the command palette', () => {
     await expectNoAxeViolations(page, 'results', '[role=dialog]')
     await press(page, 'Enter')
     await expect(page).toHaveURL(/#\/learn\/append-entries/)
-    await openApp(page, '#/lectures')
+    await openApp(page, '#/teach')
 
     await runCommand(page, 'Heartbeat interval')
     await expect(

@@ -22,7 +22,7 @@ export const playheadSlider = (page: Page): Locator =>
 export const eventList = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
 /** Locates the grid of all servers' log entries. */
 export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
-/** Locates the panel with the steps of a tour, or in present mode the caption that shows them. */
+/** Locates the panel with the steps of a lesson, or in present mode the caption that shows them. */
 export const stepPanel = (page: Page): Locator =>
   page.getByRole('region', { name: /^(LessonState|Current step)$/ })
 /** Locates the panel that replaces the page when the simulation has failed. */
@@ -128,7 +128,7 @@ export async function scenarioLinkAt(
 }
 
 /**
- * Returns a library scenario without its tour.
+ * Returns a library scenario without its steps.
  * @throws if `id` is unknown.
  */
 export const libraryScenarioWithoutSteps = (id: string): Scenario => {
@@ -213,7 +213,7 @@ export async function readDisplayedState(page: Page): Promise<readonly string[]>
   return [time ?? '', ...servers, ...rows, ...cells, ...sentences]
 }
 
-/** Jumps to the last step of the open tour and returns the number of steps. */
+/** Jumps to the last step of the open lesson and returns the number of steps. */
 export async function clickLastStep(page: Page): Promise<number> {
   const steps = stepPanel(page).getByRole('listitem')
   const count = await steps.count()

@@ -47,8 +47,8 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
 
 test('in a lesson, the pane closes for a question and returns with the answer', async ({ page }) => {
   await openApp(page, '#/learn/whose-log-is-right/7')
-  const stop = page.getByRole('region', { name: 'Current step' })
-  await expect(stop.locator('.step-text')).toBeVisible()
+  const panel = page.getByRole('region', { name: 'Current step' })
+  await expect(panel.locator('.step-text')).toBeVisible()
   await chooseLessonOption(page, name)
   await expect(pane(page).locator('.algorithm')).toBeVisible()
   // The ring moves above the logs, which leaves them enough width.
@@ -56,15 +56,15 @@ test('in a lesson, the pane closes for a question and returns with the answer', 
   await expectNoAxeViolations(page, 'the algorithm beside a lesson', '.debugger')
 
   await pane(page).getByRole('button', { name: 'Previous event' }).click()
-  await stop.getByRole('button', { name: 'Return to this step' }).click()
-  await expect(stop).not.toContainText(sourceText('movedFromStep'))
+  await panel.getByRole('button', { name: 'Return to this step' }).click()
+  await expect(panel).not.toContainText(sourceText('movedFromStep'))
 
-  await stop.getByRole('button', { name: 'Step 2' }).click()
-  await expect(stop).toContainText(getStepText('whose-log-is-right', 2))
+  await panel.getByRole('button', { name: 'Step 2' }).click()
+  await expect(panel).toContainText(getStepText('whose-log-is-right', 2))
   await press(page, 'd')
   await expect(page.getByText(sourceText('panelHidesAnswer'))).toBeVisible()
   await expect(pane(page)).toBeHidden()
-  await stop.getByRole('button', { name: 'Show answer' }).click()
+  await panel.getByRole('button', { name: 'Show answer' }).click()
   await expect(pane(page)).toBeVisible()
   await press(page, 'y')
   await expect(pane(page).getByRole('listitem').first()).toContainText('S1')

@@ -18,7 +18,7 @@ import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/e
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 
 /**
- * Plays the open scenario's tour like a lesson. The playback bar stays below the picture, and gives way to the
+ * Plays the open scenario's steps as a lesson. The playback bar stays below the picture, and gives way to the
  * actions for whatever the user selects.
  */
 export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banner: ReactNode }) {
@@ -40,7 +40,7 @@ export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banne
 let startedSteps: Lesson['steps'] | null = null
 
 /**
- * The step panel of the open scenario's tour. Away from the steps, it shows the latest event.
+ * The step panel of the open scenario. Away from the steps, it shows the latest event.
  * @param props.hasStepKeys Whether the keys of a lesson work, rather than those of the debugger.
  */
 export function ScenarioStepPanel({

@@ -214,7 +214,7 @@ describe('scenarios', () => {
     expect(run.player.now).toBe(view.at)
   })
 
-  test('a tour plays to its last step and offers the next scenario, and closing it keeps the moment', async () => {
+  test('a scenario plays to its last step and offers the next one, and closing its steps keeps the moment', async () => {
     const run = await renderApp('#/scenario/maintenance/2')
     await expectStep('maintenance', 2)
     await press(' ')
@@ -223,12 +223,12 @@ describe('scenarios', () => {
     expect(run.player.now).toBe(stepsOf('maintenance')[2]?.at)
     await clickButton(/^Next: /)
     await expectStep('maintenance-transfer', 1)
-    await clickButton('Close the tour')
+    await clickButton('Close the steps')
     expect(caption().textContent).not.toBe('')
     expect(run.player.now).toBe(stepsOf('maintenance-transfer')[0]?.at)
   })
 
-  test('an intervention truncates the tour, and undo restores it', async () => {
+  test('an intervention removes the later steps, and undo restores them', async () => {
     await renderApp('#/scenario/unwritten/1')
     await press('d')
     await press('2x')

@@ -99,7 +99,7 @@ function RunEndBanner() {
   )
 }
 
-/** Whether keys move through the tour. Away from its steps, and with a tool in use, they control the simulator. */
+/** Whether keys move through the steps. Away from them, and with a tool in use, they control the simulator. */
 function isFollowingSteps(run: Run): boolean {
   const state = getLessonStore(run).getState()
   return (state.isAnimating || isAtOrSeekingStep(run, state)) && run.state.getState().tool === 'select'

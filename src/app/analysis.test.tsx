@@ -5,7 +5,7 @@
 import { act, screen, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
@@ -37,17 +37,13 @@ describe('a comparison', () => {
     expect([run.player.now, run.state.getState().playing]).toEqual([millis(500), false])
   })
 
-  test('is opened by a what-if question that was written in the tour editor', async () => {
-    await renderScenario(libraryScenario('leader-crash'), 245)
-    await runCommand('Add a tour step here')
-    const readQuestion = () => screen.getByLabelText<HTMLInputElement>('Question text').value
-    await userEvent.selectOptions(await screen.findByLabelText('Question type'), 'What if…?')
-    expect(readQuestion()).toBe(sourceText('whatIfCrash', { server: 'S3' }))
-    await userEvent.selectOptions(screen.getByLabelText('What happens in the second cluster'), 'is isolated')
-    expect(readQuestion()).toBe(sourceText('whatIfIsolated', { server: 'S1' }))
-    await press('{Escape}')
+  test('is opened by a what-if question in a scenario’s steps', async () => {
+    const act = { kind: 'Isolate', server: serverId(1) } as const
+    const question = { kind: 'what if', text: 'Cut off?', act, until: millis(900), reply: '' } as const
+    const step = { at: millis(245), skip: null, text: 'Look.', targets: [], shows: [], question, notes: '' }
+    await renderScenario({ ...libraryScenario('leader-crash'), steps: [step] }, 245)
     await clickButton('Compare runs')
-    await expectText(pageTitle, sourceText('whatIfIsolated', { server: 'S1' }))
+    await expectText(pageTitle, question.text)
     await expectText(() => region('What if'), sourceText('isolateIntervention', { server: 'S1' }))
   })
 })

@@ -44,7 +44,7 @@ test('a library scenario that was shared in one language is recognized in the ot
   }
 })
 
-test('stored names and tours are shown in the reader’s language', () => {
+test('stored names and steps are shown in the reader’s language', () => {
   const { SCENARIO_LIBRARY, BUILT_IN_EXPERIMENTS, SITE_PRESETS } = english
   const scenarios = [...SCENARIO_LIBRARY, ...BUILT_IN_EXPERIMENTS].map(({ scenario }) => scenario)
   const names = [
@@ -61,11 +61,11 @@ test('stored names and tours are shown in the reader’s language', () => {
 })
 
 test('text that a user wrote is shown as it is', () => {
-  for (const text of ['My {own} <b>tour', 'Look here. **Now S1 wins.**', 'constructor', '我的导览'])
+  for (const text of ['My {own} <b>lesson', 'Look here. **Now S1 wins.**', 'constructor', '我的课'])
     expect([chinese.translateStoredName(text), chinese.translateStepText(text)]).toEqual([text, text])
 })
 
-test('Chinese names and tours of the maximum length survive links and files', async () => {
+test('Chinese names and steps of the maximum length survive links and files', async () => {
   const { scenario: original } = english.SCENARIO_LIBRARY[1] ?? expect.unreachable()
   const steps = original.steps.map((step) => ({ ...step, text: '“领导者”𠮷。'.repeat(75) }))
   const scenario = { ...original, name: '选举（一）'.repeat(16), steps }

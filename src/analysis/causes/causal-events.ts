@@ -19,7 +19,7 @@ export interface CausalEvent {
   /** The event's 1-based position among the events that share the timestamp `at`. */
   readonly skip: number
   readonly subject: CausalSubject
-  /** Whether the event deserves a tour step, whatever happened in it. */
+  /** Whether the event deserves a step, whatever happened in it. */
   readonly isStep: boolean
   /** Set if nothing within the run caused this. A setting and the start of the run have the event index -1. */
   readonly origin?: 'intervention' | 'setting' | 'start'

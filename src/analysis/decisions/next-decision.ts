@@ -67,7 +67,7 @@ export function findNextDecision(
       const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
       const decision = flight && decideOnArrival(world, flight, query)
       if (decision && (!confirmsOnlyCommittedEntries(decision) || world.now === query.until?.at)) {
-        const before = chooseStop(flight, earliest, position())
+        const before = choosePausePosition(flight, earliest, position())
         found = { ...decision, messageId: flight.name, before, until: position() }
       }
       earliest = position()
@@ -103,7 +103,7 @@ export function decideOnArrival(
 const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): boolean =>
   kind === 'commit' && message.kind === 'AppendEntriesReply' && message.lastVouchedIndex <= server.commitIndex
 
-function chooseStop(
+function choosePausePosition(
   { sentAt }: InFlightMessage,
   earliest: StepPosition,
   until: DecisionQuestion['until'],

@@ -9,7 +9,7 @@ import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { useLibraryPosition } from './use-library-position.ts'
 
 /**
- * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go
+ * Returns the button action after a scenario's last step: open the next library scenario or, failing that, go
  * back to the previous page. `null` if neither applies.
  */
 export function useLessonEndAction(): LessonEndAction | null {

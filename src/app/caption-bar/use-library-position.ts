@@ -5,7 +5,7 @@ import { useRunState } from '#ui/hooks/run-context.ts'
 
 /**
  * Returns the open scenario's library entry and the one after it. Both are missing for an edited scenario or one
- * that is not built in, and until the library has loaded, which it does when a scenario has a tour.
+ * that is not built in, and until the library has loaded, which it does when a scenario has steps.
  */
 export function useLibraryPosition(): Partial<Record<'current' | 'next', LibraryEntry | undefined>> {
   const name = useRunState(({ scenario, undoable }) =>

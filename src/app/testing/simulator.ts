@@ -22,7 +22,7 @@ import { click, playUntil, renderScenario, settled } from './render-app.tsx'
 /** Much faster than the menu offers, since every frame is rendered. */
 const PLAYBACK_SPEED = 32
 
-/** Returns a library scenario without its tour, with some settings changed. Throws if `id` is unknown. */
+/** Returns a library scenario without its steps, with some settings changed. Throws if `id` is unknown. */
 export function libraryScenario(id: string, settings: Partial<Settings> = {}): Scenario {
   const { scenario } = SCENARIO_LIBRARY.find((entry) => entry.id === id) ?? expect.unreachable(id)
   return { ...scenario, settings: { ...scenario.settings, ...settings }, steps: [] }

@@ -9,7 +9,7 @@ import type { EventSentence } from '../narration/sentence.ts'
 import type { CaptionedEvent } from './captions.ts'
 
 /**
- * Converts the important captions of a counterexample to guided tour steps. Simultaneous events share one
+ * Converts the important captions of a counterexample to steps. Simultaneous events share one
  * step.
  */
 export function captionsToSteps(captions: readonly CaptionedEvent[]): Step[] {
@@ -38,7 +38,7 @@ export function captionsToSteps(captions: readonly CaptionedEvent[]): Step[] {
 }
 
 /**
- * Returns an event's text for a tour step: its beginner-friendly summary or, without one, its technical
+ * Returns an event's text for a step: its beginner-friendly summary or, without one, its technical
  * sentence.
  */
 function formatStepText({ summary: [headline, reason = ''], parts, rule }: EventSentence): string {

@@ -65,7 +65,7 @@ const toSentences = (text: string | null): EventSentence[] =>
   text === null ? [] : [{ summary: [], subject: '', parts: [{ text }], rule: null, importance: 'notable' }]
 
 /**
- * Kinds of event that get no tour step, because a later step implies them, as a won election implies its
+ * Kinds of event that get no step, because a later step implies them, as a won election implies its
  * votes.
  */
 const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([

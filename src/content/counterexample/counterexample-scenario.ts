@@ -14,10 +14,10 @@ import { World } from '#core/simulation/world.ts'
 import { captionsToSteps } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
 
-/** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
+/** A counterexample packaged as an ordinary scenario, with steps that lead up to the violation. */
 export interface CounterexampleScenario {
   readonly scenario: Scenario
-  /** Captions for all events that led to the violation, including those that are not tour steps. */
+  /** Captions for all events that led to the violation, including those that are not steps. */
   readonly captions: readonly CaptionedEvent[]
 }
 

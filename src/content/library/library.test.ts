@@ -155,7 +155,7 @@ describe('variant groups', () => {
       const first = SCENARIO_LIBRARY.find(({ id }) => id === group.baselineId)
       if (first === undefined) throw new Error(`no ${group.baselineId}`)
       expect(first.variantGroup).toEqual(group)
-      // Ignore the tour, which differs for every variant.
+      // Ignore the steps, which differ for every variant.
       const baseline = { ...first.scenario, steps: scenario.steps }
       expect({ ...scenario.settings, ...pick(baseline.settings, group.settings) }).toEqual(baseline.settings)
       expect({ ...scenario, name: baseline.name }).not.toEqual(baseline)

@@ -8,13 +8,13 @@ import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 /*
- * testing/tours.txt lists each tour step next to the latest notable fact, so a reviewer can check that they
- * agree. Regenerate it with `npx vitest run library/tours --update`.
+ * testing/steps.txt lists each step next to the latest notable fact, so a reviewer can check that they
+ * agree. Regenerate it with `npx vitest run library/steps --update`.
  */
 
 const entriesWithSteps = SCENARIO_LIBRARY.filter(({ id }) => id !== 'fresh')
 
-it('every tour matches the reviewed snapshot', async () => {
+it('every scenario’s steps match the reviewed snapshot', async () => {
   const text = `${entriesWithSteps.map(formatSteps).join('\n\n')}\n`
   await expect(text).toMatchFileSnapshot('testing/steps.txt')
 })

@@ -1,7 +1,7 @@
 import { formatCitation } from './paper-sections.ts'
 import { ATTACHED_SUFFIX, escapePattern } from './terms.ts'
 
-/** A run of a tour step's text, without its markup. The text of a citation is in English, as in `Thesis §9.6`. */
+/** A run of a step's text, without its markup. The text of a citation is in English, as in `Thesis §9.6`. */
 export type MarkupSpan =
   | { readonly kind: 'plain' | 'bold' | 'italic' | 'code' | 'citation'; readonly text: string }
   | { readonly kind: 'link'; readonly text: string; readonly url: string }
@@ -19,9 +19,9 @@ export const FIGURE_CITATION = citationPattern('Figure 0', '\\d+(?!\\.?\\d)')
 
 const THESIS_CITATION = [
   citationPattern('Thesis §0', SECTION_NUMBER),
-  // A shared tour keeps its author's language. Without its prefix, the section would be taken for the paper's.
+  // A shared lesson keeps its author's language. Without its prefix, the section would be taken for the paper's.
   `博士论文 ?§${SECTION_NUMBER}`,
-  // The notation of older tours.
+  // The notation of older scenarios.
   '\\bD \\d+(?:\\.\\d+)+',
 ].join('|')
 
@@ -43,7 +43,7 @@ const MARKUP_PATTERN = new RegExp(
 )
 
 /**
- * Splits a tour step's text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
+ * Splits a step's text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
  * words, code in backticks, `[links](https://…)` or `[links](#/learn)`, and citations such as `§5.4.2`, `Thesis §9.6`
  * and `Figure 2`. These do not nest. A backslash makes `*` and `_` literal. Anything else, including HTML, is plain
  * text.

@@ -31,7 +31,7 @@ export const PAPER_MESSAGE_FIELDS = [
   'done',
 ] as const
 
-/** The names that a tour step can highlight in a close-up. */
+/** The names that a step can highlight in a close-up. */
 export const CLOSE_UP_FIELDS = [
   ...PAPER_MESSAGE_FIELDS,
   'conflictTerm',

@@ -85,7 +85,7 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
 
 const withSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
-/** Adds empty `notes` to tour steps saved before that field existed. Returns any other input unchanged. */
+/** Adds empty `notes` to steps saved before that field existed. Returns any other input unchanged. */
 export const fillMissingSpeakerNotes = (steps: unknown): unknown =>
   Array.isArray(steps) && steps.some(lacksNotes)
     ? steps.map((step) => (lacksNotes(step) ? { ...step, notes: '' } : step))

@@ -388,7 +388,7 @@ describe('a forged link with a valid checksum', () => {
 
 describe('link length in characters', () => {
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
-    '%s: at most 300 unless its script is long, and 800 with its tour',
+    '%s: at most 300 unless its script is long, and 800 with its steps',
     { tags: 'slow' },
     async (_, scenario) => {
       const bare = await encodeScenarioLink({ ...scenario, steps: [] }, 0xdead_beef)
@@ -436,7 +436,7 @@ describe('link length in characters', () => {
     async (rule) => {
       const limit = BUGS[rule].number < 128 ? 6 : 8
       for (const entry of SCENARIO_LIBRARY) {
-        // Drop the tour, because how well its text compresses depends on the preceding bytes.
+        // Drop the steps, because how well their text compresses depends on the preceding bytes.
         const scenario = { ...entry.scenario, steps: [] }
         const broken = { ...scenario, settings: { ...scenario.settings, [rule]: true } }
         const link = await encodeScenarioLink(broken, 1)

@@ -53,9 +53,9 @@ const steps: readonly Step[] = questions.map((question, i) => ({
 
 const scenario: Scenario = { ...DEFAULT_SCENARIO, steps }
 
-test('tour steps round-trip through files, and through links without their notes', async () => {
+test('steps round-trip through files, and through links without their notes', async () => {
   expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })
-  const unnoted = { ...scenario, steps: steps.map((stop) => ({ ...stop, notes: '' })) }
+  const unnoted = { ...scenario, steps: steps.map((step) => ({ ...step, notes: '' })) }
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({
     ok: true,
     scenario: unnoted,
@@ -77,7 +77,7 @@ test('links and files that predate speaker notes still open', async () => {
   expect(read.ok && read.scenario.steps.map(({ notes }) => notes)).toEqual(steps.map(() => ''))
 })
 
-test('a scenario without tour steps has a different link and round-trips through a file', async () => {
+test('a scenario without steps has a different link and round-trips through a file', async () => {
   expect(await encodeScenarioLink(DEFAULT_SCENARIO, null)).not.toBe(await encodeScenarioLink(scenario, null))
   expect(parseScenarioFile(serializeScenario(DEFAULT_SCENARIO))).toEqual({
     ok: true,

@@ -2,21 +2,21 @@ import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '.
 import type { Intervention, MessageId } from '../simulation/model/script.ts'
 import type { GoalQuestion } from './goal.ts'
 
-/** The maximum number of steps in one scenario's tour. */
+/** The maximum number of steps in one scenario. */
 export const MAX_SCENARIO_STEPS = 100
 /** The maximum number of options in a multiple-choice question. */
 export const MAX_QUESTION_OPTIONS = 9
-/** The maximum number of elements that one tour step can highlight. */
+/** The maximum number of elements that one step can highlight. */
 export const MAX_HIGHLIGHT_TARGETS = 50
-/** The maximum length of a tour step's text, question or reply, in UTF-16 code units. */
+/** The maximum length of a step's text, question or reply, in UTF-16 code units. */
 export const MAX_STEP_TEXT_LENGTH = 1200
-/** The maximum length of a tour step's speaker notes, in UTF-16 code units. */
+/** The maximum length of a step's speaker notes, in UTF-16 code units. */
 export const MAX_STEP_NOTES_LENGTH = 2000
 
 /** Stands for "none of them" in an answer that otherwise lists server IDs. */
 export const NO_SERVER_ANSWER = 0
 
-/** A server, log entry, link or message that a tour step highlights while everything else is dimmed. */
+/** A server, log entry, link or message that a step highlights while everything else is dimmed. */
 export type HighlightTarget =
   | { readonly kind: 'server'; readonly server: ServerId }
   /** An entry in one server's log, or in every log if `server` is `null`. */
@@ -29,13 +29,13 @@ export type HighlightTarget =
   /** The letter under which the `stages` close-up shows this step's logs. */
   | { readonly kind: 'stage'; readonly name: string }
 
-/** The pictures that a tour step can show in place of the ring, or beside it if the step also shows `ring`. */
+/** The pictures that a step can show in place of the ring, or beside it if the step also shows `ring`. */
 export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'history', 'stages'] as const
 /** One of `CLOSE_UP_IDS`. */
 export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
 
 /**
- * Everything that a tour step can ask to show. Links store positions in this list, so only append to it. `clients`
+ * Everything that a step can ask to show. Links store positions in this list, so only append to it. `clients`
  * has no effect, because the ring always shows the clients.
  */
 export const PICTURE_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_UP_IDS] as const
@@ -73,7 +73,7 @@ export interface MajoritiesQuestion {
   readonly reply: string
 }
 
-/** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
+/** A question or task that a step gives the user. `reply` is the feedback shown after the answer. */
 export type Question =
   | GoalQuestion
   | DecisionQuestion
@@ -117,14 +117,14 @@ export type Question =
     }
 
 /**
- * One step of a guided tour: a position at which playback pauses, with text, highlights and an optional
+ * One step of a lesson: a position at which playback pauses, with text, highlights and an optional
  * question.
  */
 export interface Step {
   readonly at: Micros
   /** How many of the events at exactly this step's time have already run, or `null` for all of them. */
   readonly skip: number | null
-  /** The explanation shown at this tour step, in the subset of Markdown that `parseMarkup` reads. */
+  /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]
   readonly shows: readonly PictureId[]
@@ -144,7 +144,7 @@ export const pickScenarioStep = ({ at, skip, text, targets, shows, question, not
   notes,
 })
 
-/** Builds the targets that highlight the given servers in a tour step. */
+/** Builds the targets that highlight the given servers in a step. */
 export const highlightServers = (...ids: readonly number[]): readonly HighlightTarget[] =>
   ids.map((id) => ({ kind: 'server', server: serverId(id) }))
 

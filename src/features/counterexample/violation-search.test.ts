@@ -169,7 +169,7 @@ describe('counterexample search', () => {
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
-  test('opens the counterexample at time 0, with its tour and its link in the URL', () => {
+  test('opens the counterexample at time 0, with its steps and its link in the URL', () => {
     stubCoreCount(2)
     startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'progress', scenarios: 500, events: 50_000 })

@@ -298,7 +298,7 @@ export function resetViolationSearch(run: Run): void {
   getViolationSearchStore(run).setState(IDLE, true)
 }
 
-/** Opens a counterexample paused at time 0, with an introductory step added to its tour. */
+/** Opens a counterexample paused at time 0, with an introductory step added to its steps. */
 function openCounterexample(
   run: Run,
   { scenario }: CounterexampleScenario,

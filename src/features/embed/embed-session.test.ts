@@ -37,7 +37,7 @@ async function send(commands: readonly HostCommand[], query = '') {
     await new Promise((resolve) => setTimeout(resolve))
     await worker?.respondToAll()
   }
-  return messages.filter(({ type }) => type !== 'stop')
+  return messages.filter(({ type }) => type !== 'step')
 }
 
 test.for([

@@ -9,6 +9,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
+import { withFormerNames } from '#services/compatibility/embed-messages.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { OPAQUE_ORIGIN } from './options.ts'
 
@@ -29,8 +30,10 @@ export function connectToHostPage(origin: string | null): HostPageConnection | n
   if (window.parent === window || origin === null) return null
   const { parent } = window
   return {
-    post: (type, payload = {}) =>
-      parent.postMessage({ ...payload, whitewater: type }, origin === OPAQUE_ORIGIN ? '*' : origin),
+    post(type, payload = {}) {
+      for (const message of withFormerNames({ ...payload, whitewater: type }))
+        parent.postMessage(message, origin === OPAQUE_ORIGIN ? '*' : origin)
+    },
     onCommand(listener) {
       const onMessage = ({ source, origin: from, data }: MessageEvent<unknown>) => {
         if (source === parent && from === origin && isHostCommand(data)) listener(data)
@@ -51,18 +54,19 @@ export type PostToHost = (type: string, payload?: Readonly<Record<string, unknow
 const MAX_POSTED_EVENTS = 200
 
 /**
- * Posts a run's events, playback changes and tour steps to the embedding page. Returns an unsubscribe
+ * Posts a run's events, playback changes and steps to the embedding page. Returns an unsubscribe
  * function.
  */
 export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
-  const state = getLessonStore(run)
+  const store = getLessonStore(run)
   let isReady = false
   let lastStep = -1
   const postStep = () => {
-    const lessonState = state.getState()
-    const step = isAtStep(run, lessonState) ? lessonState.index : -1
-    if (step !== lastStep && step >= 0)
-      post('stop', { number: step + 1, of: lessonState.lesson.steps.length })
+    // A step without a cluster is reached before there is a frame.
+    if (!isReady) return
+    const state = store.getState()
+    const step = isAtStep(run, state) ? state.index : -1
+    if (step !== lastStep && step >= 0) post('step', { number: step + 1, of: state.lesson.steps.length })
     lastStep = step
   }
   const onStateChange = (
@@ -70,14 +74,15 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
     before: Pick<RunState, 'frame' | 'playing'>,
   ) => {
     if (frame === null) return
+    const { title, steps } = store.getState().lesson
     if (!isReady)
-      post('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.steps.length })
+      post('ready', { name: scenario.name || title, servers: scenario.servers, steps: steps.length })
     if (isReady && frame !== before.frame) postEvents(run, frame, before.frame, post)
     isReady = true
     if (playing !== before.playing) post(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
     postStep()
   }
-  const cleanups = [run.state.subscribe(onStateChange), state.subscribe(postStep)]
+  const cleanups = [run.state.subscribe(onStateChange), store.subscribe(postStep)]
   onStateChange(run.state.getState(), { frame: null, playing: run.state.getState().playing })
   return () => {
     for (const cleanup of cleanups) cleanup()

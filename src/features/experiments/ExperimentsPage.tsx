@@ -61,7 +61,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
   const openInSimulator = useOpenInSimulator()
   const watch = (scenario: Scenario) => {
     openInSimulator(scenario)
-    // The tour's first step says what is measured, and Next plays the run.
+    // The first step says what is measured, and Next plays the run.
     pausePlayback(run)
   }
   const panes = useRef<HTMLDivElement>(null)

@@ -45,7 +45,7 @@ export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule
 
 /**
  * Returns a short range at the page's speed that ends at the simulated time `now` (µs), or starts there if the run
- * or the tour step has only just begun.
+ * or the step has only just begun.
  */
 export function getDefaultVideoRange(
   { scenario, autoRate }: RunState,

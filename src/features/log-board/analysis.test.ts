@@ -33,7 +33,7 @@ test('a server holds an entry only if all preceding entries match', () => {
 })
 
 test.for(LOG_BOARD_EXAMPLES)(
-  '$name is either unreachable or has a tour that ends at its logs',
+  '$name is either unreachable or has steps that end at its logs',
   ({ name, logs }) => {
     const { board, result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
@@ -48,7 +48,7 @@ test.for(LOG_BOARD_EXAMPLES)(
   },
 )
 
-test('empty logs give a tour with one step', () => {
+test('empty logs give one step', () => {
   const { board, result } = analyzeEncodedLogs('0.0.0')
   expect(
     result.kind === 'possible' &&

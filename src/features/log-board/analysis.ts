@@ -28,7 +28,7 @@ const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /**
- * Adds an introduction and a conclusion to the tour of a scenario that shows how the user's logs could arise.
+ * Adds an introduction and a conclusion to the steps of a scenario that shows how the user's logs could arise.
  * The result opens at time 0.
  * @param note A sentence to add to the introduction.
  */

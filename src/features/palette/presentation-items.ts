@@ -1,4 +1,4 @@
-// While a tour is presented, the palette finds its steps, and keeps other results from leaving it.
+// While a lesson is presented, the palette finds its steps, and keeps other results from leaving it.
 
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
@@ -7,7 +7,7 @@ import { currentRoute } from '#services/routing/navigation.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import type { PaletteItem } from './palette-items.ts'
 
-/** Lists the sections and steps of the presented tour. */
+/** Lists the sections and steps of the presented lesson. */
 export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): PaletteItem[] =>
   sections.flatMap(({ title, firstStep, steps }) =>
     [title, ...steps.map((step) => step.title)].map((label, i): PaletteItem => {

@@ -14,7 +14,7 @@ import { PresentationControls } from '#ui/presentation/PresentationControls.tsx'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
 interface Props {
-  /** The digits that the presenter has typed so far to jump to a tour step by number. */
+  /** The digits that the presenter has typed so far to jump to a step by number. */
   readonly typedStep: string
   /** False while an experiment or a title slide takes the cluster's place. */
   readonly hasCluster: boolean

@@ -49,7 +49,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
-  // Show the logs while the tour is suspended, since the presenter may send a client command.
+  // Show the logs while the lesson is suspended, since the presenter may send a client command.
   const isSuspended = useIsLessonSuspended()
   const hasSteps = useLessonState(({ lesson }) => lesson.steps.length > 0)
   const hasTimeline = step?.shows.includes('timeline') === true
@@ -93,7 +93,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   )
 }
 
-/** Shows the current tour step's text and question in large type or, away from the steps, the latest event. */
+/** Shows the current step's text and question in large type or, away from the steps, the latest event. */
 function PresentationCaption({ endAction }: { endAction: LessonEndAction | null }) {
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
@@ -169,7 +169,7 @@ function StepCaption() {
   )
 }
 
-/** The caption shown while the presenter has left the tour to experiment, with a button to return. */
+/** The caption shown while the presenter has left the lesson to experiment, with a button to return. */
 function DetourCaption() {
   const run = useRun()
   return (

@@ -25,7 +25,7 @@ const EXPERIMENT_SCOPE = {
 } as const
 
 /**
- * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a tour step.
+ * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a step.
  */
 export function usePresentationCommands({ hasCluster }: { hasCluster: boolean }): string {
   const run = useRun()

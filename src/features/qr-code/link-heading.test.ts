@@ -11,12 +11,12 @@ test('names a lesson and its step', async () => {
   expect((await loadLinkHeading('#/learn/is-a-majority-enough/99'))?.step).toEqual({ number: 9, total: 9 })
 })
 
-test('finds the step of a scenario with a tour', async () => {
+test('finds the step of a scenario with steps', async () => {
   expect((await loadLinkHeading('#/scenario/figure-8/3'))?.step?.number).toBe(3)
 })
 
 test.for([
-  ['My talk', 'My talk'],
+  ['My run', 'My run'],
   ['', 'A Raft cluster'],
 ] as const)('a shared scenario named "%s" has the title "%s"', async ([name, title]) => {
   const link = await encodeScenarioLink({ ...DEFAULT_SCENARIO, name }, null)

@@ -7,7 +7,7 @@ import { loadRouteContent } from '#services/sharing/route-content.ts'
 /** Tells the audience what a QR code opens. */
 export interface LinkHeading {
   readonly title: string
-  /** The linked step (1-based) and the step count, or `null` if there is no tour. */
+  /** The linked step (1-based) and the step count, or `null` if there are no steps. */
   readonly step: { readonly number: number; readonly total: number } | null
 }
 

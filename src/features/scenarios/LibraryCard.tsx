@@ -35,7 +35,7 @@ export function LibraryCard({ entry, onOpen }: Props) {
         <span>{description}</span>
         <span className="scenarios-card-footer">
           {formatClusterSize(scenario.servers)}
-          {isNarrated && ` · ${t('guided tour')}`}
+          {isNarrated && ` · ${t('step by step')}`}
           {violatesSafety && ` · ${t('violates a safety property')}`}
         </span>
       </button>

@@ -20,7 +20,7 @@ import { NewClusterForm } from './NewClusterForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
-/** Closes the dialog and opens `scenario`. Playback starts at once unless the scenario has a tour. */
+/** Closes the dialog and opens `scenario`. Playback starts at once unless the scenario has steps. */
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)

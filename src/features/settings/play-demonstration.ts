@@ -35,7 +35,7 @@ export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): P
   if (getOpenScenarioId(run) === id) goToAdjacentStep(run, 1)
 }
 
-/** Whether a demonstration may replace the open scenario. It may not replace a lesson, a talk or a comparison. */
+/** Whether a demonstration may replace the open scenario. It may not replace a lesson or a comparison. */
 export function useCanPlayDemonstration(): boolean {
   const isComparing = useUiState(({ mode }) => mode.comparison !== null)
   const presenting = useUiState(isPresenting)

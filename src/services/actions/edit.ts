@@ -18,7 +18,7 @@ import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 export const canEditRun = (run: Run): boolean => !run.isRecorded
 
 /**
- * Inserts an intervention at the displayed position, as an undoable edit. Discards later tour steps and,
+ * Inserts an intervention at the displayed position, as an undoable edit. Discards later steps and,
  * unless `run.keepsLaterInterventions` is set, later interventions. Does nothing if the run is read-only or
  * has ended.
  */
@@ -59,7 +59,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     draft.steps = truncateSteps(scenario.steps, { at, skip }) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
-  // A presenter's edit is temporary, and the tour already offers a way back.
+  // A presenter's edit is temporary, and the lesson already offers a way back.
   if (scenario.steps.length > 0 && isPresenting()) return
   if (future.length > 0) notifyReplaced(run, future.length)
   else if (run.state.getState().scenario.steps.length < scenario.steps.length)
@@ -71,7 +71,7 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + count } : item))
 
 /**
- * Removes the tour steps that come after a newly inserted intervention. A step at the same position is kept,
+ * Removes the steps that come after a newly inserted intervention. A step at the same position is kept,
  * and shows the state just before the intervention.
  */
 function truncateSteps(steps: readonly Step[], { at, skip }: { at: Micros; skip: number }): readonly Step[] {

@@ -257,7 +257,7 @@ function createJumpCommands(
 }
 
 /**
- * Moves to the next (1) or previous (−1) tour step. If there is no such step, moves to the next or previous
+ * Moves to the next (1) or previous (−1) step. If there is no such step, moves to the next or previous
  * notable event instead.
  */
 export function goToAdjacentStepOrEvent(run: Run, direction: 1 | -1): void {

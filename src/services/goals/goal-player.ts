@@ -28,7 +28,7 @@ import { resetStageTool, setSelection } from '../selection/selection.ts'
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
 
-/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the tour reaches one. */
+/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches one. */
 export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
@@ -57,7 +57,7 @@ class GoalPlayer {
 
   constructor(run: Run) {
     this.run = run
-    // The tour and the run are in the middle of a change when they notify.
+    // The lesson and the run are in the middle of a change when they notify.
     const schedule = () => queueMicrotask(() => this.update())
     getLessonStore(run).subscribe(schedule)
     run.state.subscribe(schedule)

@@ -5,7 +5,7 @@ import { requestCauses } from '../actions/request-causes.ts'
 import { explainWithSteps } from './lesson-state.ts'
 
 /**
- * Starts a tour through the causes of the violation at event index `event`. Resolves to false if they are
+ * Starts a lesson that goes through the causes of the violation at event index `event`. Resolves to false if they are
  * unknown or the scenario changed meanwhile.
  */
 export async function explainViolation(run: Run, event: number): Promise<boolean> {

@@ -362,19 +362,19 @@ function lastCommonTime(a: Scenario, b: Scenario): number {
   return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
 }
 
-/** Returns the playback position that a tour step shows. */
+/** Returns the playback position that a step shows. */
 export const getStepPosition = ({ at, skip }: Step): Position & { kind: 'time' } => ({
   kind: 'time',
   at,
   skip,
 })
 
-/** Marks the tour as completed, when the user advances past its last step. */
+/** Marks the lesson as completed, when the user advances past its last step. */
 export const finishLesson = (run: Run): void => getLessonStore(run).setState({ isFinished: true })
 
 /**
- * Whether a state change is a scenario edit made while presenting. Such an edit suspends the tour, and is
- * undone when the tour resumes.
+ * Whether a state change is a scenario edit made while presenting. Such an edit suspends the lesson, and is
+ * undone when the lesson resumes.
  */
 const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
   isPresenting() && isEdit(state, before)

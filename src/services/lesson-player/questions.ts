@@ -16,7 +16,7 @@ import {
 } from './lesson-state.ts'
 
 /**
- * Records a server id, option index or number as the user's answer to the current tour question. Toggles it
+ * Records a server id, option index or number as the user's answer to the current question. Toggles it
  * if the question allows several answers.
  */
 export function chooseAnswer(run: Run, choice: number): void {
@@ -52,7 +52,7 @@ export function pickServerAsAnswer(run: Run, server: number): void {
   if (isAwaitingServerClick(getLessonStore(run).getState())) chooseAnswer(run, server)
 }
 
-/** Withdraws the user's answer to the current tour question, unless the solution is already revealed. */
+/** Withdraws the user's answer to the current question, unless the solution is already revealed. */
 export function clearAnswer(run: Run): void {
   const store = getLessonStore(run)
   if (!store.getState().isAnswerRevealed) store.setState({ chosenAnswers: [] })
@@ -62,7 +62,7 @@ export function clearAnswer(run: Run): void {
 export const retryQuestion = (run: Run): Promise<void> =>
   jumpToStep(run, getLessonStore(run).getState().index, { isRetry: true })
 
-/** Answers the current tour question and reveals the solution. It also brings back an earlier answer. */
+/** Answers the current question and reveals the solution. It also brings back an earlier answer. */
 export function submitAnswer(run: Run, chosenAnswers: readonly number[]): void {
   getLessonStore(run).setState({ chosenAnswers })
   void revealAnswer(run)
@@ -72,7 +72,7 @@ export function submitAnswer(run: Run, chosenAnswers: readonly number[]): void {
 const MAX_ANSWER_PLAY_MS = 1500
 
 /**
- * Reveals the answer to the current tour question. For "who can win?", it first simulates the elections. For
+ * Reveals the answer to the current question. For "who can win?", it first simulates the elections. For
  * "what if?", it opens a side-by-side comparison. If the user was the server, it plays the server's own decision.
  */
 async function revealAnswer(run: Run): Promise<void> {
@@ -103,7 +103,7 @@ async function revealAnswer(run: Run): Promise<void> {
 }
 
 /**
- * Handles a tour's Next button: reveals the answer to an open question, skips to the end of a goal's solution, or else
+ * Handles a lesson's Next button: reveals the answer to an open question, skips to the end of a goal's solution, or else
  * moves to the next step. Returns false if there is nothing to do.
  */
 export function revealAnswerOrAdvance(run: Run): boolean {
@@ -118,7 +118,7 @@ export function revealAnswerOrAdvance(run: Run): boolean {
   return true
 }
 
-/** Whether the current tour step has a question whose answer has not been revealed yet. */
+/** Whether the current step has a question whose answer has not been revealed yet. */
 export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonState): boolean {
   const question = lesson.steps[index]?.question ?? null
   // Homework withholds the solution to a challenge.
@@ -132,7 +132,7 @@ export function getOpenGoal({ lesson, index, attempt, isAnswerRevealed }: Lesson
   return question?.kind === 'goal' && attempt !== null && !isAnswerRevealed ? question : null
 }
 
-/** Whether the current tour step asks for an answer and the user has not entered one yet. */
+/** Whether the current step asks for an answer and the user has not entered one yet. */
 export const isAwaitingAnswer = (state: LessonState): boolean =>
   hasUnrevealedAnswer(state) &&
   !state.isAnimating &&
@@ -140,13 +140,13 @@ export const isAwaitingAnswer = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind !== 'goal' &&
   getCurrentStep(state)?.question?.kind !== 'what if'
 
-/** Whether the current tour step has a question that is answered by choosing servers. */
+/** Whether the current step has a question that is answered by choosing servers. */
 export function isServerChoiceQuestion({ lesson, index }: LessonState): boolean {
   const kind = lesson.steps[index]?.question?.kind
   return kind === 'servers' || kind === 'winners'
 }
 
-/** Whether the current tour step asks the user to click a server. */
+/** Whether the current step asks the user to click a server. */
 export function isAwaitingServerClick(state: LessonState): boolean {
   const question = getCurrentStep(state)?.question
   if (question?.kind === 'do') return question.server !== null
@@ -154,7 +154,7 @@ export function isAwaitingServerClick(state: LessonState): boolean {
 }
 
 /**
- * Returns the servers that correctly answer the current tour question, or `null` if it is not about servers
+ * Returns the servers that correctly answer the current question, or `null` if it is not about servers
  * or the answer is not known yet.
  */
 export function getCorrectAnswerServers({

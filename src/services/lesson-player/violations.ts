@@ -16,7 +16,7 @@ export const isHaltOrGuaranteeViolation = ({ end, safety, events }: Frame): bool
   end !== null || safety.pauseEvents.includes(events - 1)
 
 /**
- * Whether the UI should report a safety violation or halt in `frame`. During a tour, a violation that the
+ * Whether the UI should report a safety violation or halt in `frame`. During a lesson, a violation that the
  * settings permit, such as a stale read, is shown only at the last step.
  */
 export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {

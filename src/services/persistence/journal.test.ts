@@ -63,14 +63,14 @@ test('restores the saved view', () => {
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })
 
-test('parses a journal from before tour operations had notes', () => {
-  const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
-  const patches = [{ op: 'replace' as const, path: ['steps'], value: [stop] }]
+test('parses a journal from before steps had notes', () => {
+  const step = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
+  const patches = [{ op: 'replace' as const, path: ['steps'], value: [step] }]
   const read = parseEditJournal(
     serializeEditJournal(opened, [{ patches, before: at(0), after: at(0) }]),
     DEFAULT_SCENARIO.view,
   )
-  expect(read.ok && read.edits.scenario.steps).toEqual([{ ...stop, notes: '' }])
+  expect(read.ok && read.edits.scenario.steps).toEqual([{ ...step, notes: '' }])
 })
 
 test('a journal grows linearly with the number of edits', () => {

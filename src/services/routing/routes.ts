@@ -17,7 +17,7 @@ export interface ScenarioLink {
   readonly comparison: LinkedScenarioSource | null
 }
 
-/** A parsed URL fragment. `stepNumber` is a 1-based tour step, which may not exist. */
+/** A parsed URL fragment. `stepNumber` is a 1-based step, which may not exist. */
 export type Route =
   /** The simulator. Without a link it shows the user's current scenario. */
   | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
@@ -237,7 +237,7 @@ export function getSiteSection(route: Route): SiteSection | undefined {
   return SITE_SECTIONS.find(({ routes }) => routes.includes(isExercise ? 'course' : route.kind))
 }
 
-/** Returns the URL fragment of a library scenario at a tour step (1-based). */
+/** Returns the URL fragment of a library scenario at a step (1-based). */
 export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
   withStepNumber(LIBRARY_PREFIX + id, stepNumber)
 

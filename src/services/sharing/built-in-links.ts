@@ -4,8 +4,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
- * Returns a short link (`#/scenario/…`) to the current tour step of a built-in scenario. Resolves to `null`
- * if the scenario is edited, has no tour or is not built in.
+ * Returns a short link (`#/scenario/…`) to the current step of a built-in scenario. Resolves to `null`
+ * if the scenario is edited, has no steps or is not built in.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, steps, view } = scenario

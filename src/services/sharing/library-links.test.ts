@@ -19,7 +19,7 @@ const scenarioAt = async (fragment: string): Promise<Scenario> => {
 
 const entriesWithSteps = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.steps.length > 0)
 
-test('every library tour step round-trips through its fragment', async () => {
+test('every library step round-trips through its fragment', async () => {
   expect(entriesWithSteps.length).toBeGreaterThan(30)
   for (const { id, scenario } of entriesWithSteps) {
     for (const [i, { at, skip }] of scenario.steps.entries()) {
@@ -56,7 +56,7 @@ test('a modified scenario has no library fragment, but its original does', async
 test.for([
   ['#/scenario/unwritten/99', 'a step after the last', crash.steps.at(-1)?.at],
   ['#/scenario/unwritten/0', 'a step before the first', crash.steps[0]?.at],
-  ['#/scenario/fresh/2', 'a scenario without a tour', 0],
+  ['#/scenario/fresh/2', 'a scenario without steps', 0],
 ] as const)('%s: %s', async ([fragment, , at]) => {
   expect((await scenarioAt(fragment)).view.at).toBe(at)
 })

@@ -143,7 +143,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   const scenario = leadIn === null ? decoded.scenario : { ...decoded.scenario, view: leadIn.from }
   if (decoded.opensDebugger) setDebuggerOpen(run, true)
   adoptLinkSpeed(run, decoded)
-  // Stay at the shared position or tour step.
+  // Stay at the shared position or step.
   if (moment.at > 0 || scenario.steps.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)

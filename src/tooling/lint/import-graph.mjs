@@ -25,7 +25,6 @@ const FEATURE_MODEL = /^features\/[^/]+\/model\//
 const FEATURE_DEPENDENCIES = {
   'features/build': ['features/trace/model/index.ts'],
   'features/homework': ['features/build/index.ts', 'features/build/views/index.ts'],
-  'features/lecture': ['features/experiments/index.ts'],
 }
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })

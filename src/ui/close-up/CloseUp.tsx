@@ -28,7 +28,7 @@ export interface CloseUpProps {
   readonly minFontSize?: number | undefined
 }
 
-/** Draws what the current tour step names, following playback. It fills its container, which must give it a size. */
+/** Draws what the current step names, following playback. It fills its container, which must give it a size. */
 export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, { width: 640, height: 360 })

@@ -1,5 +1,5 @@
 // A close-up also draws what the current frame lacks: a message that has already arrived, or the logs of an
-// earlier step. Tours are short, so they are simply run again.
+// earlier step. Scenes are short, so they are simply run again.
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -10,7 +10,7 @@ import { World } from '#core/simulation/world.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
 
-/** The state of a run at a tour step. */
+/** The state of a run at a step. */
 export interface StepReplay {
   readonly servers: readonly ServerViewModel[]
   /** The message that the step highlights, or else the latest one on the link that it highlights. */

@@ -11,7 +11,7 @@ export const LazyCloseUp = lazyComponent(() => import('./CloseUp.tsx').then((mod
 export const findCloseUp = ({ shows }: Pick<Step, 'shows'>): CloseUpId | undefined =>
   CLOSE_UP_IDS.find((id) => shows.includes(id))
 
-/** Where the current tour step's close-up goes. */
+/** Where the current step's close-up goes. */
 interface CloseUpPlacement {
   /** The close-up that replaces the ring. */
   readonly ring?: CloseUpId
@@ -21,7 +21,7 @@ interface CloseUpPlacement {
   readonly needsLogsPane: boolean
 }
 
-/** Places the current tour step's close-up. Away from the step, it gives way to the ring and the logs. */
+/** Places the current step's close-up. Away from the step, it gives way to the ring and the logs. */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
   const state = useLessonState((state) => state)

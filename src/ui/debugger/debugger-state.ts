@@ -14,7 +14,7 @@ export type DebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number] | 'causes'
 
 /** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
 export const getDebuggerStore = memoizePerRun((run) => {
-  // The causes of an event do not belong beside another tour step.
+  // The causes of an event do not belong beside another step.
   getLessonStore(run).subscribe(({ index }, before) => {
     if (index !== before.index) getCauseListStore(run).setState({ list: null })
   })
@@ -22,7 +22,7 @@ export const getDebuggerStore = memoizePerRun((run) => {
 })
 
 /**
- * Returns why the debugger pane is unavailable, or `null` if it is available. It closes while the tour is at, or
+ * Returns why the debugger pane is unavailable, or `null` if it is available. It closes while the lesson is at, or
  * on its way to, an open question, and comes back with the answer.
  */
 export function whyCannotShowDebugger(run: Run): string | null {

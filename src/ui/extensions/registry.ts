@@ -30,7 +30,7 @@ export interface FeatureModule {
 export interface FeatureSlotProps {
   /** Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. */
   comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
-  /** Slot for the full-page presentation view. `endAction` is the button shown after the last tour step. */
+  /** Slot for the full-page presentation view. `endAction` is the button shown after the last step. */
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
   /** Slot for an experiment in a lecture. `source` is its ID or encoding, and `onWatch` gets a run to replay. */
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }

@@ -12,7 +12,7 @@ import {
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { useRun, useRunState } from './run-context.ts'
 
-/** Selects a value from the current run's tour state and re-renders when it changes. */
+/** Selects a value from the current run's lesson state and re-renders when it changes. */
 export function useLessonState<T>(selector: (state: LessonState) => T): T {
   return useStore(getLessonStore(useRun()), selector)
 }
@@ -20,7 +20,7 @@ export function useLessonState<T>(selector: (state: LessonState) => T): T {
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
 
-/** Whether the playhead is at the tour's current step rather than elsewhere in the run. */
+/** Whether the playhead is at the lesson's current step rather than elsewhere in the run. */
 export function useIsAtStep(): boolean {
   const run = useRun()
   const state = useLessonState((state) => state)
@@ -39,21 +39,21 @@ export function useShowsDecisionBoard(): boolean {
   return useIsAtStep() && isDecision
 }
 
-/** Whether the tour is suspended because the user has edited its scenario. */
+/** Whether the lesson is suspended because the user has edited its scenario. */
 export function useIsLessonSuspended(): boolean {
   const run = useRun()
   const state = useLessonState((state) => state)
   return useRunState(() => isLessonSuspended(run, state))
 }
 
-/** Returns the 0-based index of the tour step that the playhead has reached, or -1 before the first. */
+/** Returns the 0-based index of the step that the playhead has reached, or -1 before the first. */
 export function useStepIndex(): number {
   const run = useRun()
   const state = useLessonState((state) => state)
   return useRunState(() => getReachedStepIndex(run, state))
 }
 
-/** Returns the ID or encoding of the experiment that the current tour step shows, if it shows one. */
+/** Returns the ID or encoding of the experiment that the current step shows, if it shows one. */
 export const useStepExperiment = (): string | undefined =>
   useLessonState((state) => getCurrentStep(state)?.experiment)
 

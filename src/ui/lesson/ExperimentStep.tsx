@@ -8,7 +8,7 @@ import { useRun } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { isButtonActivationKey, isKeyEventInsideElement } from '../keyboard/use-keyboard-commands.ts'
 
-/** Returns the label of the buttons that end a tour's detour, or `null` if there is no detour. */
+/** Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. */
 export const useDetourEndLabel = (): string | null =>
   useLessonState(({ detourFrom }) => {
     if (detourFrom === null) return null
@@ -17,7 +17,7 @@ export const useDetourEndLabel = (): string | null =>
       : t('Back to the experiment')
   })
 
-/** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the tour. */
+/** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the lesson. */
 export function ExperimentStep({ source }: { source: string }) {
   const run = useRun()
   return (

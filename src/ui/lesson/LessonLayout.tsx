@@ -14,7 +14,7 @@ interface Props {
 }
 
 /**
- * The layout of every lesson and tour: the picture, and beside it the current step. The step's panel stays in place.
+ * The layout of every lesson: the picture, and beside it the current step. The step's panel stays in place.
  * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {

@@ -69,7 +69,7 @@ const Timeline = lazyComponent(() =>
 interface Props {
   /** Must keep its identity, because another object restarts the lesson. */
   readonly lesson: Lesson
-  /** The 1-based tour step to start at. `onStepChange` uses the same numbering. */
+  /** The 1-based step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
   readonly onStepChange: (step: number, isLast: boolean) => void
   readonly home: HomeLink
@@ -82,9 +82,9 @@ interface Props {
   readonly onRetry?: () => void
   /** Determines the order in which a lesson's multiple-choice options are shown. Defaults to 0. */
   readonly shuffleSeed?: number
-  /** A sentence to show when the tour opens, along with those of `describeLessonLinkChanges`. */
+  /** A sentence to show when the lesson opens, along with those of `describeLessonLinkChanges`. */
   readonly notice?: string
-  /** Set if the tour is the one step of an exercise. It then shows its place in a series, and has no summary. */
+  /** Set if the lesson is the one step of an exercise. It then shows its place in a series, and has no summary. */
   readonly exercise?: {
     readonly status: ReactNode
     readonly seriesButtons: ReactNode
@@ -287,7 +287,7 @@ const LessonTimeline = () => (
   </div>
 )
 
-/** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
+/** Creates a separate run for a lesson and closes it on unmount. Returns `null` until it exists. */
 function useLessonRun(lesson: Lesson, step: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the lesson.

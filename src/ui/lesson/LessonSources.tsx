@@ -18,7 +18,7 @@ const KIND_LABELS: Readonly<Record<LessonSource['kind'], string>> = {
   'Design document': t('Design document'),
 }
 
-/** Cites the reports that a tour is modeled on, as links that open in a new tab. Renders nothing without any. */
+/** Cites the reports that a lesson is modeled on, as links that open in a new tab. Renders nothing without any. */
 export function LessonSources({ sources = [], isBrief = false }: Props) {
   if (sources.length === 0) return null
   return (

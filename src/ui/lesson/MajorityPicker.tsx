@@ -19,7 +19,7 @@ const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [stri
 
 interface Props {
   readonly question: MajoritiesQuestion
-  /** Plays the run of the shared server. By default, it is a detour of the current tour. */
+  /** Plays the run of the shared server. By default, it is a detour of the current lesson. */
   readonly onFollow?: (scenario: Scenario) => void
 }
 

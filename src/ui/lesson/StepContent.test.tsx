@@ -25,17 +25,17 @@ const step = (text: string, question: Question | null = null): Step => ({
   notes: '',
 })
 
-/** Renders a tour that is playing from its first step to its second. Returns a function that makes it arrive. */
+/** Renders a lesson that is playing from its first step to its second. Returns a function that makes it arrive. */
 function renderTransition(...steps: Step[]) {
   const run = new Run({ ...DEFAULT_SCENARIO, steps })
-  const state = getLessonStore(run)
-  state.setState({ index: 1, isAnimating: true })
+  const store = getLessonStore(run)
+  store.setState({ index: 1, isAnimating: true })
   const { container } = render(
     <RunContext value={run}>
       <StepContent />
     </RunContext>,
   )
-  return { container, arrive: () => act(() => state.setState({ isAnimating: false })) }
+  return { container, arrive: () => act(() => store.setState({ isAnimating: false })) }
 }
 
 test('a step shows its text on the way, and its question only on arrival', () => {

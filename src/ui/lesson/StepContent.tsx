@@ -39,7 +39,7 @@ const MajorityPicker = lazyComponent(() =>
 const NO_SERVER_LABEL = tInContext('no server', 'None')
 
 /**
- * Shows the text and question of the tour's current step. While playback moves toward the step, it shows only the
+ * Shows the text and question of the lesson's current step. While playback moves toward the step, it shows only the
  * text. Renders nothing if there is no step.
  * @param props.controls The buttons that act on the cluster, to go right below the sentence that asks for them.
  */
@@ -65,7 +65,7 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   )
 }
 
-/** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
+/** Shows a step's question and inputs and, once it is answered, the solution and explanation. */
 function QuestionForm({ question, controls }: { question: Question; controls: ReactNode }) {
   const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   const showsElectionResults = question.kind === 'winners' && isAnswerRevealed

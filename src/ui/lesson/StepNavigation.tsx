@@ -23,13 +23,13 @@ import './step-content.css'
 /** Explains why a question that requires an answer cannot be checked yet. */
 export const ANSWER_REQUIRED_MESSAGE = t('Answer the question first.')
 
-/** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
+/** The label and handler of the button shown after a lesson's last step, such as "Next lesson". */
 export interface LessonEndAction {
   readonly label: string
   readonly onSelect: () => void
 }
 
-/** What a tour's page decides about its navigation. */
+/** What a lesson's page decides about its navigation. */
 export interface StepNavigationProps {
   /** Replaces Next at the last step. */
   readonly endAction: LessonEndAction | null
@@ -44,7 +44,7 @@ export interface StepNavigationProps {
   readonly hotkey?: string | undefined
 }
 
-/** A tour's Back and Next buttons, and its progress. */
+/** A lesson's Back and Next buttons, and its progress. */
 export function StepNavigation({
   endAction,
   hasSummary = false,
@@ -117,13 +117,13 @@ export function StepNavigation({
   )
 }
 
-/** Returns the current label of the tour's forward button, such as "Next", "Check answer" or "Skip ahead". */
+/** Returns the current label of the lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function useNextButtonLabel(): string {
   const isAtStep = useIsAtStep()
   return useLessonState((state) => getNextLabel(state, isAtStep))
 }
 
-/** Returns the label that `useNextButtonLabel` has for a tour in this state. */
+/** Returns the label that `useNextButtonLabel` has for a lesson in this state. */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   const { isAnimating, isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null

@@ -13,7 +13,7 @@ import { StepRules } from './StepRules.tsx'
 import './step-panel.css'
 
 interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
-  /** A row above the step, for a page whose header does not have the tour's title and buttons. */
+  /** A row above the step, for a page whose header does not have the lesson's title and buttons. */
   readonly header?: ReactNode
   /** What follows the text of every step, such as a link. */
   readonly afterStep?: ReactNode
@@ -26,7 +26,7 @@ interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
   readonly ref?: Ref<HTMLElement>
 }
 
-/** The text, question and navigation of the current step of a lesson or tour. */
+/** The text, question and navigation of the current step of a lesson. */
 export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, ...navigation }: Props) {
   const hasSummary = summary !== undefined
   const showsSummary = useLessonState((state) => state.isFinished) && hasSummary

@@ -7,7 +7,7 @@ import { useRun } from '../hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '../hooks/use-lesson-state.ts'
 
 /**
- * A tour's progress bar, whose segments jump to their steps. There is one for each
+ * A lesson's progress bar, whose segments jump to their steps. There is one for each
  * section of a lesson that has sections, and otherwise for each step.
  * @param props.lastOpenStep The index of the last step that can be jumped to.
  */

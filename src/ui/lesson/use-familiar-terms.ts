@@ -3,7 +3,7 @@ import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glo
 import type { Step } from '#core/scenario/step.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 
-/** Returns the glossary terms that the current tour has used before `step`. */
+/** Returns the glossary terms that the current lesson has used before `step`. */
 export function useFamiliarTerms(step: Step | undefined): ReadonlySet<GlossaryEntry> {
   const steps = useLessonState((state) => state.lesson.steps)
   return useMemo(() => {

@@ -30,7 +30,7 @@ export function useOpenInSimulator(): (scenario: Scenario) => void {
   }
 }
 
-/** Returns a function that opens a scenario in the simulator and starts playback unless it has a tour. */
+/** Returns a function that opens a scenario in the simulator and starts playback unless it has steps. */
 export function useOpenScenarioWithAutoplay(): (scenario: Scenario) => void {
   const run = useRun()
   const openInSimulator = useOpenInSimulator()

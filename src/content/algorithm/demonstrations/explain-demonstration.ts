@@ -9,7 +9,7 @@ import type { Step } from '#core/scenario/step.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
-/** Builds a variant's demonstration with a tour of two steps: the mistake, and what has come of it. */
+/** Builds a variant's demonstration with two steps: the mistake, and what has come of it. */
 export function explainDemonstration(variant: UnsafeRaftVariant): Scenario {
   const { outcome } = variant.demonstration
   const { label, requirement, about } = variant

@@ -33,7 +33,7 @@ export function getWhatIfQuestion(id: string, number: number): { text: string; r
   return { text: question.text, reply: toShownText(question.reply) }
 }
 
-/** Like `getStepText`, but for the tour of a library scenario. */
+/** Like `getStepText`, but for a library scenario. */
 export function getScenarioStepText(id: string, number: number): string {
   const step = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario.steps[number - 1]
   if (step === undefined) throw new Error(`${id} has no step ${number}`)

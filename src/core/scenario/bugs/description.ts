@@ -37,7 +37,7 @@ export interface Demonstration {
   readonly outcome: DemonstrationOutcome
 }
 
-/** The facts whose absence shows a stall. The tour has a sentence for each. */
+/** The facts whose absence shows a stall. The demonstration has a sentence for each. */
 export type ProgressFactKind = 'BecameLeader' | 'Committed'
 
 /** What a demonstration has shown by `atMs`. With the rule intact, the same script shows no harm. */

@@ -16,7 +16,7 @@ type RunStatus =
 
 /**
  * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
- * `members` open an input box, and `point` picks the highlights of a tour step.
+ * `members` open an input box, and `point` picks the highlights of a step.
  */
 export type ClusterDiagramTool =
   'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
@@ -54,7 +54,7 @@ export interface RunState extends EditHistory {
   readonly draftPartition: readonly number[]
   /**
    * A warning that the run may differ from what its author saw, or `null`: its engine version is older, its
-   * state hash differs, or its link names a tour step that does not exist.
+   * state hash differs, or its link names a step that does not exist.
    */
   readonly replayMismatchWarning: string | null
   /** The rules at which playback pauses when they take effect. */

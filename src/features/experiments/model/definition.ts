@@ -113,7 +113,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
     initial: leader === undefined ? initial : withInitialLeader(initial, servers, leader),
     script: servers < base.servers ? base.script.filter((item) => !isLinkBeyond(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
-    // The tour and the selection may refer to servers that a smaller cluster lacks.
+    // The steps and the selection may refer to servers that a smaller cluster lacks.
     view: { ...base.view, selection: null },
     steps: [],
   })

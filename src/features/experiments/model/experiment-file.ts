@@ -135,7 +135,7 @@ function readVariation(value: unknown, position: number, base: Scenario): Variat
   return { ...variation, label: sanitizeDisplayName(variation.label) || t('Series {position}', { position }) }
 }
 
-/** Formats an experiment as a self-contained file. The scenario's tour is left out, since no run uses it. */
+/** Formats an experiment as a self-contained file. The scenario's steps are left out, since no run uses them. */
 export function serializeExperiment(definition: ExperimentDefinition, indent = 2): string {
   const { title, metric, plot, runs, limit, randomizeLastIntervention, vary, originalSettings } = definition
   const scenario: unknown = JSON.parse(

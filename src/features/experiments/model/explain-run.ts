@@ -8,7 +8,7 @@ import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
 import type { Measurement } from './metrics.ts'
 
 /**
- * Returns the scenario that replays one run (0-based) of an experiment. Its tour has one step where the
+ * Returns the scenario that replays one run (0-based) of an experiment. It has one step where the
  * measurement starts and one where it ends.
  */
 export function explainRun(

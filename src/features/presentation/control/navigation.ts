@@ -28,7 +28,7 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
 /**
- * Handles the "Next" command: moves to the next tour step or notable event. It stops at the end of a tour, so
+ * Handles the "Next" command: moves to the next step or notable event. It stops at the end of a lesson, so
  * that one press too many does not take the audience somewhere else.
  */
 export function advancePresentation(run: Run): void {
@@ -78,7 +78,7 @@ function leaveOverlays(run: Run): void {
 export const getMainLesson = (state: LessonState): NonNullable<LessonState['detourFrom']> =>
   state.detourFrom ?? state
 
-/** While mounted, offers the run's tour to the outline and the command palette. */
+/** While mounted, offers the run's lesson to the outline and the command palette. */
 export function useOfferPresentedLesson(): void {
   const run = useRun()
   const lesson = useLessonState((state) => getMainLesson(state).lesson)

@@ -16,7 +16,7 @@ import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import type { PresentationStatus } from './channel.ts'
 
-/** Shows the presenter's private notes, the current tour step with its answer, and the next step. */
+/** Shows the presenter's private notes, the current step with its answer, and the next step. */
 export function SpeakerNotes({ status }: { status: PresentationStatus }) {
   const { title, notes, text, question, next, isSuspended, stepCount, stepPosition } = status
   if (stepCount === 0)
@@ -68,7 +68,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
   )
 }
 
-/** Returns the answer that the question's author wrote and its explanation, in the markup of tour steps. */
+/** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */
 function listAnswerParagraphs(question: Exclude<Question, { kind: 'do' }>): string[] {
   switch (question.kind) {
     case 'choice':

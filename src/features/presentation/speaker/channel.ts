@@ -9,7 +9,7 @@ import type { OutlineSection } from '#services/lesson-player/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
 import type { GoalClock, GoalClockCommand } from '#ui/lesson/goal/goal-clock.ts'
 
-/** The audience's tour step, and how far the class is with it. */
+/** The audience's step, and how far the class is with it. */
 export interface MirroredStep
   extends Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
   readonly step: Omit<LessonStep, 'scene' | 'origin'>
@@ -29,16 +29,16 @@ export interface PresentationStatus {
   /** Whether the step shows only its text. */
   readonly isText: boolean
   readonly outline: readonly OutlineSection[]
-  /** The number of the current tour step, starting at 1. It is 0 on the title slide. */
+  /** The number of the current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly stepCount: number
-  /** The text of the current tour step. */
+  /** The text of the current step. */
   readonly text: string
   readonly question: Question | null
-  /** The position that the current tour step shows, or `null` without a tour. */
+  /** The position that the current step shows, or `null` without a lesson. */
   readonly stepPosition: Position | null
   readonly isAnswerRevealed: boolean
-  /** What the picture needs of the current step, or `null` while there is none or the presenter has left the tour. */
+  /** What the picture needs of the current step, or `null` while there is none or the presenter has left the lesson. */
   readonly current: MirroredStep | null
   /** Set at a goal that can be attempted. */
   readonly goalClock: Omit<GoalClock, 'execute'> | null
@@ -46,11 +46,11 @@ export interface PresentationStatus {
   readonly nextLabel: string
   readonly notes: string
   /**
-   * A preview of the next tour step: its text, or the title of the section that it starts. Empty at the last
+   * A preview of the next step: its text, or the title of the section that it starts. Empty at the last
    * step.
    */
   readonly next: string
-  /** Whether the presenter has left the tour to experiment. */
+  /** Whether the presenter has left the lesson to experiment. */
   readonly isSuspended: boolean
   readonly isBlank: boolean
   readonly hasDialog: boolean
@@ -70,7 +70,7 @@ export type PresenterCommand =
   | { readonly kind: 'goalClock'; readonly command: GoalClockCommand }
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
-  /** Plays a scenario's tour, after which the presentation returns to the current step. */
+  /** Plays a scenario's steps, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly scenario: Scenario }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }

@@ -32,7 +32,7 @@ export function mirrorPresentation(
   })
   const stopForwardingEdits = run.state.subscribe(({ operations }, before) => {
     if (operations === before.operations) return
-    // The tour store has just started over with the new scenario.
+    // The lesson store has just started over with the new scenario.
     showStep(run, mirrored)
     const step = operations.at(-1)
     if (step === undefined || operations.length <= before.operations.length) return
@@ -67,7 +67,7 @@ function showPosition(run: Run, { scenario, position }: PresentationStatus): voi
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-/** Gives the run a tour of only the audience's step, so that the picture has the same marks and controls. */
+/** Gives the run a lesson of only the audience's step, so that the picture has the same marks and controls. */
 function showStep(run: Run, mirrored: MirroredStep | null): void {
   const store = getLessonStore(run)
   const rest = { opened: null, detourFrom: null }

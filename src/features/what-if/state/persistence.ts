@@ -115,7 +115,7 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = url + COMPARISON_LINK_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
-  // Too long: drop the tour, whose text can be larger than the script.
+  // Too long: drop the steps, whose text can be larger than the script.
   const linkWithoutSteps = await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null)
   return toAbsoluteUrl(linkWithoutSteps) + COMPARISON_LINK_SEPARATOR + link.slice(1)
 }

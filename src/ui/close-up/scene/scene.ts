@@ -7,7 +7,7 @@ import { clamp, type Shape } from '../../cluster/logs/scene/shapes.ts'
 import type { Box } from '../../cluster/scene/geometry.ts'
 import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
-/** A picture of what a tour step names. */
+/** A picture of what a step names. */
 export interface CloseUpScene {
   /** Bottom first. */
   readonly shapes: readonly Shape[]

@@ -9,7 +9,7 @@ interface Props {
   readonly hasAudience?: boolean
 }
 
-/** Shows the run's logs or, while the user is a server in a tour, the board of that decision in their place. */
+/** Shows the run's logs or, while the user is a server in a lesson, the board of that decision in their place. */
 export function LogsOrDecision({ minFontSize, hasAudience = false }: Props) {
   return useShowsDecisionBoard() ? (
     <DecisionBoard minFontSize={minFontSize} hasAudience={hasAudience} />

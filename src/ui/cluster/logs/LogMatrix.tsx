@@ -80,7 +80,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   )
 }
 
-/** Returns how long the logs get in the current step, or `undefined` outside a tour. */
+/** Returns how long the logs get in the current step, or `undefined` outside a lesson. */
 function usePlannedLength(): number | undefined {
   const step = useCurrentStep()
   return step?.scene ? estimateLogLength(step.scene, step) : undefined

@@ -71,7 +71,7 @@ function isDrawn({ rows }: LogsScene, { server, index }: LogCellPosition): boole
 
 /**
  * Handles a click or Enter on a log cell. By default, seeks to the moment when the server got that entry. The
- * tour editor or a feature module can override this.
+ * lesson editor or a feature module can override this.
  */
 function activateLogCell(
   run: Run,

@@ -66,7 +66,7 @@ function StepButtons() {
   const beforeFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
   const nothingNext = useRunState(({ frame }) => frame?.until === Infinity)
-  // These keys move through a tour, unless the debugger is open.
+  // These keys move through a lesson, unless the debugger is open.
   const hasDebugger = useIsDebuggerOpen()
   const hideShortcut = useLessonState(({ lesson }) => lesson.steps.length > 0) && !hasDebugger
   const arrow = { variant: 'quiet', iconOnly: true, hideShortcut } as const

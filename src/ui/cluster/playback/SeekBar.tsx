@@ -82,7 +82,7 @@ function useSpan(isFrozen: boolean): number {
   return spanMs
 }
 
-/** Returns the viewing time up to which the run has been simulated, or its tour goes. */
+/** Returns the viewing time up to which the run has been simulated, or its steps go. */
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()

@@ -53,7 +53,7 @@ async function wait(ms: number, afterFrame = () => {}): Promise<void> {
   }
 }
 
-/** Opens a library scenario without its tour, paused at `ms`. */
+/** Opens a library scenario without its steps, paused at `ms`. */
 async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElement> {
   const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario ?? DEFAULT_SCENARIO
   run = new Run({ ...scenario, steps: [], view: { ...scenario.view, at: micros(0) } })

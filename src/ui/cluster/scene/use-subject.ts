@@ -22,7 +22,7 @@ export function usePointedSubject(): Subject | null {
 }
 
 /**
- * Returns what the picture of the current run is about: the subject of the current tour step, or else the event at
+ * Returns what the picture of the current run is about: the subject of the current step, or else the event at
  * which playback is paused, with the entries that its deciding rule compares.
  */
 export function useSubject(): Subject {
@@ -52,7 +52,7 @@ export function useSubject(): Subject {
   }, [isAtStep, step, evidence, stage, record, deciding])
 }
 
-/** Whether playback has come to rest at a tour step, or in an attempt at its goal. */
+/** Whether playback has come to rest at a step, or in an attempt at its goal. */
 export function useIsAtRest(): boolean {
   const isPaused = useRunState(({ playing }) => !playing)
   return useIsAtStep() && isPaused

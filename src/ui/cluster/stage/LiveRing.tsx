@@ -75,7 +75,7 @@ export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = n
     const underlay = (
       <>
         {subject.links.map(({ from, to }) => (
-          <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="tour" />
+          <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="step" />
         ))}
         {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
         {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}

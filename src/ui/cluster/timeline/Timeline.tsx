@@ -60,7 +60,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
 
 const MIN_FIT_MICROS = 500_000
 
-/** In presentation mode, zooms to fit the whole run, including future interventions and tour steps. */
+/** In presentation mode, zooms to fit the whole run, including future interventions and steps. */
 function useFitWholeRun(presenting: boolean): void {
   const run = useRun()
   useEffect(() => {

@@ -18,7 +18,7 @@ import { describeLeaderActionsInTerm } from './answers.ts'
 
 /**
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
- * state and has one tour step per elected leader.
+ * state and has one step per elected leader.
  */
 export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderHistoryReplay): Scenario {
   const names = nameSimulatedServers(board)

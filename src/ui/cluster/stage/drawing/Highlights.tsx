@@ -11,8 +11,8 @@ import type { SceneMessage } from '../scene/messages.ts'
 interface Props {
   readonly layout: StageLayout
   readonly link: ServerPair
-  /** `tour` is a highlight in a tour step. `hovered` adds an icon for what a click would do. */
-  readonly kind: 'tour' | 'selected' | 'hovered'
+  /** `step` is a highlight in a step. `hovered` adds an icon for what a click would do. */
+  readonly kind: 'step' | 'selected' | 'hovered'
 }
 
 /** Emphasizes the link between two servers. Draws nothing if either server is not on the stage. */
@@ -27,7 +27,7 @@ export function LinkHighlight({ layout, link, kind }: Props) {
   return (
     <>
       <line
-        className={kind === 'tour' ? 'link-highlight' : `link-${kind}`}
+        className={kind === 'step' ? 'link-highlight' : `link-${kind}`}
         x1={start.x}
         y1={start.y}
         x2={end.x}

@@ -9,7 +9,7 @@ import { formatSvgTransform, getNodePosition, type StageLayout } from '../layout
 import { DECORATIVE } from './button-props.ts'
 import './step-marks.css'
 
-/** Marks the server that the user is in the current tour step, or the two majorities that the user is picking. */
+/** Marks the server that the user is in the current step, or the two majorities that the user is picking. */
 export function StepMarks({ layout }: { readonly layout: StageLayout }) {
   const question = useCurrentStep()?.question
   const picks = useLessonState((state) => state.chosenAnswers)

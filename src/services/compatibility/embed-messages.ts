@@ -1,0 +1,7 @@
+type EmbedMessage = Readonly<Record<string, unknown>>
+
+/** Returns what an embed posts for `message`, so that pages that still call a step a "stop" keep working. */
+export function withFormerNames(message: EmbedMessage): EmbedMessage[] {
+  if (message.whitewater === 'step') return [message, { ...message, whitewater: 'stop' }]
+  return [message.whitewater === 'ready' ? { ...message, stops: message.steps } : message]
+}
