@@ -51,6 +51,9 @@ const LessonRoute = lazyComponent(() =>
 const PracticePage = lazyComponent(() =>
   import('#features/course/PracticePage.tsx').then((module) => module.PracticePage),
 )
+const TeachPage = lazyComponent(() =>
+  import('#features/teach/TeachPage.tsx').then((module) => module.TeachPage),
+)
 const LogBoardPage = lazyComponent(() =>
   import('#features/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
 )
@@ -136,6 +139,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'practice':
       return <PracticePage key={key} route={route} />
     case 'teach':
+      return <TeachPage />
     case 'lessonEditor':
       return <CoursePage key={key} route={{ kind: 'course', part: 'lessons' }} />
     case 'homework':

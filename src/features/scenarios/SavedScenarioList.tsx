@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
-import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { listAbandonedScenarioVersions, type UndoEntry } from '#engine/client/run/edit-history.ts'
 import { restoreScenarioVersion } from '#services/actions/edit.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
@@ -16,6 +16,7 @@ import type { StoredDocumentListing, UnreadableStoredRecord } from '#services/pe
 import type { SavedScenario } from '#services/persistence/scenario-repository.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { formatSavedAt } from '#ui/components/saved-at.ts'
 
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
@@ -115,15 +116,6 @@ function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRe
     </div>
   )
 }
-
-const formatSavedAt = (savedAt: number): string =>
-  new Date(savedAt).toLocaleString(activeCatalog().locale, {
-    day: 'numeric',
-    month: 'short',
-    hour: '2-digit',
-    minute: '2-digit',
-    hourCycle: 'h23',
-  })
 
 /**
  * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after

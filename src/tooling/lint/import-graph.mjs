@@ -25,6 +25,7 @@ const FEATURE_MODEL = /^features\/[^/]+\/model\//
 const FEATURE_DEPENDENCIES = {
   'features/build': ['features/trace/model/index.ts'],
   'features/homework': ['features/build/index.ts', 'features/build/views/index.ts'],
+  'features/teach': ['features/homework/index.ts'],
 }
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })

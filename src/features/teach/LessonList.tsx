@@ -1,0 +1,142 @@
+import { FolderOpen, Plus, Presentation } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
+import { describeLessonMistake, parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { describeLessonLength } from '#services/lessons/duration.ts'
+import { describeIncludedChanges } from '#services/lessons/included-changes.ts'
+import type { SavedLesson } from '#services/lessons/lesson-repository.ts'
+import {
+  peekLessonTitle,
+  removeLesson,
+  restoreLesson,
+  savedLessonStore,
+  watchSavedLessons,
+} from '#services/lessons/saved-lessons.ts'
+import { downloadUnreadableRecords } from '#services/persistence/files.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
+import { startPresenting } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { formatSavedAt } from '#ui/components/saved-at.ts'
+import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
+import { SavedRow, Warning } from './SavedRow.tsx'
+
+/** Lists the lessons that are saved in this browser, with buttons to start or open another. */
+export function LessonList() {
+  const pickFile = useFilePicker()
+  const { all, deleted, isPartial, unreadable } = useStore(savedLessonStore)
+  useEffect(watchSavedLessons, [])
+  const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
+  return (
+    <section aria-label={t('Your lessons')} aria-busy={all === null}>
+      <header>
+        <h2>{t('Your lessons')}</h2>
+        <div className="teach-actions">
+          <Button variant="quiet" onClick={pickFile}>
+            <FolderOpen aria-hidden="true" /> {t('Open file…')}
+          </Button>
+          <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
+            <Plus aria-hidden="true" /> {t('New lesson')}
+          </Button>
+        </div>
+      </header>
+      {rows.length > 0 && (
+        <ul>
+          {rows.map((saved) => (
+            <LessonRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
+          ))}
+        </ul>
+      )}
+      {all !== null && rows.length === 0 && !isPartial && (
+        <p className="teach-empty">
+          <b>{t('No lessons yet')}</b>
+          {t('Make slides from a running cluster, and add text, questions and steps from the course.')}
+        </p>
+      )}
+      {isPartial && (
+        <Warning>
+          {t(
+            /* id: lessonStorageNotResponding */ 'This browser’s storage is not responding. Saved lessons will appear once it is available again.',
+          )}
+        </Warning>
+      )}
+      {unreadable.length > 0 && (
+        <div className="teach-unreadable">
+          <Warning>
+            {t(
+              /* id: unreadableLessons */ '{count, plural, one {# lesson} other {# lessons}} saved in this browser could not be read.',
+              { count: unreadable.length },
+            )}
+          </Warning>
+          <Button onClick={() => downloadUnreadableRecords(unreadable)}>{t('Save to file')}</Button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+/** Opens a built-in or saved lesson in present mode. */
+export function presentLesson(id: string): void {
+  startPresenting()
+  navigate(lessonUrlFragment(id))
+}
+
+function LessonRow({ saved, isDeleted }: { readonly saved: SavedLesson; readonly isDeleted: boolean }) {
+  const { id, text, savedAt } = saved
+  const summary = useSummary(saved)
+  const edited = savedAt === 0 ? '' : t('Edited {date}', { date: formatSavedAt(savedAt) })
+  return (
+    <SavedRow
+      title={peekLessonTitle(text)}
+      fragment={lessonEditorUrlFragment(id)}
+      details={[summary?.length, edited].filter(Boolean).join(' · ')}
+      warning={summary?.warning ?? ''}
+      isBusy={summary === null}
+      isDeleted={isDeleted}
+      onDelete={() => removeLesson(saved)}
+      onRestore={() => void restoreLesson(saved)}
+    >
+      <Button variant="quiet" onClick={() => navigate(lessonEditorUrlFragment(id))}>
+        {t('Edit')}
+      </Button>
+      <Button
+        disabledReason={summary?.length === null ? summary.warning : null}
+        onClick={() => presentLesson(id)}
+      >
+        <Presentation aria-hidden="true" /> {t('Present')}
+      </Button>
+    </SavedRow>
+  )
+}
+
+interface Summary {
+  /** `null` if the lesson has a mistake. */
+  readonly length: string | null
+  readonly warning: string
+}
+
+/** Returns `null` at first. Reading a lesson can mean simulating it, so each is read in a task of its own. */
+function useSummary({ text, included }: SavedLesson): Summary | null {
+  const [summary, setSummary] = useState<Summary | null>(null)
+  useEffect(() => {
+    const timer = setTimeout(() => setSummary(summarize(text, included)))
+    return () => clearTimeout(timer)
+  }, [text, included])
+  return summary
+}
+
+function summarize(text: string, included: SavedLesson['included']): Summary {
+  const parsed = parseLessonFile(text)
+  if (!parsed.ok)
+    return {
+      length: null,
+      warning: joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed)),
+    }
+  const { lesson } = parsed
+  return {
+    length: describeLessonLength(lesson),
+    warning: describeIncludedChanges(included, lesson) || (lesson.notice ?? ''),
+  }
+}

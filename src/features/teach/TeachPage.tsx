@@ -1,0 +1,58 @@
+import { Presentation } from 'lucide-react'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { describeLessonLength } from '#services/lessons/duration.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
+import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { AssignmentList } from './AssignmentList.tsx'
+import { LessonList, presentLesson } from './LessonList.tsx'
+import './teach.css'
+
+/** The page for teachers: the ready lectures, and the lessons and assignments that are saved in this browser. */
+export const TeachPage = () => (
+  <CourseLayout title={t('Teach with a live cluster')}>
+    <p className="learn-about">
+      {t('Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.')}
+    </p>
+    <section aria-label={t('Ready lectures')}>
+      <h2>{t('Ready lectures')}</h2>
+      <ul className="teach-lectures">
+        {READY_LECTURES.map((lecture) => (
+          <LectureCard key={lecture.id} lecture={lecture} />
+        ))}
+      </ul>
+    </section>
+    <div className="teach-saved">
+      <LessonList />
+      <AssignmentList />
+    </div>
+  </CourseLayout>
+)
+
+function LectureCard({ lecture }: { readonly lecture: Lesson }) {
+  const { id, title, description, thumbnail } = lecture
+  return (
+    <li>
+      <ClusterThumbnail notation={thumbnail} />
+      <div>
+        <h3>
+          <a href={lessonUrlFragment(id)}>{title}</a>
+        </h3>
+        <p>{description}</p>
+        <p className="teach-details">{describeLessonLength(lecture)}</p>
+      </div>
+      <fieldset className="teach-actions" aria-label={title}>
+        <Button onClick={() => presentLesson(id)}>
+          <Presentation aria-hidden="true" /> {t('Present')}
+        </Button>
+        <Button variant="quiet" singleClick onClick={() => navigate(lessonEditorUrlFragment(id))}>
+          {t('Edit a copy')}
+        </Button>
+      </fieldset>
+    </li>
+  )
+}
