@@ -1,4 +1,8 @@
-type EmbedMessage = Readonly<Record<string, unknown>>
+interface EmbedMessage {
+  readonly whitewater: string
+  readonly steps?: unknown
+  readonly stops?: unknown
+}
 
 /** Returns what an embed posts for `message`, so that pages that still call a step a "stop" keep working. */
 export function withFormerNames(message: EmbedMessage): EmbedMessage[] {
