@@ -29,3 +29,14 @@ export async function playToNextStep(page: Page): Promise<void> {
   await runClockUntilVisible(page, page.locator('body:not(:has([data-animating]))'))
   await settled(page)
 }
+
+/** Saves a lesson's Markdown in the page's browser, and returns its ID there. The page is left in the editor. */
+export async function saveLesson(page: Page, text: string): Promise<string> {
+  await openApp(page, '#/teach')
+  const chooser = page.waitForEvent('filechooser')
+  await page.getByRole('button', { name: 'Open file…' }).click()
+  await (await chooser).setFiles({ name: 'lesson.md', mimeType: 'text/markdown', buffer: Buffer.from(text) })
+  await expect(page).toHaveURL(/#\/write\/./)
+  await settled(page)
+  return page.url().split('/').at(-1) ?? ''
+}

@@ -4,8 +4,11 @@ import jsQR from 'jsqr'
 /** Emulates a phone camera at the back of a room. */
 const DOWNSCALE_FACTOR = 3
 
-/** Decodes the QR code in a downscaled screenshot of the page. Returns `null` if none is readable. */
-export async function scanQrCode(page: Page): Promise<string | null> {
+/**
+ * Decodes the QR code in a screenshot of the page. Returns `null` if none is readable.
+ * @param downscaleFactor Pass 1 for a code that is scanned from up close.
+ */
+export async function scanQrCode(page: Page, downscaleFactor = DOWNSCALE_FACTOR): Promise<string | null> {
   const screenshot = (await page.screenshot()).toString('base64')
   const { width, pixels } = await page.evaluate(
     async ([screenshot, factor]) => {
@@ -17,7 +20,7 @@ export async function scanQrCode(page: Page): Promise<string | null> {
       const { data = [] } = context?.getImageData(0, 0, width ?? 0, height ?? 0) ?? {}
       return { width: width ?? 0, pixels: Array.from(data) }
     },
-    [screenshot, DOWNSCALE_FACTOR] as const,
+    [screenshot, downscaleFactor] as const,
   )
   return jsQR(Uint8ClampedArray.from(pixels), width, pixels.length / 4 / width)?.data ?? null
 }

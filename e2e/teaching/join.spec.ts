@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { Page } from '@playwright/test'
 import {
   getLesson,
@@ -6,7 +7,7 @@ import {
   listLessonSteps,
 } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
   dialogByTitle,
@@ -19,7 +20,7 @@ import {
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { chooseLessonOption } from '../support/lessons.ts'
+import { chooseLessonOption, saveLesson } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -110,6 +111,47 @@ test('a link too long for a readable QR code shows a warning and offers the orig
   await expect(joinDialog).toContainText(sourcePattern('qrCodeTooDense'))
   await joinDialog.getByRole('button', { name: 'Show the QR code for the original scenario' }).click()
   expect(await readQrUrl(page)).toMatch(/#\/scenario\/leader-crash$/)
+})
+
+/** Returns a lesson of one moment and `count` text steps, each of which adds over 600 characters to its link. */
+function writeLesson(count: number): string {
+  const noise = (seed: string) => createHash('shake256', { outputLength: 480 }).update(seed).digest('hex')
+  const steps = Array.from({ length: count }, (_, i) => `## Text ${i}\n> focus: text\n\n${noise(`${i}`)}\n`)
+  return ['---\ntitle: Week 3\n---\n\n## A leader\n> at: 400 ms\n\nThere is a leader.\n', ...steps].join('\n')
+}
+
+test('the QR codes of a saved lesson work in another browser', async ({ page, newIsolatedPage }) => {
+  await page.setViewportSize(PROJECTOR)
+  const id = await saveLesson(page, writeLesson(0))
+  await openApp(page, `#/learn/${id}`)
+  await press(page, 'p', 'q')
+  const projected = await readQrUrl(page)
+  await press(page, 'q', 'p')
+  await openApp(page, `#/handout/learn/${id}`)
+  for (const url of [projected, (await scanQrCode(page, 1)) ?? '']) {
+    const phone = await newIsolatedPage(PHONE)
+    await phone.goto(url)
+    await expect(stepPanel(phone)).toContainText('There is a leader.')
+  }
+})
+
+test('a long lesson offers a QR code for its picture, and says so if it has no code', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await page.setViewportSize(PROJECTOR)
+  const id = await saveLesson(page, writeLesson(6))
+  await openApp(page, `#/learn/${id}`)
+  await chooseLessonOption(page, 'Show a QR code')
+  await expect(dialogByTitle(page, 'Week 3')).toContainText(sourcePattern('qrCodeTooDense'))
+  await click(page.getByRole('button', { name: 'Show a QR code for this picture only' }))
+  const phone = await newIsolatedPage(PHONE)
+  await phone.goto(await readQrUrl(page))
+  await expect.poll(() => readTimeMs(phone)).toBe(400)
+
+  await openApp(page, `#/handout/learn/${id}`)
+  await expect(page.getByText(sourceText('handoutHasNoQrCode'))).toBeVisible()
+  await expect(qrCode(page)).toHaveCount(0)
 })
 
 test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {

@@ -22,7 +22,8 @@ export type ScenarioLibraryChapter = (typeof SCENARIO_LIBRARY_CHAPTERS)[number]
 
 /**
  * A built-in example scenario, with the metadata that the library lists. The title and description are translated.
- * The scenario's name and steps stay in English (see stored-text.ts). Links identify it by that name, so never change it.
+ * The scenario's name and steps stay in English (see stored-text.ts). Links identify it by that name,
+ * so never change it.
  */
 export interface ScenarioLibraryEntry {
   /** The example scenario's unique ID. Must never change: URLs and the CLI refer to it. */

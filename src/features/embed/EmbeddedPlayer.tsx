@@ -1,6 +1,8 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
-import { type ReactNode, useLayoutEffect } from 'react'
+import { type ReactNode, Suspense, useLayoutEffect } from 'react'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import { needsCaption } from '#services/lesson-player/current-step.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
@@ -12,9 +14,10 @@ import { setDebuggerTab } from '#ui/debugger/debugger-state.ts'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { useCurrentStep, useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
 import { StepContent } from '#ui/lesson/StepContent.tsx'
 import { StepNavigation } from '#ui/lesson/StepNavigation.tsx'
+import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
@@ -33,7 +36,16 @@ interface Props {
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   const run = useRun()
+  const step = useCurrentStep()
+  const hasCluster = step?.scene !== null
   const hasDebugger = useDebuggerTab() !== null
+  const layout = !hasCluster
+    ? 'without-cluster'
+    : hasDebugger
+      ? 'with-debugger'
+      : options.hasLogs
+        ? 'with-logs'
+        : ''
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null && isFeatureSlotFilled('comparisonView'))
     return (
@@ -45,27 +57,33 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   return (
     <div className="embed-page">
       <LinkNote hasButtons={options.hasControls} />
-      <main className={hasDebugger ? 'embed with-debugger' : options.hasLogs ? 'embed with-logs' : 'embed'}>
-        <div className="embed-stage">
-          <PanelErrorBoundary name={t('The cluster')}>
-            <ClusterStage isLesson showsLogs={!options.hasLogs || hasDebugger} />
-          </PanelErrorBoundary>
-        </div>
-        <DebuggerPane hasControls={options.hasControls} />
-        {options.hasLogs && !hasDebugger && (
-          <div className="embed-logs">
-            <PanelErrorBoundary name={t('The log view')}>
-              <LogsOrDecision />
-            </PanelErrorBoundary>
-          </div>
+      <main className={`embed ${layout}`}>
+        {step?.scene === null ? (
+          <SlideWithoutCluster step={step} />
+        ) : (
+          <>
+            <div className="embed-stage">
+              <PanelErrorBoundary name={t('The cluster')}>
+                <ClusterStage isLesson showsLogs={!options.hasLogs || hasDebugger} />
+              </PanelErrorBoundary>
+            </div>
+            <DebuggerPane hasControls={options.hasControls} />
+            {options.hasLogs && !hasDebugger && (
+              <div className="embed-logs">
+                <PanelErrorBoundary name={t('The log view')}>
+                  <LogsOrDecision />
+                </PanelErrorBoundary>
+              </div>
+            )}
+          </>
         )}
-        <EmbedCaption />
+        {(hasCluster || needsCaption(step)) && <EmbedCaption />}
         <ScreenReaderAnnouncer />
         <ToastRegion />
         {options.hasControls && (
           <footer className="embed-footer">
             {hasSteps ? <StepNavigation endAction={null} /> : <PlaybackButtons />}
-            <DebuggerButton />
+            {hasCluster && <DebuggerButton />}
             <a
               className="button quiet icon"
               href={fullAppUrl}
@@ -82,6 +100,19 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
     </div>
   )
 }
+
+const SlideWithoutCluster = ({ step }: { step: LessonStep }) =>
+  step.experiment === undefined ? (
+    <TextSlide key={step.id} step={step} />
+  ) : (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: It scrolls in a low frame.
+    <div className="embed-experiment" tabIndex={0}>
+      <h2>{step.title}</h2>
+      <Suspense>
+        <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
+      </Suspense>
+    </div>
+  )
 
 function EmbedCaption(): ReactNode {
   const showsStep = useShowsStep()

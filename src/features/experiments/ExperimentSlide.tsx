@@ -12,7 +12,7 @@ import { useExperimentState } from './state/store.ts'
 import './experiments.css'
 import './experiment-step.css'
 
-/** An experiment as one step of a lecture. The presenter can move the sliders, which does not change the lecture. */
+/** An experiment as one step of a lesson. The presenter can move the sliders, which does not change the lesson. */
 export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimentView']) {
   const { definition, error } = useExperimentFromSource(source)
   const presenting = useUiState(isPresenting)

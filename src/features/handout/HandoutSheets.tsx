@@ -52,7 +52,7 @@ export function HandoutSheets({ lesson, steps, fragment, onFigureSettled }: Prop
           <h2>{lesson.title}</h2>
           {lesson.description !== '' && <p>{lesson.description}</p>}
         </div>
-        {fragment !== null && <HandoutQrCode to={fragment} />}
+        <HandoutQrCode to={fragment} />
       </header>
       {questionSteps.length > 0 && (
         <section className="handout-worksheet">
@@ -76,27 +76,15 @@ export function HandoutSheets({ lesson, steps, fragment, onFigureSettled }: Prop
           <h2>{sections.length === 1 ? t('Step by step') : title}</h2>
           <LessonSources sources={items[0]?.captured.step.origin?.sources ?? lesson.sources} />
           <ol>
-            {items.map(({ number, captured }, k) =>
-              captured.step.experiment === undefined ? (
-                <PrintedStep
-                  key={number}
-                  number={number}
-                  {...captured}
-                  previousText={items[k - 1]?.captured.step.text}
-                />
-              ) : (
-                <li key={number} value={number}>
-                  <p className="handout-text">{captured.step.text}</p>
-                  <Suspense>
-                    <FeatureSlot
-                      name="experimentFigure"
-                      source={captured.step.experiment}
-                      onSettled={() => onFigureSettled(number - 1)}
-                    />
-                  </Suspense>
-                </li>
-              ),
-            )}
+            {items.map(({ number, captured }, k) => (
+              <PrintedStep
+                key={number}
+                number={number}
+                {...captured}
+                previousText={items[k - 1]?.captured.step.text}
+                onFigureSettled={() => onFigureSettled(number - 1)}
+              />
+            ))}
           </ol>
         </section>
       ))}
@@ -127,6 +115,8 @@ interface PrintedStepProps extends HandoutStep {
   readonly startsPage?: boolean
   /** The stored text of the step above. A step that only keeps that text on screen prints just its figure. */
   readonly previousText?: string | undefined
+  /** Called once the step's experiment has been run and drawn. */
+  readonly onFigureSettled?: () => void
 }
 
 function PrintedStep({
@@ -137,19 +127,25 @@ function PrintedStep({
   asksQuestion,
   startsPage,
   previousText,
+  onFigureSettled = () => {},
 }: PrintedStepProps) {
   const { question } = step
-  const text = previousText?.startsWith(step.text) ? '' : step.text
+  const text = frozenRun !== null && previousText?.startsWith(step.text) ? '' : step.text
   const servers = frozenRun?.state.getState().frame?.servers ?? []
   const printedQuestion = question !== null && (asksQuestion || question.kind === 'do') && (
     <PrintedQuestion question={question} lesson={lesson} servers={servers} />
   )
   return (
     <li value={number} className={startsPage ? 'handout-new-page' : undefined}>
-      {frozenRun === null && <h3>{step.title}</h3>}
+      {frozenRun === null && <h3 className="handout-title">{step.title}</h3>}
       <p className="handout-text">
         <MarkupText text={text} />
       </p>
+      {step.experiment !== undefined && (
+        <Suspense>
+          <FeatureSlot name="experimentFigure" source={step.experiment} onSettled={onFigureSettled} />
+        </Suspense>
+      )}
       {frozenRun === null ? (
         printedQuestion
       ) : (
@@ -161,10 +157,16 @@ function PrintedStep({
   )
 }
 
-/** A QR code that opens the handout's content in the app. Omitted for `file:` URLs and overly long links. */
-function HandoutQrCode({ to }: { to: string }) {
-  const code = location.protocol === 'file:' ? null : createQrCode(buildQrCodeUrl(to))
-  if (code === null) return null
+/** A QR code that opens the handout's content in the app, or a note on screen if there is no link that fits in one. */
+function HandoutQrCode({ to }: { to: string | null }) {
+  if (location.protocol === 'file:') return null
+  const code = to === null ? null : createQrCode(buildQrCodeUrl(to))
+  if (code === null)
+    return (
+      <p className="handout-no-qr-code">
+        {t(/* id: handoutHasNoQrCode */ 'This is too long for a QR code, so the handout has none.')}
+      </p>
+    )
   return (
     <p className="handout-qr-code" style={{ '--modules': code.width } as CSSProperties}>
       {t('See it run')}

@@ -38,7 +38,7 @@ export async function loadLessonForHandout(fragment: string, mainRun: Run): Prom
   return { lesson, notice, fragment: hasLink(lesson) ? lessonUrlFragment(lesson.id) : null }
 }
 
-const fromScenario = (scenario: Scenario, fragment: string, notice = ''): HandoutSource | string =>
+const fromScenario = (scenario: Scenario, fragment: string | null, notice = ''): HandoutSource | string =>
   scenario.steps.length === 0
     ? t('This scenario has no steps to print. Make a lesson from it first.')
     : { lesson: toLesson(scenario), fragment, notice }

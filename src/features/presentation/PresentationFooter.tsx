@@ -16,7 +16,7 @@ import { openSpeakerWindow } from './speaker/connection.ts'
 interface Props {
   /** The digits that the presenter has typed so far to jump to a step by number. */
   readonly typedStep: string
-  /** False while an experiment or a title slide takes the cluster's place. */
+  /** False while an experiment, text or the title slide takes the cluster's place. */
   readonly hasCluster: boolean
   readonly isAtTitle: boolean
 }

@@ -1,12 +1,11 @@
 import { type ReactNode, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { isTextStep } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { getStepSources } from '#services/lesson-player/current-step.ts'
-import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
-import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
+import { getStepSources, needsCaption } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
+import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { isScreenBlank, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
@@ -20,7 +19,6 @@ import {
   useIsLessonSuspended,
   useLessonState,
   useShowsStep,
-  useStepExperiment,
 } from '#ui/hooks/use-lesson-state.ts'
 import { ExperimentStep } from '#ui/lesson/ExperimentStep.tsx'
 import { LessonSources } from '#ui/lesson/LessonSources.tsx'
@@ -28,7 +26,7 @@ import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import { StepContent } from '#ui/lesson/StepContent.tsx'
 import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
-import { useIsPointerIdle, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
+import { useIsPointerIdle, usePresentationZoom, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
 import { PresentationMain } from '#ui/presentation/PresentationMain.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
@@ -39,18 +37,18 @@ import { usePresentationCommands } from './use-presentation-commands.ts'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
-  const experiment = useStepExperiment()
+  usePresentationZoom()
   const { lesson, isAtTitle, isFinished } = useLessonState(
     useShallow(({ lesson, isAtTitle, isFinished }) => ({ lesson, isAtTitle, isFinished })),
   )
   const step = useCurrentStep()
-  const hasCluster = step?.scene !== null && !isAtTitle
+  // While the lesson is suspended, the cluster and its logs are shown, since the presenter may send a client command.
+  const isSuspended = useIsLessonSuspended()
+  const hasCluster = (step?.scene !== null || isSuspended) && !isAtTitle
   const typed = usePresentationCommands({ hasCluster })
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
-  // Show the logs while the lesson is suspended, since the presenter may send a client command.
-  const isSuspended = useIsLessonSuspended()
   const hasSteps = useLessonState(({ lesson }) => lesson.steps.length > 0)
   const hasTimeline = step?.shows.includes('timeline') === true
   return (
@@ -62,12 +60,16 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
     >
       {isAtTitle ? (
         <TitleSlideView lesson={lesson} />
-      ) : experiment !== undefined ? (
-        <ExperimentStep source={experiment} />
-      ) : step !== undefined && isTextStep(step) ? (
+      ) : step !== undefined && !hasCluster ? (
         <>
-          <TextSlide step={step} />
-          {(step.question !== null || isFinished) && <PresentationCaption endAction={endAction} />}
+          {step.experiment === undefined ? (
+            <main className="presentation-text" aria-live="polite">
+              <TextSlide key={step.id} step={step} />
+            </main>
+          ) : (
+            <ExperimentStep source={step.experiment} />
+          )}
+          {(needsCaption(step) || isFinished) && <PresentationCaption endAction={endAction} />}
         </>
       ) : (
         <>
@@ -127,17 +129,18 @@ function PresentationCaption({ endAction }: { endAction: LessonEndAction | null 
   )
 }
 
-/** The step's title. It keeps its room while it could give away an answer, or would describe another moment. */
+/**
+ * The step's title. A question takes its place as the heading, since the title could give away the answer and the
+ * picture needs the room. Away from the step, the title is hidden but keeps its room.
+ */
 function SlideTitle() {
-  const title = useCurrentStep()?.title ?? ''
-  const isAsking = useLessonState((state) => hasUnrevealedAnswer(state) && !isLiveGoalStep(state))
-  const isShown = useShowsStep() && !isAsking
+  const step = useCurrentStep()
+  const title = step?.question === null ? step.title : ''
+  const isShown = useShowsStep()
   return (
-    title !== '' && (
-      <h2 className="slide-title" aria-hidden={!isShown || undefined}>
-        {title}
-      </h2>
-    )
+    <div className="slide-title" aria-hidden={!isShown || undefined}>
+      {title !== '' && <h2>{title}</h2>}
+    </div>
   )
 }
 

@@ -1,11 +1,9 @@
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
-import { usePresentationZoom } from '#ui/presentation/hooks.ts'
 import './title-slide.css'
 
 /** The first slide of a lesson in present mode. */
 export function TitleSlideView({ lesson: { title, description } }: { lesson: Lesson }) {
-  usePresentationZoom()
   return (
     <main className="title-slide">
       <div>

@@ -18,8 +18,8 @@ import {
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
-/** An experiment or a title slide hides the cluster, so the commands that act on a cluster are off. */
-const EXPERIMENT_SCOPE = {
+/** An experiment or a slide of text hides the cluster, so the commands that act on a cluster are off. */
+const SCOPE_WITHOUT_CLUSTER = {
   only: ['presentation.toggle', 'dialog.qrCode', 'page.cancel'],
   focusOwnsKey: experimentControlOwnsKey,
 } as const
@@ -53,7 +53,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
   const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
   const hasLeftLesson = () => isLessonSuspended(run, getLessonStore(run).getState())
   useKeyboardCommands({
-    ...(!hasCluster && EXPERIMENT_SCOPE),
+    ...(!hasCluster && SCOPE_WITHOUT_CLUSTER),
     bindings: [
       ...createPresentationKeyBindings(next, back),
       ...(hasCluster ? DEBUGGER_BINDINGS : []),

@@ -4,7 +4,7 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } f
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
-import { onNavigation } from '#services/routing/navigation.ts'
+import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { createQrCode, isScannableWhenProjected, type QrCode } from '#services/sharing/qr.ts'
 import { buildQrCodeUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/qr-target.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -54,8 +54,10 @@ export function QrCodeDialog() {
             {isShown && <p>{t('Scan the code with your phone’s camera.')}</p>}
             {target !== null && !isShown && (
               <DenseCodeWarning
-                length={url.length}
-                onShowOriginal={target.original === null ? null : () => setFallback(target.original)}
+                length={to === null ? null : url.length}
+                onShowFallback={
+                  target.fallback === null || fallback !== null ? null : () => setFallback(target.fallback)
+                }
                 onShowAnyway={code === null ? null : () => setAllowsDense(true)}
               />
             )}
@@ -138,37 +140,46 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
 }
 
 interface DenseCodeWarningProps {
-  /** The link's length in characters. */
-  readonly length: number
-  /** Switches to the QR code of the scenario before the user's edits. `null` if no such link exists. */
-  readonly onShowOriginal: (() => void) | null
+  /** The link's length in characters, or `null` if there is no link. */
+  readonly length: number | null
+  /** Switches to the QR code of the target's `fallback`. `null` if no such link exists. */
+  readonly onShowFallback: (() => void) | null
   /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
   readonly onShowAnyway: (() => void) | null
 }
 
 /** Offers alternatives when the QR code would be too dense to scan from a distance. */
-function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWarningProps) {
+function DenseCodeWarning({ length, onShowFallback, onShowAnyway }: DenseCodeWarningProps) {
   const run = useRun()
+  const isLesson = currentRoute().kind === 'lesson'
   return (
     <>
       <p>
-        {t(
-          /* id: qrCodeTooDense */ 'This scenario’s link has {length} characters, which makes the QR code too dense to scan from across a room.',
-          { length: formatInteger(length) },
-        )}
+        {length === null
+          ? t(
+              /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Share it as a file instead.',
+            )
+          : t(
+              /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',
+              { length: formatInteger(length) },
+            )}
       </p>
       <div className="qr-dialog-actions">
-        {onShowOriginal !== null && (
-          <Button variant="primary" onClick={onShowOriginal}>
-            {t('Show the QR code for the original scenario')}
+        {onShowFallback !== null && (
+          <Button variant="primary" onClick={onShowFallback}>
+            {isLesson
+              ? t('Show a QR code for this picture only')
+              : t('Show the QR code for the original scenario')}
           </Button>
         )}
-        <Button
-          variant={onShowOriginal === null ? 'primary' : 'plain'}
-          onClick={() => void downloadCurrentScenario(run)}
-        >
-          {t('Save to a file instead')}
-        </Button>
+        {!isLesson && (
+          <Button
+            variant={onShowFallback === null ? 'primary' : 'plain'}
+            onClick={() => void downloadCurrentScenario(run)}
+          >
+            {t('Save to a file instead')}
+          </Button>
+        )}
         {onShowAnyway !== null && <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>}
       </div>
     </>

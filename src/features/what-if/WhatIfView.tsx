@@ -237,7 +237,7 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   },
 ]
 
-/** Handles a presenter's "Next". In a lesson, it skips to the end that the step has set, and then returns to the step. */
+/** Handles a presenter's "Next". In a lesson, it skips to the end that the step has set, and then goes back. */
 function advanceComparison(comparison: RunComparison): void {
   const { original } = comparison
   if (getLessonStore(original).getState().lesson.steps.length === 0) return goToNextDifference(comparison)

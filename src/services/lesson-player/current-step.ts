@@ -1,8 +1,17 @@
-import type { LessonSource, OmittableDetail } from '#content/lessons/lesson.ts'
+import {
+  isTextStep,
+  type LessonSource,
+  type LessonStep,
+  type OmittableDetail,
+} from '#content/lessons/lesson.ts'
 import { getCurrentStep, type LessonState } from './lesson-state.ts'
 
 /** Whether the current step asks for a prediction, which is neither graded nor marked as wrong. */
 export const isPredictionStep = (state: LessonState): boolean => getCurrentStep(state)?.isPrediction === true
+
+/** Whether a step has anything to say besides its picture. The text of a text step is its picture. */
+export const needsCaption = (step: LessonStep): boolean =>
+  step.question !== null || (step.text !== '' && !isTextStep(step))
 
 /** Returns the reports that the current step is modeled on, if any. */
 export const getStepSources = (state: LessonState): readonly LessonSource[] | undefined =>

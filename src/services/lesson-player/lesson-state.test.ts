@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { BLANK_LESSON } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -354,4 +354,46 @@ test('a goal in a cluster that has only been idle has no lead-in', async () => {
   goToAdjacentStep(run, 1)
   await settle()
   expect(opened.mock.calls[0]?.[0].view.at).toBe(lesson.steps[4]?.at)
+})
+
+describe('a lesson that its author has put in any order', () => {
+  const crash = { at: millis(300), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
+  const scene = { ...scenarioWithSteps, script: [crash], steps: [] }
+  const moment = (ms: number, skip: number | null = null) => ({ ...BLANK_STEP, scene, at: millis(ms), skip })
+  const TEXT = { ...BLANK_STEP, text: 'Only text.' }
+  const EXPERIMENT = { ...BLANK_STEP, experiment: 'pre-vote' }
+
+  test.for([
+    ['only text', [TEXT, TEXT, TEXT]],
+    ['text around a run', [TEXT, moment(100), TEXT, moment(400), TEXT]],
+    ['an experiment between two moments', [moment(100), EXPERIMENT, moment(160)]],
+    ['an earlier moment', [moment(400), moment(100), TEXT, moment(50), moment(160)]],
+    ['an earlier event at the same time', [moment(300, 1), moment(300, 0)]],
+    ['text between two runs', [moment(400), TEXT, { ...moment(100), scene: { ...scene, seed: 2 } }]],
+  ] as const)('with %s, reaches every step forward and backward', async ([, steps]) => {
+    const expectStep = (index: number) => {
+      const { scene, at } = steps[index] ?? expect.unreachable()
+      expect(stepPosition()).toMatchObject({ index, isAtStep: true, ...(scene && { now: at / 1000 }) })
+      expect(run.state.getState()).toMatchObject({
+        playing: false,
+        ...(scene && { scenario: { seed: scene.seed } }),
+      })
+    }
+    await Promise.all([startLesson(run, { ...BLANK_LESSON, id: 'own', steps }), settle()])
+    for (const by of [1, -1] as const)
+      for (let count = 1; count <= steps.length; count++) {
+        expectStep(by === 1 ? count - 1 : steps.length - count)
+        expect(goToAdjacentStep(run, by)).toBe(count < steps.length)
+        await settle()
+      }
+  })
+
+  test('plays on from the moment before a text step', async () => {
+    const steps = [moment(100), TEXT, moment(400)]
+    await Promise.all([startLesson(run, { ...BLANK_LESSON, id: 'own', steps }), settle()])
+    goToAdjacentStep(run, 1)
+    await settle()
+    goToAdjacentStep(run, 1)
+    expect([run.state.getState().playing, stepPosition().now]).toEqual([true, 100])
+  })
 })

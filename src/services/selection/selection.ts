@@ -30,8 +30,8 @@ export function selectServer(run: Run, id: number | null): void {
 }
 
 /**
- * Selects a server or message, and shows its details if the debugger is open. If the user is picking the highlights of a step,
- * it toggles that highlight instead.
+ * Selects a server or message, and shows its details if the debugger is open. If the user is picking the
+ * highlights of a step, it toggles that highlight instead.
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
   if (run.state.getState().tool === 'point') return pickHighlight(run, selection)

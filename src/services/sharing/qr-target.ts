@@ -4,30 +4,25 @@ import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { getLessonStore } from '../lesson-player/lesson-state.ts'
 import { currentRoute, currentUrlFragment } from '../routing/navigation.ts'
-import {
-  experimentUrlFragment,
-  lessonUrlFragment,
-  SIMULATOR_URL_FRAGMENT,
-  scenarioUrlFragment,
-} from '../routing/routes.ts'
+import { experimentUrlFragment, lessonUrlFragment, scenarioUrlFragment } from '../routing/routes.ts'
 import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './built-in-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {
-  /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
-  readonly to: string
+  /** The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link. */
+  readonly to: string | null
   /**
-   * The short URL fragment of the built-in scenario that the user has edited, offered when the edited one is
-   * too long for a QR code. Otherwise `null`.
+   * A shorter URL fragment to offer if `to` does not fit in a QR code: that of what a lesson's step shows, or of the built-in
+   * scenario that the user has edited. It is `null` if there is none.
    */
-  readonly original: string | null
+  readonly fallback: string | null
 }
 
 /** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
 export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
   if (route.kind === 'lesson') return getQrCodeTargetForLesson(run)
-  if (route.kind !== 'cluster') return { to: currentUrlFragment(), original: null }
+  if (route.kind !== 'cluster') return { to: currentUrlFragment(), fallback: null }
   return getQrCodeTargetForRun(run)
 }
 
@@ -38,34 +33,32 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)
   const short = await findBuiltInScenarioUrlFragment(scenario)
-  if (short !== null) return { to: short, original: null }
-  return { to: await encodeScenarioLink(scenario, null), original: findUneditedScenarioUrlFragment(scenario) }
+  if (short !== null) return { to: short, fallback: null }
+  return { to: await encodeScenarioLink(scenario, null), fallback: findUneditedScenarioUrlFragment(scenario) }
 }
 
 /** The maximum length of a URL fragment in a QR code that must scan from across a room. */
 const MAX_PROJECTED_FRAGMENT_LENGTH = 550
 
 /**
- * Returns where a QR code for the current step of a lesson leads. If the lesson's link is too long, it opens only the
- * step: in the built-in lesson that it is included from, or else as a run or an experiment.
+ * Returns where a QR code for the current step of a lesson leads. It never holds the ID of a saved lesson, which no
+ * other browser has. If the lesson's link is too long, an included step opens in the lesson that it comes from.
  */
 async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
   const state = getLessonStore(run).getState()
   const { lesson, index } = state.detourFrom ?? state
-  const to = lessonUrlFragment(lesson.id, index + 1)
+  const to = hasLink(lesson) ? lessonUrlFragment(lesson.id, index + 1) : null
   const step = lesson.steps[index]
-  if (step === undefined || (hasLink(lesson) && to.length <= MAX_PROJECTED_FRAGMENT_LENGTH))
-    return { to, original: null }
-  return {
-    to: (await linkToStepAlone(step)) ?? (hasLink(lesson) ? to : SIMULATOR_URL_FRAGMENT),
-    original: null,
-  }
+  if (step === undefined || (to !== null && to.length <= MAX_PROJECTED_FRAGMENT_LENGTH))
+    return { to, fallback: null }
+  const { origin } = step
+  if (origin === undefined) return { to, fallback: await linkToPicture(step) }
+  const toFragment = origin.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
+  return { to: toFragment(origin.id, origin.stepNumber), fallback: null }
 }
 
-async function linkToStepAlone(step: LessonStep): Promise<string | null> {
-  const { origin, experiment, scene, at, skip } = step
-  if (origin !== undefined)
-    return (origin.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment)(origin.id, origin.stepNumber)
+/** Resolves to the URL fragment of the experiment or moment that a step shows, or to `null` for a text step. */
+async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
   if (experiment !== undefined) return experimentUrlFragment(experiment)
   return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)
 }

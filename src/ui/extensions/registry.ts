@@ -32,7 +32,7 @@ export interface FeatureSlotProps {
   comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
   /** Slot for the full-page presentation view. `endAction` is the button shown after the last step. */
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
-  /** Slot for an experiment in a lecture. `source` is its ID or encoding, and `onWatch` gets a run to replay. */
+  /** Slot for an experiment in a lesson. `source` is its ID or encoding, and `onWatch` gets a run to replay. */
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }
   /** Slot for a still image of an experiment's results. `onSettled` is called when it or an error is shown. */
   experimentFigure: { source: string; onSettled?: () => void }

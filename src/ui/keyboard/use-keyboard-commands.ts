@@ -9,7 +9,8 @@ import { activateViewCommandOverrides, executeShortcut } from '../extensions/com
 import { useRun } from '../hooks/run-context.ts'
 import { wasFocusedByPointer } from './focus.ts'
 
-interface Options extends ViewCommandOverrides {
+/** Which shortcuts a page has, and what they act on. */
+export interface KeyboardOptions extends ViewCommandOverrides {
   /** The run that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
   /**
@@ -20,7 +21,7 @@ interface Options extends ViewCommandOverrides {
 }
 
 /** Listens for keyboard shortcuts and runs their commands. Call it only from a page's top-level view. */
-export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options = {}): void {
+export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: KeyboardOptions = {}): void {
   const contextRun = useRun()
   const run = target ?? contextRun
   // Layout effects, so that keys work from the first paint.

@@ -40,10 +40,10 @@ export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
           <CommandMenuItem command="dialog.ask" />
           <CommandMenuItem command="whatIf.start" label={t('What if…')} />
           <Menu.Separator className="menu-separator" />
-          <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
-          {allowsSolutions && <CommandMenuItem command="dialog.export" />}
         </>
       )}
+      <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
+      {hasCluster && allowsSolutions && <CommandMenuItem command="dialog.export" />}
       {allowsSolutions && (
         <Menu.Item className="menu-item" onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}>
           {t('Print as a handout')}

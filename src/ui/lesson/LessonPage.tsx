@@ -6,10 +6,10 @@ import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { needsCaption } from '#services/lesson-player/current-step.ts'
 import {
   endDetour,
   finishLesson,
-  getCurrentStep,
   getLessonStore,
   returnToStep,
   startLesson,
@@ -36,12 +36,13 @@ import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
-import { useIsLessonSuspended, useLessonState, useStepExperiment } from '../hooks/use-lesson-state.ts'
+import { useCurrentStep, useIsLessonSuspended, useLessonState } from '../hooks/use-lesson-state.ts'
 import { useNotice } from '../hooks/use-notice.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import {
   isButtonActivationKey,
   isKeyEventInsideElement,
+  type KeyboardOptions,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
@@ -57,6 +58,7 @@ import { LessonMenu } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
 import { type HomeLink, PlayerFrame } from './PlayerFrame.tsx'
+import { StepContent } from './StepContent.tsx'
 import { ANSWER_REQUIRED_MESSAGE, type LessonEndAction, StepNavigation } from './StepNavigation.tsx'
 import { StepPanel } from './StepPanel.tsx'
 import { STEP_BINDINGS } from './step-keys.ts'
@@ -105,7 +107,7 @@ interface ActiveLessonProps extends Props {
  * scenario is unaffected.
  */
 export function LessonPage(props: Props) {
-  const run = useLessonRun(props.lesson, props.initialStep)
+  const run = useLessonRun(props.lesson, props.initialStep, props.exercise === undefined)
   const explore = useOpenInSimulator()
   useNotice(joinSentences(props.notice ?? '', describeLessonLinkChanges(props.lesson, props.initialStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
@@ -152,30 +154,33 @@ function ActiveLesson(props: ActiveLessonProps) {
   )
 }
 
-const EXPERIMENT_COMMANDS = {
-  only: ['presentation.toggle', 'dialog.qrCode'],
-  bindings: STEP_BINDINGS,
-  focusOwnsKey: experimentControlOwnsKey,
-} satisfies Parameters<typeof useKeyboardCommands>[0]
-
-const LESSON_COMMANDS = {
+const CLUSTER_COMMANDS = {
   only: ['presentation.toggle', 'dialog.qrCode', 'dialog.export'],
   bindings: [...DEBUGGER_BINDINGS, ...STEP_BINDINGS],
   focusOwnsKey: (event) =>
     isButtonActivationKey(event) ||
     isKeyEventInsideElement(event, 'input, [role=slider]') ||
     (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, '[role=tab], .state-table')),
-} satisfies Parameters<typeof useKeyboardCommands>[0]
+} satisfies KeyboardOptions
+
+const TEXT_COMMANDS = {
+  ...CLUSTER_COMMANDS,
+  only: ['presentation.toggle', 'dialog.qrCode'],
+  bindings: STEP_BINDINGS,
+} satisfies KeyboardOptions
+
+const EXPERIMENT_COMMANDS = { ...TEXT_COMMANDS, focusOwnsKey: experimentControlOwnsKey }
 
 /** In a lesson that is scored, going past the last step shows the score. */
-function createScoredLessonCommands(requiresAnswer: boolean): Parameters<typeof useKeyboardCommands>[0] {
+function createScoredLessonCommands(commands: KeyboardOptions, requiresAnswer: boolean): KeyboardOptions {
   const next = (run: Run) => {
     if (requiresAnswer && isAwaitingAnswer(getLessonStore(run).getState())) showToast(ANSWER_REQUIRED_MESSAGE)
     else if (!revealAnswerOrAdvance(run)) finishLesson(run)
   }
-  const others = LESSON_COMMANDS.bindings.filter(({ id }) => id !== 'step.next')
-  const only = LESSON_COMMANDS.only.filter((id) => !requiresAnswer || id === 'dialog.export')
-  return { ...LESSON_COMMANDS, only, bindings: [...others, { id: 'step.next', run: next }] }
+  const { only = [], bindings = [] } = commands
+  const others = bindings.filter(({ id }) => id !== 'step.next')
+  const allowed = only.filter((id) => !requiresAnswer || id === 'dialog.export')
+  return { ...commands, only: allowed, bindings: [...others, { id: 'step.next', run: next }] }
 }
 
 function LessonView(props: ActiveLessonProps) {
@@ -185,10 +190,12 @@ function LessonView(props: ActiveLessonProps) {
   const title = useLessonState((state) => state.lesson.title)
   const index = useLessonState((state) => state.index)
   const count = useLessonState((state) => state.lesson.steps.length)
-  const hasTimeline = useLessonState((state) => getCurrentStep(state)?.shows.includes('timeline') === true)
+  const step = useCurrentStep()
+  const hasTimeline = step?.shows.includes('timeline') === true
   const run = useRun()
-  const experiment = useStepExperiment()
-  const hasCluster = useLessonState((state) => getCurrentStep(state)?.scene !== null)
+  const experiment = step?.experiment
+  const hasCluster = step?.scene !== null
+  const hasText = step !== undefined && needsCaption(step)
   const lesson = useLessonState((state) => state.lesson)
   const hasSummary =
     !exercise && !isDetour && answers && (lesson.recap.length > 0 || listGradedQuestions(lesson).length > 0)
@@ -202,12 +209,13 @@ function LessonView(props: ActiveLessonProps) {
   const lastOpenStep = requiresAnswer
     ? listGradedQuestions(lesson).find(({ id, stepIndex }) => stepIndex >= index && !answers?.[id])?.stepIndex
     : undefined
+  const commands = hasCluster
+    ? CLUSTER_COMMANDS
+    : experiment === undefined
+      ? TEXT_COMMANDS
+      : EXPERIMENT_COMMANDS
   useKeyboardCommands(
-    experiment !== undefined
-      ? EXPERIMENT_COMMANDS
-      : summary || (exercise && requiresAnswer)
-        ? createScoredLessonCommands(requiresAnswer)
-        : LESSON_COMMANDS,
+    summary || (exercise && requiresAnswer) ? createScoredLessonCommands(commands, requiresAnswer) : commands,
   )
   // Discard any edits that were made in present mode.
   const isSuspended = useIsLessonSuspended()
@@ -250,7 +258,7 @@ function LessonView(props: ActiveLessonProps) {
       {experiment === undefined || showsSummary ? (
         <main className="lesson-main">
           <LessonLayout isLesson footer={hasTimeline && <LessonTimeline />}>
-            <DebuggerPane />
+            {hasCluster && <DebuggerPane />}
             <StepPanel
               endAction={endAction}
               summary={summary}
@@ -266,8 +274,15 @@ function LessonView(props: ActiveLessonProps) {
         <>
           <ExperimentStep source={experiment} />
           <footer className="lesson-experiment-steps">
+            {hasText && (
+              <section className="step-content" aria-label={t('Current step')} aria-live="polite">
+                <StepContent />
+              </section>
+            )}
             <StepNavigation
               endAction={endAction}
+              requiresAnswer={requiresAnswer}
+              lastOpenStep={lastOpenStep}
               hasSummary={summary !== undefined}
               hotkey={getShortcutHint('step.next')}
             />
@@ -288,7 +303,7 @@ const LessonTimeline = () => (
 )
 
 /** Creates a separate run for a lesson and closes it on unmount. Returns `null` until it exists. */
-function useLessonRun(lesson: Lesson, step: number): Run | null {
+function useLessonRun(lesson: Lesson, step: number, hasTitleSlide: boolean): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the lesson.
   const [initialStep] = useState(step)
@@ -297,7 +312,7 @@ function useLessonRun(lesson: Lesson, step: number): Run | null {
     const lessonRun = new Run({ ...(listScenes(lesson)[0] ?? DEFAULT_SCENARIO) })
     pausePlayback(lessonRun)
     void startLesson(lessonRun, lesson, initialStep - 1)
-    getLessonStore(lessonRun).setState({ isAtTitle: isPresenting() && initialStep === 1 })
+    getLessonStore(lessonRun).setState({ isAtTitle: hasTitleSlide && isPresenting() && initialStep === 1 })
     lessonRun.player.start()
     lessonRun.start()
     setRun(lessonRun)
@@ -305,6 +320,6 @@ function useLessonRun(lesson: Lesson, step: number): Run | null {
       setRun(null)
       lessonRun.close()
     }
-  }, [lesson, initialStep])
+  }, [lesson, initialStep, hasTitleSlide])
   return run
 }

@@ -11,6 +11,7 @@ import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { getStepLabel } from '#services/lesson-player/outline.ts'
 import {
   chooseAnswer,
   clearAnswer,
@@ -54,7 +55,8 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
   return (
     <FamiliarTermsContext value={familiarTerms}>
-      {/* The text of a text step is its picture. */}
+      {/* The text of a text step is its picture, which is not a live region. */}
+      {isTextStep(step) && <p className="visually-hidden">{getStepLabel(step)}</p>}
       {!showsElectionResults && !isTextStep(step) && (
         <p className="step-text" data-animating={isAnimating ? '' : undefined}>
           <MarkupText text={step.text} />

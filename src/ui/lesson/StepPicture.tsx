@@ -1,4 +1,3 @@
-import { isTextStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
@@ -29,8 +28,8 @@ export function StepPicture({ isLesson }: { readonly isLesson: boolean }) {
   return (
     <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
       <div className="lesson-stage">
-        {step !== undefined && isTextStep(step) ? (
-          <TextSlide step={step} />
+        {step?.scene === null ? (
+          <TextSlide key={step.id} step={step} />
         ) : closeUp.ring ? (
           <LazyCloseUp id={closeUp.ring} />
         ) : (

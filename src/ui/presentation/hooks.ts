@@ -24,16 +24,16 @@ const MIN_TEXT_SCALE = 0.8
 const TEXT_SCALE_STEP = 0.05
 
 /**
- * Lowers an element's `--fit` CSS variable (from 1, but not below 0.8) until its text fits, and sets
+ * Lowers an element's `--fit` CSS variable (from 1, but not below `minScale`) until its text fits, and sets
  * `data-overflowing` if it still does not. Runs again when the content or size changes.
  */
-export function useShrinkTextToFit(box: RefObject<HTMLElement | null>): void {
+export function useShrinkTextToFit(box: RefObject<HTMLElement | null>, minScale = MIN_TEXT_SCALE): void {
   useLayoutEffect(() => {
     const element = box.current
     if (element === null) return
     const shrink = () => {
       element.removeAttribute('data-overflowing')
-      for (let size = 1; size >= MIN_TEXT_SCALE - TEXT_SCALE_STEP / 2; size -= TEXT_SCALE_STEP) {
+      for (let size = 1; size >= minScale - TEXT_SCALE_STEP / 2; size -= TEXT_SCALE_STEP) {
         element.style.setProperty('--fit', size.toFixed(2))
         if (element.scrollHeight <= element.clientHeight) return
       }
@@ -49,7 +49,7 @@ export function useShrinkTextToFit(box: RefObject<HTMLElement | null>): void {
       contentObserver.disconnect()
       observer.disconnect()
     }
-  }, [box])
+  }, [box, minScale])
 }
 
 const IDLE_TIMEOUT_MS = 3000

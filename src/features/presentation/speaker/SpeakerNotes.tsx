@@ -26,21 +26,27 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
       </div>
     )
   const isAsking = !isSuspended && question !== null && question.kind !== 'do'
+  // The picture of a text step has its text already.
+  const hasText = text !== '' && text !== status.slide?.text
   return (
     <div className="prompter">
       <h1>{title}</h1>
       {notes !== '' && <p className="prompter-notes">{notes}</p>}
-      <section aria-label={tInContext('heading', 'Now')}>
-        <h2>{tInContext('heading', 'Now')}</h2>
-        <p>
+      {(isSuspended || isAsking || hasText) && (
+        <section aria-label={tInContext('heading', 'Now')}>
+          <h2>{tInContext('heading', 'Now')}</h2>
           {isSuspended ? (
-            t(/* id: speakerLeftLesson */ 'You have left the lesson. Next or Back returns to it.')
+            <p>{t(/* id: speakerLeftLesson */ 'You have left the lesson. Next or Back returns to it.')}</p>
           ) : (
-            <MarkupText text={text} />
+            hasText && (
+              <p>
+                <MarkupText text={text} />
+              </p>
+            )
           )}
-        </p>
-        {isAsking && <p className="prompter-question">{question.text}</p>}
-      </section>
+          {isAsking && <p className="prompter-question">{question.text}</p>}
+        </section>
+      )}
       {isAsking && (
         <section className="prompter-answer" aria-label={t('Answer')}>
           <h2>

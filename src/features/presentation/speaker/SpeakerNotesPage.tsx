@@ -17,6 +17,7 @@ import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { useClicker } from '../control/use-clicker.ts'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
@@ -61,7 +62,11 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
   return (
     <RunContext value={run}>
       <div className="speaker">
-        {status.experiment !== null ? (
+        {status.slide !== null ? (
+          <main className="speaker-text">
+            <TextSlide key={status.stepNumber} step={status.slide} />
+          </main>
+        ) : status.experiment !== null ? (
           <main className="speaker-experiment">
             <Suspense>
               <FeatureSlot key={status.experiment} name="experimentFigure" source={status.experiment} />
@@ -88,7 +93,9 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
           </aside>
           <SpeakerCommands
             commands={status.commands}
-            hasServerActions={status.experiment === null && status.goalClock === null}
+            hasServerActions={
+              status.slide === null && status.experiment === null && status.goalClock === null
+            }
           />
         </div>
         <SpeakerControls status={status} send={channel.send} />

@@ -26,8 +26,8 @@ export interface PresentationStatus {
   readonly title: string
   /** The ID or encoding of the experiment that is shown in place of the scenario, if any. */
   readonly experiment: string | null
-  /** Whether the step shows only its text. */
-  readonly isText: boolean
+  /** The text that is shown in place of the scenario, at a text step or on the title slide. */
+  readonly slide: Pick<LessonStep, 'title' | 'text'> | null
   readonly outline: readonly OutlineSection[]
   /** The number of the current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number

@@ -157,7 +157,7 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     position,
     title: step?.section || lesson.title,
     experiment: step?.experiment ?? null,
-    isText: step !== undefined && isTextStep(step),
+    slide: step !== undefined && isTextStep(step) && !isSuspended ? { title: step.title, text } : null,
     outline: presentedLessonStore.getState()?.sections ?? [],
     stepNumber: main.index + 1,
     stepCount: main.lesson.steps.length,
@@ -182,6 +182,8 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   return {
     ...status,
     title: lesson.title,
+    experiment: null,
+    slide: { title: lesson.title, text: '' },
     stepNumber: 0,
     text: lesson.description,
     question: null,

@@ -5,7 +5,7 @@ import { encodeLectureLink } from '#services/compatibility/lecture-format.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { playToNextStep } from '../support/lessons.ts'
+import { playToNextStep, saveLesson } from '../support/lessons.ts'
 import { openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -16,32 +16,25 @@ const OWN = { ...DEFAULT_EXPERIMENT, title: 'My timeouts', runs: 20, vary: DEFAU
 const position = (page: Page) => page.locator('.presentation-position')
 const plot = (page: Page) => page.getByRole('slider', { name: /^Plot/ })
 
-test('a lecture shows experiments and their runs with a clicker, in the speaker window and in the handout', async ({
+test('a lesson shows experiments and their runs with a clicker, in the speaker window and in the handout', async ({
   page,
 }) => {
   await page.clock.install()
-  const link = `/#/experiments/${await encodeExperimentLink(OWN)}`
-  await page.goto(link)
+  const source = await encodeExperimentLink(OWN)
+  const id = await saveLesson(
+    page,
+    `---\ntitle: Week 3\n---\n\n## Timeouts\n> experiment: ${source}\n\nLook at the **tail**.\n\n## A leader\n> at: 400 ms\n\nS3 leads.\n`,
+  )
+  await page.goto(`/#/experiments/${source}`)
   await expect(plot(page)).toBeVisible()
   await page.getByRole('button', { name: 'Export' }).click()
-  await page.getByRole('menuitem', { name: 'New lecture' }).click()
-  const add = page.getByRole('region', { name: 'Add a part' })
-  await add.getByRole('button', { name: 'Scenarios', exact: true }).click()
-  await add.getByRole('button', { name: 'The leader crashes' }).click()
-  await add.getByRole('button', { name: 'Experiments' }).click()
-  await add.getByRole('button', { name: /PreVote/ }).click()
-  await page.getByRole('button', { name: /^Remove.*PreVote/ }).click()
-  const field = add.getByLabel('Link to your own experiment')
-  await field.fill(link.slice(0, -9))
-  await field.press('Enter')
-  await expect(add.getByRole('alert')).toContainText(sourceText('experimentLinkIncomplete'))
-  await field.fill(`https://example.org${link}`)
-  await field.press('Enter')
-  await expect(page.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveCount(3)
-  await expectNoAxeViolations(page, 'the picker')
-  const editor = page.url()
+  await page.getByRole('menuitem', { name: 'Week 3' }).click()
+  await expect(page).toHaveURL(new RegExp(`#/write/${id}`))
 
-  await page.getByRole('button', { name: 'Present now' }).click()
+  await openApp(page, `#/learn/${id}`)
+  await expect(stepPanel(page)).toHaveText('Look at the tail.')
+  await press(page, 'p')
+  await expect(stepPanel(page)).toHaveText('Look at the tail.')
   await expect(page.getByText('40 of 40 runs')).toBeVisible()
   await expectNoAxeViolations(page, 'an experiment in present mode')
   const median = (await page.locator('td[data-statistic=Median]').first().textContent()) ?? ''
@@ -61,21 +54,24 @@ test('a lecture shows experiments and their runs with a clicker, in the speaker 
     await typical.click()
     await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
     await press(page, 'PageUp')
-    await expect(position(page)).toHaveText(/My timeouts1 \//)
+    await expect(position(page)).toHaveText('Week 31 / 3')
   })
 
   await plot(page).press('PageDown')
-  await expect(position(page)).toHaveText(/The leader crashes2 \//)
+  await expect(position(page)).toHaveText('Week 32 / 3')
   await speaker.getByRole('button', { name: 'Back', exact: true }).click()
   await expect(plot(page)).toBeVisible()
   await speaker.close()
 
   await press(page, 'Escape')
-  await page.goto(editor)
-  await page.getByRole('button', { name: 'Handout' }).click()
+  await page.goto(`/#/handout/learn/${id}`)
   await expect(page.getByRole('button', { name: 'Print' })).toBeEnabled({ timeout: 60_000 })
   await expect(page.getByRole('img', { name: /^Plot/ })).toHaveCount(2)
   await expect(page.getByRole('table', { name: 'Time without a leader' }).first()).toContainText(median)
+
+  await page.goto(`/embed.html#/learn/${id}`)
+  await expect(page.getByRole('table', { name: 'Time without a leader' })).toContainText(median)
+  await expect(page.locator('.server')).toHaveCount(0)
 })
 
 test('a shared lecture skips an unknown experiment and reports a damaged one', async ({ page }) => {
