@@ -86,7 +86,7 @@ test('a goal can be played from the speaker window, or shown with the clicker, a
   page,
 }) => {
   const step = listLessonSteps('raft-in-ten-minutes').findIndex(
-    ({ question }) => question?.kind === 'goal' && question.goal.splitVote,
+    ({ question }) => question?.kind === 'goal' && question.goal.now?.includes('split-vote'),
   )
   await page.clock.install()
   await openApp(page, `#/learn/raft-in-ten-minutes/${step + 1}`)

@@ -312,7 +312,7 @@ describe('a presented lesson', () => {
     await presentLesson(id, 1)
     for (const [i, { question }] of steps.entries()) {
       expect(readSlide()).toContain(`${title}${i + 1} / ${steps.length}`)
-      for (let left = question === null || question.kind === 'do' ? 1 : 2; left > 0; left--) {
+      for (let left = question === null ? 1 : 2; left > 0; left--) {
         const before = readSlide()
         await press('{PageDown}')
         // During playback, a press skips ahead.

@@ -1,19 +1,23 @@
 import { dequal } from 'dequal'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { ClusterConditions, RunOccurrence } from '#core/scenario/conditions.ts'
+import {
+  type Amount,
+  type ByServer,
+  type ClusterConditions,
+  type ClusterSituation,
+  isAtLeast,
+  type RunOccurrence,
+} from '#core/scenario/conditions.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
+  areAllAnswered,
   areLogsEqual,
-  countAnsweredIfAll,
-  countEntriesAheadOfLeader,
-  countTermsAheadOfLeader,
+  countExtraEntries,
   doLogsConflict,
   findCommittedVoters,
-  findHighestTerm,
   findLongestWait,
   findTermAt,
   formatLogTerms,
@@ -22,14 +26,17 @@ import {
   isRunning,
   isVoteSplit,
   listReplies,
-  listRunningLeaders,
-  wasUntouchedLeaderDeposed,
 } from './measures.ts'
 import { isOccurrence } from './occurrences.ts'
-import { isWriteAcknowledgment, WatchedRun } from './watched-run.ts'
+import { WatchedRun } from './watched-run.ts'
 
-/** The conditions that do not hold, by name, each with the value that it asks for and the one that was found. */
-export type UnmetConditions = Record<string, { readonly claimed: unknown; readonly actual: unknown }>
+/** The conditions that do not hold, by name, each with what it asks for in vain and the value that was found, if it has one. */
+export type UnmetConditions = Record<string, Mismatch>
+
+interface Mismatch {
+  readonly claimed: unknown
+  readonly actual?: unknown
+}
 
 /** Runs a scenario up to a position, and returns its world and the conditions that do not hold there. */
 export function runAndCheckConditions(
@@ -43,8 +50,8 @@ export function runAndCheckConditions(
   return { world: run.world, unmet: listUnmet() }
 }
 
-const dependsOnOrder = ({ inOrder, all = [], any = [], not }: ClusterConditions): boolean =>
-  inOrder !== undefined || [...all, ...any, ...(not ? [not] : [])].some(dependsOnOrder)
+const dependsOnOrder = ({ inOrder, any = [], not }: ClusterConditions): boolean =>
+  inOrder !== undefined || [...any, ...(not ? [not] : [])].some(dependsOnOrder)
 
 /**
  * Returns a function that evaluates conditions on a run as it is at the time of the call. Conditions about order
@@ -53,13 +60,13 @@ const dependsOnOrder = ({ inOrder, all = [], any = [], not }: ClusterConditions)
 function watchConditions(conditions: ClusterConditions, run: WatchedRun): () => UnmetConditions {
   const probes = Object.entries(conditions).map(([name, claimed]) => {
     const watch = CONDITIONS[name as keyof ClusterConditions] as Condition<unknown>
-    return { name, claimed, probe: watch(claimed, run) }
+    return { name, probe: watch(claimed, run) }
   })
   return () => {
     const unmet: UnmetConditions = {}
-    for (const { name, claimed, probe } of probes) {
-      const { holds, actual } = probe()
-      if (!holds) unmet[name] = { claimed, actual }
+    for (const { name, probe } of probes) {
+      const mismatch = probe()
+      if (mismatch !== null) unmet[name] = mismatch
     }
     return unmet
   }
@@ -71,154 +78,141 @@ export function watchGoal(goal: ClusterConditions, run: WatchedRun): () => boole
   return () => Object.keys(listUnmet()).length === 0
 }
 
-type Condition<T> = (
-  wanted: T,
-  run: WatchedRun,
-) => () => { readonly holds: boolean; readonly actual: unknown }
+/** Returns a function that says how the run differs from what is claimed, or returns `null` if it does not. */
+type Condition<T> = (claimed: T, run: WatchedRun) => () => Mismatch | null
+
+/** Compares a value with a claim about it, which may be a minimum. A number is compared with the length of a list. */
+function matches(actual: unknown, claimed: unknown): boolean {
+  const value = isAtLeast(claimed) ? claimed.atLeast : claimed
+  const found = typeof value === 'number' && Array.isArray(actual) ? actual.length : actual
+  if (!isAtLeast(claimed)) return dequal(found, value)
+  return Array.isArray(value) && Array.isArray(found)
+    ? value.every((item) => found.includes(item))
+    : typeof found === 'number' && found >= Number(value)
+}
 
 const comparing =
-  <Wanted, Actual>(
-    measure: (run: WatchedRun, wanted: Wanted) => Actual,
-    holds: (actual: Actual, wanted: Wanted) => boolean,
-  ): Condition<Wanted> =>
-  (wanted, run) =>
+  <T>(measure: (run: WatchedRun, claimed: T) => unknown): Condition<T> =>
+  (claimed, run) =>
   () => {
-    const actual = measure(run, wanted)
-    return { holds: holds(actual, wanted), actual }
+    const actual = measure(run, claimed)
+    return matches(actual, claimed) ? null : { claimed, actual }
   }
-
-const exactly = <T>(measure: (run: WatchedRun, wanted: T) => unknown) => comparing(measure, dequal)
-
-const atLeast = (measure: (run: WatchedRun) => number) =>
-  comparing<number, number>(measure, (actual, wanted) => actual >= wanted)
-
-const including = <T>(list: (run: WatchedRun) => readonly T[]) =>
-  comparing<T, readonly T[]>(list, (actual, wanted) => actual.includes(wanted))
 
 /** Compares a value of each server that the condition names. */
-const byServer = (measure: (server: Server) => unknown) =>
-  exactly<object>(({ world }, wanted) =>
-    Object.fromEntries(
-      Object.keys(wanted).map((id) => {
-        const server = world.hostOf(serverId(Number(id)))?.server
-        return [id, server && measure(server)]
-      }),
-    ),
-  )
-
-/** A condition on the facts that pass a test. It looks at each fact once, because a long run has many. */
-const onFacts =
-  <T>(
-    isRelevant: (fact: Fact, wanted: T) => boolean,
-    condition: (facts: readonly Fact[]) => Condition<T>,
-  ): Condition<T> =>
-  (wanted, run) => {
-    const relevant: Fact[] = []
-    const probe = condition(relevant)(wanted, run)
-    let seen = 0
-    return () => {
-      relevant.push(...run.facts.slice(seen).filter((fact) => isRelevant(fact, wanted)))
-      seen = run.facts.length
-      return probe()
-    }
+const byServer =
+  (measure: (server: Server) => unknown): Condition<ByServer<unknown>> =>
+  (claimed, { world }) =>
+  () => {
+    const values = Object.entries(claimed).map(([id, wanted]) => {
+      const server = world.hostOf(serverId(Number(id)))?.server
+      return { id, wanted, found: server && measure(server) }
+    })
+    if (values.every(({ found, wanted }) => matches(found, wanted))) return null
+    return { claimed, actual: Object.fromEntries(values.map(({ id, found }) => [id, found])) }
   }
 
-/** Evaluates every part, even if the result is known, so that each can keep track of its progress. */
-const combining =
-  (holds: (results: readonly boolean[]) => boolean): Condition<readonly ClusterConditions[]> =>
-  (parts, run) => {
-    const tests = parts.map((part) => watchGoal(part, run))
-    return () => {
-      const actual = tests.map((test) => test())
-      return { holds: holds(actual), actual }
-    }
-  }
+/** Like `byServer`, but a claim that names no server is about the highest value. */
+const byServerOrHighest =
+  (measure: (server: Server) => number): Condition<ByServer<Amount> | Amount> =>
+  (claimed, run) =>
+    typeof claimed === 'number' || isAtLeast(claimed)
+      ? comparing(({ world }) => Math.max(...world.hosts.map(({ server }) => measure(server))))(claimed, run)
+      : byServer(measure)(claimed, run)
 
 const listIds = ({ world }: WatchedRun, test: (host: Host) => boolean) =>
   world.hosts.filter(test).map(({ id }) => id)
 
-const listMissingOccurrences = (wanted: readonly RunOccurrence[], facts: readonly Fact[]) =>
-  wanted.filter(
-    (occurrence) =>
-      facts.filter((fact) => isOccurrence(fact, occurrence)).length <
-      wanted.filter((other) => dequal(other, occurrence)).length,
-  )
+const reportMissing = (claimed: readonly unknown[]): Mismatch | null =>
+  claimed.length === 0 ? null : { claimed }
+
+/** Looks at each fact once, because a long run has many. */
+const happened: Condition<readonly RunOccurrence[]> = (claimed, run) => {
+  const tallies = claimed.map((occurrence) => ({
+    occurrence,
+    timesLeft: claimed.reduce((sum, other) => sum + (dequal(other, occurrence) ? (other.times ?? 1) : 0), 0),
+    servers: new Set(),
+  }))
+  let seen = 0
+  return () => {
+    for (const fact of run.facts.slice(seen))
+      for (const tally of tallies.filter(({ occurrence }) => isOccurrence(fact, occurrence))) {
+        tally.timesLeft--
+        tally.servers.add('server' in fact && fact.server)
+      }
+    seen = run.facts.length
+    return reportMissing(
+      tallies.flatMap(({ occurrence, timesLeft, servers }) =>
+        timesLeft > 0 || servers.size < (occurrence.servers ?? 0) ? [occurrence] : [],
+      ),
+    )
+  }
+}
+
+const SITUATION_TESTS: Readonly<Record<ClusterSituation, (run: WatchedRun) => boolean>> = {
+  'split-vote': isVoteSplit,
+  'logs-equal': ({ world }) => areLogsEqual(world),
+  'logs-conflict': ({ world }) => doLogsConflict(world),
+  'old-entry-on-majority': ({ world }) => hasOldEntryOnMajority(world),
+  'write-lost': isAcknowledgedWriteLost,
+  'all-answered': ({ world }) => areAllAnswered(world),
+}
+
+/** Evaluates every part, even if the result is known, so that each can keep track of its progress. */
+function watchParts(parts: readonly ClusterConditions[], run: WatchedRun): () => boolean[] {
+  const tests = parts.map((part) => watchGoal(part, run))
+  return () => tests.map((test) => test())
+}
 
 const CONDITIONS: {
   readonly [Name in keyof ClusterConditions]-?: Condition<Exclude<ClusterConditions[Name], undefined>>
 } = {
-  leaders: exactly((run) => listIds(run, ({ up, server }) => up && server.role === 'leader')),
-  terms: byServer(({ currentTerm }) => currentTerm),
-  down: exactly((run) => listIds(run, ({ up }) => !up)),
-  committed: exactly(({ world }) => world.committed),
-  stored: exactly((run, { index, term }) => ({
+  leaders: comparing((run) => listIds(run, (host) => isRunning(host) && host.server.role === 'leader')),
+  down: comparing((run) => listIds(run, ({ up }) => !up)),
+  terms: byServerOrHighest(({ currentTerm }) => currentTerm),
+  lastIndexes: byServerOrHighest(({ log }) => log.length),
+  snapshots: byServerOrHighest(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0),
+  committed: comparing(({ world }) => world.committed),
+  logs: byServer(formatLogTerms),
+  stored: comparing((run, { index, term }) => ({
     index,
     term,
     on: listIds(run, ({ server }) => findTermAt(server, index) === term),
   })),
-  logs: byServer(formatLogTerms),
-  data: exactly(({ world }, rows) =>
+  extraEntries: comparing(({ world }) => countExtraEntries(world)),
+  data: comparing(({ world }, rows) =>
     rows.map(([id, key]) => [id, key, world.hostOf(serverId(id))?.server.store.get(key) ?? null]),
   ),
-  voters: byServer(({ configurations }) => configurations.at(-1)?.configuration.voters),
-  snapshots: byServer(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0),
-  lastIndexes: byServer(({ log }) => log.length),
-  replies: exactly(({ world }) => listReplies(world)),
-  violations: exactly(({ violations }) => [...violations]),
+  voters: (claimed, run) =>
+    Array.isArray(claimed)
+      ? comparing(({ world }) => findCommittedVoters(world))(claimed, run)
+      : byServer(({ configurations }) => configurations.at(-1)?.configuration.voters)(claimed, run),
+  replies: comparing(({ world }) => listReplies(world)),
+  clientWaiting:
+    (claimed, { world }) =>
+    () => {
+      const actual = findLongestWait(world)
+      return matches(actual, { atLeast: claimed }) ? null : { claimed, actual }
+    },
+  violations: comparing(({ violations }) => [...violations]),
+  now: (claimed, run) => () => reportMissing(claimed.filter((name) => !SITUATION_TESTS[name](run))),
+  happened,
 
-  leader: including<number>(({ world }) => listRunningLeaders(world).map(({ id }) => id)),
-  leadersAtOnce: atLeast(({ world }) => listRunningLeaders(world).length),
-  leadersInOneTerm: atLeast(({ leadersByTerm }) =>
-    Math.max(0, ...Array.from(leadersByTerm.values(), ({ size }) => size)),
-  ),
-  splitVote: exactly(isVoteSplit),
-  termAtLeast: atLeast(({ world }) => findHighestTerm(world)),
-  termsAheadOfLeader: atLeast(({ world }) => countTermsAheadOfLeader(world)),
-  untouchedLeaderDeposed: exactly(wasUntouchedLeaderDeposed),
-  committedAtLeast: atLeast(({ world }) => world.committed),
-  entriesAheadOfLeader: atLeast(({ world }) => countEntriesAheadOfLeader(world)),
-  logsEqual: exactly(({ world }) => areLogsEqual(world)),
-  logsConflict: exactly(({ world }) => doLogsConflict(world)),
-  oldEntryOnMajority: exactly(({ world }) => hasOldEntryOnMajority(world)),
-  members: exactly(({ world }) => findCommittedVoters(world)),
-  allRunning: exactly(({ world }) => world.hosts.every(isRunning)),
-  serversCrashed: onFacts(
-    ({ kind }) => kind === 'ServerCrashed',
-    (crashes) => atLeast(() => new Set(crashes.map((fact) => 'server' in fact && fact.server)).size),
-  ),
-  writesAcknowledged: onFacts(isWriteAcknowledgment, (replies) => atLeast(() => replies.length)),
-  acknowledgedWriteLost: exactly(isAcknowledgedWriteLost),
-  allAnswered: atLeast(({ world }) => countAnsweredIfAll(world)),
-  clientWaiting: atLeast(({ world }) => findLongestWait(world)),
-  readReturned: onFacts<string | null>(
-    ({ kind }) => kind === 'ClientAnswered',
-    (replies) =>
-      including(() =>
-        replies.flatMap((fact) =>
-          fact.kind === 'ClientAnswered' && fact.result.kind === 'Found' ? [fact.result.value] : [],
-        ),
-      ),
-  ),
-  violation: including(({ violations }) => [...violations]),
-  happened: onFacts(
-    (fact, wanted) => wanted.some((occurrence) => isOccurrence(fact, occurrence)),
-    (facts) =>
-      comparing(
-        (_, wanted) => ({ missing: listMissingOccurrences(wanted, facts) }),
-        ({ missing }) => missing.length === 0,
-      ),
-  ),
-
-  all: combining((results) => results.every(Boolean)),
-  any: combining((results) => results.some(Boolean)),
-  not: (part, run) => combining(([holds]) => !holds)([part], run),
-  inOrder(parts, run) {
-    const tests = parts.map((part) => watchGoal(part, run))
+  any(claimed, run) {
+    const testParts = watchParts(claimed, run)
+    return () => (testParts().includes(true) ? null : { claimed })
+  },
+  not(claimed, run) {
+    const holds = watchGoal(claimed, run)
+    return () => (holds() ? { claimed } : null)
+  },
+  inOrder(claimed, run) {
+    const testParts = watchParts(claimed, run)
     let reached = 0
     return () => {
-      const results = tests.map((test) => test())
+      const results = testParts()
       while (results[reached] === true) reached++
-      return { holds: reached === parts.length, actual: { reached } }
+      return reached === claimed.length ? null : { claimed }
     }
   },
 }

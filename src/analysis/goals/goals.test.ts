@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import {
   buildScenario,
   buildScenarioViewState,
@@ -48,21 +48,32 @@ describe('a condition holds after the moves that bring it about, and not after s
     clientRequest(3, buildGetCommand('x')),
   ]
   test.each<[ClusterConditions, ScenarioOptions['settings'], Moves, Moves]>([
-    [{ down: [3], writesAcknowledged: 1 }, {}, [put(3, '1'), 100, crashServer(3)], [crashServer(3)]],
-    [{ leader: 4 }, {}, [expireElectionTimer(4)], [expireElectionTimer(5)]],
-    [{ leadersAtOnce: 2 }, {}, [isolateServer(3)], [crashServer(3)]],
-    [{ leadersInOneTerm: 2 }, { voteTwice: true }, [1, 2].map(expireElectionTimer), [isolateServer(3)]],
-    [{ splitVote: true }, {}, [crashServer(3), ...allTimeOut], [1, 2, 3].map(crashServer)],
-    [{ termAtLeast: 3 }, {}, [isolateServer(1)], [expireElectionTimer(1)]],
-    [{ committedAtLeast: 1 }, PATIENT, [put(3, '1')], [isolateServer(3), put(3, '1')]],
+    [{ down: [3], happened: [{ kind: 'write-acknowledged', server: null }] }, {}, [put(3, '1'), 100, crashServer(3)], [crashServer(3)]],
+    [{ leaders: { atLeast: [4] } }, {}, [expireElectionTimer(4)], [expireElectionTimer(5)]],
+    [{ leaders: { atLeast: 2 } }, {}, [isolateServer(3)], [crashServer(3)]],
+    [{ violations: { atLeast: ['ElectionSafety'] } }, { voteTwice: true }, [1, 2].map(expireElectionTimer), [isolateServer(3)]],
+    [{ now: ['split-vote'] }, {}, [crashServer(3), ...allTimeOut], [1, 2, 3].map(crashServer)],
+    [{ terms: { atLeast: 3 } }, {}, [isolateServer(1)], [expireElectionTimer(1)]],
+    [{ terms: { 1: { atLeast: 3 } } }, {}, [isolateServer(1)], [isolateServer(2)]],
+    [{ down: 2 }, {}, [1, 2].map(crashServer), [crashServer(1)]],
+    [{ leaders: 0 }, {}, [{ kind: 'Pause', server: serverId(3) }], [isolateServer(3)]],
+    [{ down: { atLeast: [2] } }, {}, [1, 2].map(crashServer), [1, 4].map(crashServer)],
+    [{ extraEntries: 1 }, PATIENT, [isolateServer(3), put(3, '1'), 500, crashServer(3), restartServer(3)], [put(3, '1')]],
     [
-      { acknowledgedWriteLost: true },
+      { now: ['all-answered'], happened: [{ kind: 'answered', server: null, times: 2 }] },
+      PATIENT,
+      [put(3, '1'), put(3, '2')],
+      [put(3, '1')],
+    ],
+    [{ committed: { atLeast: 1 } }, PATIENT, [put(3, '1')], [isolateServer(3), put(3, '1')]],
+    [
+      { now: ['write-lost'] },
       { replyBeforeCommit: true },
       [isolateServer(3), put(3, '1')],
       [put(3, '1'), 100, crashServer(3)],
     ],
     [
-      { acknowledgedWriteLost: true },
+      { now: ['write-lost'] },
       { voteWithoutComparing: true },
       [...missedWrite, expireElectionTimer(1)],
       [...missedWrite, expireElectionTimer(2)],
@@ -74,7 +85,7 @@ describe('a condition holds after the moves that bring it about, and not after s
       [crashServer(3)],
     ],
     [
-      { inOrder: [{ logsConflict: true }, { logsEqual: true }] },
+      { inOrder: [{ now: ['logs-conflict'] }, { now: ['logs-equal'] }] },
       PATIENT,
       [...bothSides, HEAL_NETWORK],
       bothSides,
@@ -101,21 +112,21 @@ describe('a condition holds after the moves that bring it about, and not after s
       [crashServer(1), restartServer(1), crashServer(1)],
       [1, 2].map(crashServer),
     ],
-    [{ serversCrashed: 2 }, {}, [1, 2].map(crashServer), [crashServer(1), restartServer(1), crashServer(1)]],
+    [{ happened: [{ kind: 'crashed', server: null, servers: 2 }] }, {}, [1, 2].map(crashServer), [crashServer(1), restartServer(1), crashServer(1)]],
     [
-      { violation: 'Linearizability', readReturned: '1' },
+      { violations: { atLeast: ['Linearizability'] }, replies: { atLeast: ['1'] } },
       { reads: 'local' },
       staleRead,
       staleRead.filter((_, i) => i !== 2),
     ],
     [
-      { members: [1, 2, 3, 4] },
+      { voters: [1, 2, 3, 4] },
       { noOp: true },
       [membershipChange([], [5])],
       [isolateServer(3), 500, membershipChange([], [4])],
     ],
     [
-      { any: [{ leader: 1 }, { leader: 2 }], not: { down: [] } },
+      { any: [{ leaders: { atLeast: [1] } }, { leaders: { atLeast: [2] } }], not: { down: [] } },
       {},
       [crashServer(3), expireElectionTimer(2)],
       [expireElectionTimer(2)],
@@ -135,7 +146,7 @@ test('occurrences before the step do not count', () => {
 
 test('a run stops at its event limit', { tags: 'slow' }, () => {
   const script = [scriptItemAtMs(900_000_000, isolateServer(3))]
-  expect(findGoalOutcome(buildCluster({ script }), { leadersAtOnce: 2 }, STEP).kind).toBe('tooLong')
+  expect(findGoalOutcome(buildCluster({ script }), { leaders: { atLeast: 2 } }, STEP).kind).toBe('tooLong')
 })
 
 describe('playback pauses', () => {
@@ -146,7 +157,7 @@ describe('playback pauses', () => {
 
   test('once the cluster has reacted to a move', () => {
     const { setup, at } = pauseAfter(crashServer(3), 'auto', 'move')
-    const election = findGoalOutcome(setup, { leadersAtOnce: 1 }, STEP)
+    const election = findGoalOutcome(setup, { leaders: { atLeast: 1 } }, STEP)
     expect(election.kind === 'reached' && election.at < at && at < election.at + millis(50)).toBe(true)
   })
 
@@ -155,14 +166,14 @@ describe('playback pauses', () => {
     const { setup, at } = pauseAfter(expireElectionTimer(1), 'manual', 'play')
     const timeOf = (goal: ClusterConditions) => findGoalOutcome(setup, goal, STEP) as { at: number }
     expect(at).toBeGreaterThan(timeOf({ happened: [{ kind: 'vote-granted', server: null }] }).at)
-    expect(at).toBeLessThan(timeOf({ leader: 1 }).at)
+    expect(at).toBeLessThan(timeOf({ leaders: { atLeast: [1] } }).at)
   })
 })
 
 describe('the check of a goal', () => {
   const check = (changes: Partial<GoalQuestion>, options: Partial<ScenarioOptions> = {}) => {
     const question = buildGoal({
-      goal: { leader: 4 },
+      goal: { leaders: { atLeast: [4] } },
       solution: buildMoves(expireElectionTimer(4)),
       ...changes,
     })
@@ -170,8 +181,8 @@ describe('the check of a goal', () => {
     const scene = { ...solved, script: [...solved.script, ...(options.script ?? [])] }
     return findGoalProblems(scene, STEP, question).map(({ kind }) => kind)
   }
-  const splitVote = {
-    goal: { splitVote: true },
+  const splitVote: Partial<GoalQuestion> = {
+    goal: { now: ['split-vote'] },
     solution: buildMoves(crashServer(3), ...[1, 2, 4, 5].map(expireElectionTimer)),
   }
 
@@ -183,7 +194,7 @@ describe('the check of a goal', () => {
 
   test('reports each kind of mistake', () => {
     expect(check({ allow: [] })).toEqual(['noControls'])
-    expect(check({ goal: { leader: 3 } })).toEqual(['reachedByWaiting'])
+    expect(check({ goal: { leaders: { atLeast: [3] } } })).toEqual(['reachedByWaiting'])
     expect(check({ allow: ['crash'] })).toEqual(['notAllowed'])
     expect(check({ alsoSolvedBy: [buildMoves(expireElectionTimer(5))] })).toEqual(['notReached'])
     expect(check({ ...splitVote, time: 'auto' })).toEqual(['needsTiming'])
@@ -192,7 +203,7 @@ describe('the check of a goal', () => {
 
   test('tries an impossible goal at random, and succeeds if a rule is broken', () => {
     const goal = {
-      goal: { leadersInOneTerm: 2 },
+      goal: { violations: { atLeast: ['ElectionSafety'] } },
       allow: ['time-out'],
       solution: [],
       isImpossible: true,

@@ -6,7 +6,6 @@ import { entriesBetween, firstIndex, lastIndex, termAt } from '#core/raft/model/
 import type { Server } from '#core/raft/model/server.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
-import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { WatchedRun } from './watched-run.ts'
 
@@ -15,13 +14,10 @@ export const isRunning = ({ up, paused }: Host): boolean => up && !paused
 const listRunningServers = ({ hosts }: World): Server[] => hosts.filter(isRunning).map(({ server }) => server)
 
 /** Lists the running servers in the leader role, highest term first. */
-export const listRunningLeaders = (world: World): Server[] =>
+const listRunningLeaders = (world: World): Server[] =>
   listRunningServers(world)
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm)
-
-export const findHighestTerm = ({ hosts }: World): number =>
-  Math.max(...hosts.map(({ server }) => server.currentTerm))
 
 /** Returns the term of a server's entry, or `null` if its log lacks the index or has compacted it. */
 export const findTermAt = (server: Server | undefined, index: number): number | null =>
@@ -44,11 +40,12 @@ export function listReplies(world: World): readonly (string | null)[] {
 }
 
 /** A vote counts as split only once its messages have arrived, so that the refusals have been seen. */
-export function isVoteSplit({ world, leadersByTerm }: WatchedRun): boolean {
+export function isVoteSplit({ world, termsWithLeader }: WatchedRun): boolean {
   const running = listRunningServers(world)
   const [first] = running
   const configuration = first?.configurations.at(-1)?.configuration
-  if (first === undefined || configuration === undefined || leadersByTerm.has(first.currentTerm)) return false
+  if (first === undefined || configuration === undefined || termsWithLeader.has(first.currentTerm))
+    return false
   const term = first.currentTerm
   if (running.some(({ currentTerm, votedFor }) => currentTerm !== term || votedFor === null)) return false
   const votedFor = (id: ServerId) => {
@@ -67,29 +64,13 @@ export function isVoteSplit({ world, leadersByTerm }: WatchedRun): boolean {
   )
 }
 
-export const countTermsAheadOfLeader = (world: World): number =>
-  Math.max(-1, ...listRunningLeaders(world).map(({ currentTerm }) => findHighestTerm(world) - currentTerm))
-
-export function wasUntouchedLeaderDeposed({ world, latestFacts }: WatchedRun): boolean {
-  const isTouched = (id: ServerId) =>
-    world.setup.script.some(({ act }, i) => i < world.scriptDone && actsOnServer(world, act, id))
-  return latestFacts.some(
-    (fact) => fact.kind === 'TermAdopted' && fact.role === 'leader' && !isTouched(fact.server),
-  )
-}
-
-/** Whether an intervention names a server, or is a partition that leaves it on its own. */
-function actsOnServer({ hosts }: World, act: Intervention, id: ServerId): boolean {
-  if (act.kind !== 'Partition') return 'server' in act && act.server === id
-  const sideOf = (server: ServerId) => act.groups.findIndex((group) => group.includes(server))
-  return hosts.every(({ server }) => server.id === id || sideOf(server.id) !== sideOf(id))
-}
-
-export function countEntriesAheadOfLeader(world: World): number {
+/** Returns `null` if there is no running leader, or no running follower whose log is as long as the leader's. */
+export function countExtraEntries(world: World): number | null {
   const [leader] = listRunningLeaders(world)
-  if (leader === undefined) return -1
+  if (leader === undefined) return null
   const followers = listRunningServers(world).filter(({ role }) => role === 'follower')
-  return Math.max(-1, ...followers.map(({ log }) => log.length - leader.log.length))
+  const extra = Math.max(...followers.map(({ log }) => log.length - leader.log.length))
+  return extra < 0 ? null : extra
 }
 
 export function areLogsEqual(world: World): boolean {
@@ -134,10 +115,11 @@ export function isAcknowledgedWriteLost({ world, acknowledgedWrites }: WatchedRu
   )
 }
 
-export function countAnsweredIfAll({ clients }: World): number {
-  const operations = clients.flatMap(({ open, done }) => [...open, ...done])
-  return operations.every(({ state }) => state === 'answered') ? operations.length : -1
-}
+export const areAllAnswered = ({ clients }: World): boolean =>
+  clients.every(({ open, done }) => [...open, ...done].every(({ state }) => state === 'answered'))
 
-export const findLongestWait = ({ clients, now }: World): number =>
-  Math.max(-1, ...clients.flatMap(({ open }) => open.map(({ issuedAt }) => now - issuedAt)))
+/** Returns how long the oldest command without a reply has waited, in µs, or `null` if there is none. */
+export function findLongestWait({ clients, now }: World): number | null {
+  const waits = clients.flatMap(({ open }) => open.map(({ issuedAt }) => now - issuedAt))
+  return waits.length === 0 ? null : Math.max(...waits)
+}

@@ -1,3 +1,4 @@
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { RunOccurrence, RunOccurrenceKind } from '#core/scenario/conditions.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
@@ -5,10 +6,11 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 export const isOccurrence = (fact: Fact, { kind, server }: RunOccurrence): boolean =>
   OCCURRENCE_TESTS[kind](fact) && (server === null || ('server' in fact && fact.server === server))
 
-const ofKind =
-  (...kinds: readonly Fact['kind'][]) =>
-  (fact: Fact) =>
-    kinds.includes(fact.kind)
+/** Whether a client has just learned that a write succeeded. */
+export const isWriteAcknowledgment = (fact: Fact): boolean =>
+  fact.kind === 'ClientAnswered' && isKeyValueCommand(fact.command) && fact.result.kind === 'Done'
+
+const ofKind = (kind: Fact['kind']) => (fact: Fact) => fact.kind === kind
 
 const OCCURRENCE_TESTS: Readonly<Record<RunOccurrenceKind, (fact: Fact) => boolean>> = {
   crashed: ofKind('ServerCrashed'),
@@ -25,23 +27,14 @@ const OCCURRENCE_TESTS: Readonly<Record<RunOccurrenceKind, (fact: Fact) => boole
     fact.kind === 'SteppedDown' || (fact.kind === 'TermAdopted' && fact.role === 'leader'),
   'stale-term-refused': (fact) =>
     (fact.kind === 'VoteRefused' || fact.kind === 'AppendRefused') && fact.why.kind === 'StaleTerm',
-  'stale-reply-ignored': (fact) =>
-    (fact.kind === 'VoteReplyIgnored' && fact.why === 'OldElection') ||
-    (fact.kind === 'AppendReplyIgnored' && fact.why === 'OldTerm'),
-  'command-appended': ofKind('CommandAppended'),
   'consistency-check-failed': (fact) => fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm',
   'entries-erased': (fact) =>
     fact.kind === 'EntriesErased' || (fact.kind === 'EntriesKnown' && fact.erasedRest === true),
-  committed: ofKind('Committed'),
-  'commit-held': ofKind('CommitHeld'),
   redirected: ofKind('ClientSentOn'),
   'client-retried': ofKind('ClientTimedOut'),
   'duplicate-skipped': (fact) => fact.kind === 'CommandSkipped' && fact.why === 'Repeated',
+  answered: ofKind('ClientAnswered'),
   'read-answered': (fact) => fact.kind === 'ClientAnswered' && fact.result.kind === 'Found',
-  'stale-read': (fact) => fact.kind === 'ClientAnswered' && fact.stale,
-  'snapshot-taken': ofKind('SnapshotTaken'),
+  'write-acknowledged': isWriteAcknowledgment,
   'snapshot-installed': ofKind('SnapshotInstalled'),
-  'change-refused': ofKind('ChangeRefused'),
-  'configuration-rolled-back': ofKind('ConfigurationRolledBack'),
-  'rule-broken': ofKind('RuleBroken'),
 }

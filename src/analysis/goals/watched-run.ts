@@ -1,6 +1,5 @@
-import type { LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
+import type { LogIndex, Micros, Term } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
-import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { recordMessage } from '#core/simulation/history/message-news.ts'
@@ -10,6 +9,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
 import { spendEvents } from './event-budget.ts'
+import { isWriteAcknowledgment } from './occurrences.ts'
 
 /** The entry of a write that a client was told had succeeded, and the term of the server that said so. */
 interface AcknowledgedWrite {
@@ -23,11 +23,9 @@ export class WatchedRun {
   readonly world: World
   /** The facts since the start, or since the last call of `forgetFacts`. */
   facts: Fact[] = []
-  /** The facts of the latest event. */
-  latestFacts: Fact[] = []
   /** The safety properties violated so far, in that order. */
   readonly violations = new Set<string>()
-  readonly leadersByTerm = new Map<Term, Set<ServerId>>()
+  readonly termsWithLeader = new Set<Term>()
   readonly acknowledgedWrites: AcknowledgedWrite[] = []
   /** When each message that is more than a routine heartbeat was sent, and when it is due, in µs. */
   readonly news: { readonly sentAt: Micros; readonly at: Micros }[] = []
@@ -56,7 +54,6 @@ export class WatchedRun {
   /** Executes the next event. False if there is none. */
   advance(): boolean {
     spendEvents(1)
-    this.latestFacts = []
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)
     for (const { kind } of [...(fatal === null ? [] : [fatal]), ...listViolations(this.checker.notes)])
@@ -81,11 +78,8 @@ export class WatchedRun {
   }
 
   private noteLeaders(): void {
-    for (const { up, server } of this.world.hosts) {
-      if (!up || server.role !== 'leader') continue
-      const leaders = this.leadersByTerm.get(server.currentTerm) ?? new Set()
-      this.leadersByTerm.set(server.currentTerm, leaders.add(server.id))
-    }
+    for (const { up, server } of this.world.hosts)
+      if (up && server.role === 'leader') this.termsWithLeader.add(server.currentTerm)
   }
 
   private onSent(flight: InFlightMessage): void {
@@ -100,12 +94,7 @@ export class WatchedRun {
 
   private onFact(fact: Fact): void {
     this.facts.push(fact)
-    this.latestFacts.push(fact)
     if (isWriteAcknowledgment(fact) && this.arrivedReply !== undefined)
       this.acknowledgedWrites.push(this.arrivedReply)
   }
 }
-
-/** Whether a client has just learned that a write succeeded. */
-export const isWriteAcknowledgment = (fact: Fact): boolean =>
-  fact.kind === 'ClientAnswered' && isKeyValueCommand(fact.command) && fact.result.kind === 'Done'

@@ -41,7 +41,7 @@ function translateStep(lessonId: string, step: LessonStep): LessonStep {
 }
 
 /** The fields of a step or its question, at any depth, that hold text for the reader. */
-const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'button', 'label', 'notes'])
+const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'label', 'notes'])
 
 function translateFields<Value>(context: string, value: Value, isText = false): Value {
   if (typeof value === 'string') return isText ? (tInContext(context, value) as Value) : value

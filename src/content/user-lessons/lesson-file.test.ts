@@ -129,7 +129,7 @@ test.for<[from: string, to: string, line: number, id: string]>([
 )
 
 test('restore-link restores both directions, and is written as one move', () => {
-  const goal = '> at: 90 ms\n> goal: {leader: S1}\n> solution: [restore-link S1 S2]'
+  const goal = '> at: 90 ms\n> goal: {leaders: [S1]}\n> solution: [restore-link S1 S2]'
   const lesson = parse(EXAMPLE.replace('> at: 90 ms', goal))
   expect(lesson.steps[0]?.question).toMatchObject({
     solution: [{ act: { kind: 'Mend', from: 1, to: 2 } }, { act: { kind: 'Mend', from: 2, to: 1 } }],

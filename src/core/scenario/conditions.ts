@@ -2,91 +2,96 @@ import type { Micros } from '../base/ids.ts'
 
 /**
  * Statements about a run, all of which must hold. Lessons use them for what a step claims and for the goal of a
- * step. A number means "at least", except where it is keyed by server or noted. A server is "running" if it is neither
- * down nor paused.
+ * step. A number or a list must match exactly, unless it is wrapped in `AtLeast`. A server is "running" if it is
+ * neither down nor paused.
  */
 export interface ClusterConditions {
-  /** Exactly the servers that are up and in the leader role, including stale leaders. */
-  readonly leaders?: readonly number[]
-  readonly terms?: Readonly<Record<number, number>>
-  /** Exactly the servers that are down. */
-  readonly down?: readonly number[]
-  /** Exactly the highest committed log index. */
-  readonly committed?: number
-  /** A log entry's index and term, and exactly the servers that store it. */
-  readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
+  /** The running servers in the leader role, including stale leaders, or how many there are. */
+  readonly leaders?: Items<number> | Amount
+  /** The servers that are down, or how many there are. */
+  readonly down?: Items<number> | Amount
+  /** The currentTerm of some servers, or the highest of all. */
+  readonly terms?: ByServer<Amount> | Amount
+  /** The last index in the logs of some servers, or the highest of all. */
+  readonly lastIndexes?: ByServer<Amount> | Amount
+  /** The last index in the snapshots of some servers, or the highest of all. It is 0 without a snapshot. */
+  readonly snapshots?: ByServer<Amount> | Amount
+  /** The highest committed log index. */
+  readonly committed?: Amount
   /** Each log as its entries' terms, such as `'112'`. */
-  readonly logs?: Readonly<Record<number, string>>
+  readonly logs?: ByServer<string>
+  /** A log entry's index and term, and the servers that store it. */
+  readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
+  /** How much longer any running follower's log is than that of the newest running leader, at most. */
+  readonly extraEntries?: Amount
   /** Values in each server's key-value store; `null` means the key is absent. */
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
-  /** The voting members in each server's latest configuration. */
-  readonly voters?: Readonly<Record<number, readonly number[]>>
-  /** The last index in each server's snapshot; 0 if it has none. */
-  readonly snapshots?: Readonly<Record<number, number>>
-  /** The last index in each server's log. */
-  readonly lastIndexes?: Readonly<Record<number, number>>
+  /**
+   * The voting members in the latest configuration of some servers. A list stands for those of the newest running
+   * leader, once that configuration is committed and not joint.
+   */
+  readonly voters?: ByServer<readonly number[]> | readonly number[]
   /**
    * What has become of each of C1's commands, in the order sent: `waiting`, the value that a read returned
    * (`null` if the key is absent), or the kind of any other result, such as `Done`.
    */
-  readonly replies?: readonly (string | null)[]
-  /** Exactly the safety properties violated so far, in that order. */
-  readonly violations?: readonly string[]
-
-  /** A running server that leads, whether or not others do. */
-  readonly leader?: number
-  /** Running servers in the leader role. */
-  readonly leadersAtOnce?: number
-  /** Servers that have led the same term. */
-  readonly leadersInOneTerm?: number
-  /** Whether all running servers have voted in the latest term, could have elected a leader, and did not. */
-  readonly splitVote?: boolean
-  /** The highest term of any server. */
-  readonly termAtLeast?: number
-  /** How far some server's term exceeds that of a running leader. */
-  readonly termsAheadOfLeader?: number
-  /** Whether a leader has stepped down for a higher term, although no intervention named it or left it alone. */
-  readonly untouchedLeaderDeposed?: boolean
-  readonly committedAtLeast?: number
-  /** How much longer a running follower's log is than that of the newest running leader. */
-  readonly entriesAheadOfLeader?: number
-  /** Whether all servers have the same entries. */
-  readonly logsEqual?: boolean
-  /** Whether two servers have entries from different terms at the same index. */
-  readonly logsConflict?: boolean
-  /** Whether a majority stores an uncommitted entry that a running leader has from an earlier term (§5.4.2). */
-  readonly oldEntryOnMajority?: boolean
-  /** Exactly the voters of the newest running leader's configuration, once that is committed and not joint. */
-  readonly members?: readonly number[]
-  readonly allRunning?: boolean
-  /** Different servers that have crashed. */
-  readonly serversCrashed?: number
-  /** Writes that a client has been told succeeded. */
-  readonly writesAcknowledged?: number
-  /** Whether the newest running leader lacks a write that was acknowledged in its own term or an earlier one. */
-  readonly acknowledgedWriteLost?: boolean
-  /** The number of commands sent, provided that every one has been answered. */
-  readonly allAnswered?: number
-  /** How long a command has been waiting for its reply. */
+  readonly replies?: Items<string | null>
+  /** Some command has been waiting for its reply for this long, or longer. */
   readonly clientWaiting?: Micros
-  /** A value that a read has returned; `null` for an absent key. */
-  readonly readReturned?: string | null
-  /** A safety property that has been violated, such as `LeaderCompleteness`. */
-  readonly violation?: string
+  /** The safety properties violated so far, in that order, such as `LeaderCompleteness`. */
+  readonly violations?: Items<string>
+  /** Situations that the cluster is in. */
+  readonly now?: readonly ClusterSituation[]
   /** Things that have happened, in any order. One that is listed twice must have happened twice. */
   readonly happened?: readonly RunOccurrence[]
 
-  readonly all?: readonly ClusterConditions[]
   readonly any?: readonly ClusterConditions[]
   readonly not?: ClusterConditions
   /** Each of these has held, no earlier than the one before it. */
   readonly inOrder?: readonly ClusterConditions[]
 }
 
+/** This number or a higher one; these items and perhaps others. A lesson writes `2+` and `[S1, ...]`. */
+export interface AtLeast<T> {
+  readonly atLeast: T
+}
+
+/** A number, exactly or at least. */
+export type Amount = number | AtLeast<number>
+/** A list, exactly or at least. */
+export type Items<T> = readonly T[] | AtLeast<readonly T[]>
+/** A value for each of some servers, by their ID. */
+export type ByServer<T> = Readonly<Record<number, T>>
+
+/** Whether a condition's value is a minimum. */
+export const isAtLeast = (value: unknown): value is AtLeast<unknown> => 'atLeast' in Object(value)
+
+/** The situations that `now` can name. Lessons store these names, so never change one. */
+export const CLUSTER_SITUATIONS = [
+  // All running servers have voted in the latest term, could have elected a leader, and did not.
+  'split-vote',
+  // All servers have the same entries.
+  'logs-equal',
+  // Two servers have entries from different terms at the same index.
+  'logs-conflict',
+  // A majority stores an uncommitted entry that a running leader has from an earlier term (§5.4.2).
+  'old-entry-on-majority',
+  // The newest running leader lacks a write that was acknowledged in its own term or an earlier one.
+  'write-lost',
+  // Every command that has been sent has its reply.
+  'all-answered',
+] as const
+
+export type ClusterSituation = (typeof CLUSTER_SITUATIONS)[number]
+
 /** Something that happened at a given server, or anywhere if `server` is `null`. */
 export interface RunOccurrence {
   readonly kind: RunOccurrenceKind
   readonly server: number | null
+  /** How often it happened, at least. The default is 1. */
+  readonly times?: number
+  /** At how many different servers it happened, at least. The default is 1. */
+  readonly servers?: number
 }
 
 /** The things that `happened` can name. Lessons store these names, so never change one. */
@@ -102,22 +107,15 @@ export const RUN_OCCURRENCE_KINDS = [
   'elected',
   'stepped-down',
   'stale-term-refused',
-  'stale-reply-ignored',
-  'command-appended',
   'consistency-check-failed',
   'entries-erased',
-  'committed',
-  'commit-held',
   'redirected',
   'client-retried',
   'duplicate-skipped',
+  'answered',
   'read-answered',
-  'stale-read',
-  'snapshot-taken',
+  'write-acknowledged',
   'snapshot-installed',
-  'change-refused',
-  'configuration-rolled-back',
-  'rule-broken',
 ] as const
 
 export type RunOccurrenceKind = (typeof RUN_OCCURRENCE_KINDS)[number]

@@ -1,5 +1,12 @@
 import { MAX_SERVERS } from '../base/ids.ts'
-import { type ClusterConditions, RUN_OCCURRENCE_KINDS } from './conditions.ts'
+import {
+  type AtLeast,
+  CLUSTER_SITUATIONS,
+  type ClusterConditions,
+  isAtLeast,
+  RUN_OCCURRENCE_KINDS,
+  type RunOccurrence,
+} from './conditions.ts'
 import { DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
@@ -51,6 +58,26 @@ const byServer = <T>(item: Codec<T>) =>
     ),
   )
 
+/** Validates a value that has two forms, as `first` if it passes `isFirst`. */
+const either = <A, B>(isFirst: (data: unknown) => boolean, first: Codec<A>, second: Codec<B>) =>
+  jsonCodec<A | B>((data) => (isFirst(data) ? first : second).validate(data))
+
+const orAtLeast = <T>(codec: Codec<T>) =>
+  either(isAtLeast, objectCodec<AtLeast<T>>({ atLeast: codec }), codec)
+
+const isAmount = (data: unknown) => typeof (isAtLeast(data) ? data.atLeast : data) === 'number'
+const amount = orAtLeast(count)
+const serversOrAmount = either(isAmount, amount, orAtLeast(servers))
+const amounts = either(isAmount, amount, byServer(amount))
+
+const occurrence = jsonCodec<RunOccurrence>((data) =>
+  validateFields(
+    data,
+    { kind: enumCodec(RUN_OCCURRENCE_KINDS), server: nullableCodec(server), times: count, servers: count },
+    ['kind', 'server'],
+  ),
+)
+
 /** Validates and encodes the conditions of a goal. */
 const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
   (data) =>
@@ -59,10 +86,13 @@ const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
 )
 
 const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
-  leaders: servers,
-  terms: byServer(count),
-  down: servers,
-  committed: count,
+  leaders: serversOrAmount,
+  down: serversOrAmount,
+  terms: amounts,
+  lastIndexes: amounts,
+  snapshots: amounts,
+  committed: amount,
+  extraEntries: amount,
   stored: objectCodec({ index: count, term: count, on: servers }),
   logs: byServer(text),
   data: list(
@@ -70,34 +100,12 @@ const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
       validateFields(Array.isArray(row) && { ...row }, { 0: server, 1: text, 2: value }, ['2']),
     ),
   ),
-  voters: byServer(servers),
-  snapshots: byServer(count),
-  lastIndexes: byServer(count),
-  replies: list(value),
-  violations: list(text),
-  leader: server,
-  leadersAtOnce: count,
-  leadersInOneTerm: count,
-  splitVote: booleanCodec,
-  termAtLeast: count,
-  termsAheadOfLeader: count,
-  untouchedLeaderDeposed: booleanCodec,
-  committedAtLeast: count,
-  entriesAheadOfLeader: count,
-  logsEqual: booleanCodec,
-  logsConflict: booleanCodec,
-  oldEntryOnMajority: booleanCodec,
-  members: servers,
-  allRunning: booleanCodec,
-  serversCrashed: count,
-  writesAcknowledged: count,
-  acknowledgedWriteLost: booleanCodec,
-  allAnswered: count,
+  voters: either(Array.isArray, servers, byServer(servers)),
+  replies: orAtLeast(list(value)),
   clientWaiting: timestampCodec,
-  readReturned: value,
-  violation: text,
-  happened: list(objectCodec({ kind: enumCodec(RUN_OCCURRENCE_KINDS), server: nullableCodec(server) })),
-  all: list(conditionsCodec),
+  violations: orAtLeast(list(text)),
+  now: list(enumCodec(CLUSTER_SITUATIONS)),
+  happened: list(occurrence),
   any: list(conditionsCodec),
   not: conditionsCodec,
   inOrder: list(conditionsCodec),

@@ -156,7 +156,7 @@ const arbitraryStep = (servers: number) =>
     targets: fc.array(
       fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
     ),
-    shows: fc.subarray(['logs', 'timeline', 'clients']),
+    shows: fc.subarray(['logs', 'timeline', 'ring']),
     question: fc.constantFrom(null, { kind: 'winners', text: 'Who can win?', reply: '' }),
     notes: fc.constant(''),
   })

@@ -225,31 +225,38 @@ const target = taggedUnionCodec<HighlightTarget>('target', {
 const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
 const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
-const question = taggedUnionCodec<Question>('question', {
-  goal: [20, createGoalFieldCodecs(stepText)],
-  choice: [
-    1,
-    { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
-  ],
-  servers: [2, { text: stepText, right: servers, reply: stepText }],
-  decide: [
-    10,
-    {
-      text: stepText,
-      server: serverIdCodec,
-      sender: serverIdCodec,
-      decision: enumCodec(DECISION_KINDS),
-      right: nonNegativeIntegerCodec,
-      until: objectCodec({ at: timestampCodec, skip: nonNegativeIntegerCodec }),
-      reply: stepText,
-    },
-  ],
-  majorities: [11, { text: stepText, subject: enumCodec(MAJORITY_SUBJECTS), reply: stepText }],
-  winners: [3, { text: stepText, reply: stepText }],
-  number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
-  'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],
-  do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }],
-})
+const question = taggedUnionCodec<Question>(
+  'question',
+  {
+    goal: [20, createGoalFieldCodecs(stepText)],
+    choice: [
+      1,
+      { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
+    ],
+    servers: [2, { text: stepText, right: servers, reply: stepText }],
+    decide: [
+      10,
+      {
+        text: stepText,
+        server: serverIdCodec,
+        sender: serverIdCodec,
+        decision: enumCodec(DECISION_KINDS),
+        right: nonNegativeIntegerCodec,
+        until: objectCodec({ at: timestampCodec, skip: nonNegativeIntegerCodec }),
+        reply: stepText,
+      },
+    ],
+    majorities: [11, { text: stepText, subject: enumCodec(MAJORITY_SUBJECTS), reply: stepText }],
+    winners: [3, { text: stepText, reply: stepText }],
+    number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
+    'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],
+  },
+  // `upgradeScenario` turns this removed kind into text.
+  { do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }] } as object,
+)
+
+/** Links keep a position for the removed picture `clients`, which `upgradeScenario` drops. */
+const picture = enumCodec(PICTURE_IDS.toSpliced(2, 0, 'clients' as never))
 
 const stepsCodec: Codec<readonly Step[]> = arrayCodec(
   objectCodec<Step>({
@@ -257,7 +264,7 @@ const stepsCodec: Codec<readonly Step[]> = arrayCodec(
     skip: nullableIntegerCodec(nonNegativeIntegerCodec),
     text: stepText,
     targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
-    shows: arrayCodec(enumCodec(PICTURE_IDS), PICTURE_IDS.length),
+    shows: arrayCodec(picture, PICTURE_IDS.length),
     question: nullableCodec(question),
     notes,
   }),

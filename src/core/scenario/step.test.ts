@@ -32,7 +32,6 @@ const questions: readonly (Question | null)[] = [
     until: millis(900),
     reply: '',
   },
-  { kind: 'do', text: 'Crash the leader.', button: 'Crash S4', server: s4 },
 ]
 
 const steps: readonly Step[] = questions.map((question, i) => ({

@@ -34,11 +34,8 @@ export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'his
 /** One of `CLOSE_UP_IDS`. */
 export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
 
-/**
- * Everything that a step can ask to show. Links store positions in this list, so only append to it. `clients`
- * has no effect, because the ring always shows the clients.
- */
-export const PICTURE_IDS = ['logs', 'timeline', 'clients', 'ring', ...CLOSE_UP_IDS] as const
+/** Everything that a step can ask to show. Links store positions in this list, so only append to it. */
+export const PICTURE_IDS = ['logs', 'timeline', 'ring', ...CLOSE_UP_IDS] as const
 /** One of `PICTURE_IDS`. */
 export type PictureId = (typeof PICTURE_IDS)[number]
 
@@ -105,15 +102,6 @@ export type Question =
       readonly act: Intervention
       readonly until: Micros
       readonly reply: string
-    }
-  /** Asks the user to click a button or a server, after which the script performs the action. */
-  | {
-      readonly kind: 'do'
-      readonly text: string
-      /** The button's label. */
-      readonly button: string
-      /** A server that can be clicked instead of the button, or `null`. */
-      readonly server: ServerId | null
     }
 
 /**

@@ -1,9 +1,12 @@
 // Converts the scenarios in older links, files and saved work. It is here, and not with the page's other conversions,
 // because the command line reads them too.
 
+import { dequal } from 'dequal'
 import { NO_BUGS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
 import { isJsonObject } from './encoding/codec.ts'
+import { MAX_STEP_TEXT_LENGTH } from './step.ts'
+import { upgradeConditions } from './upgrade-conditions.ts'
 
 /** The settings of the bugs that were removed, with their numbers in links. Never reuse either. */
 export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
@@ -17,13 +20,17 @@ export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
 }
 
 /**
- * Brings an unvalidated scenario up to date: drops its fixed playback speed and the removed bugs that are off, and
- * turns off the bugs that it does not know. Returns the same object if there is nothing to do.
+ * Brings an unvalidated scenario up to date: converts its steps, drops its fixed playback speed and the removed bugs
+ * that are off, and turns off the bugs that it does not know. Returns the same object if there is nothing to do.
  */
 export function upgradeScenario(scenario: unknown): unknown {
   if (!isJsonObject(scenario)) return scenario
-  const { view, settings, script } = scenario
+  const { view, settings, script, steps } = scenario
+  const oldSteps = Array.isArray(steps) ? steps : []
+  const newSteps = oldSteps.map(upgradeStep)
+  const hasOldSteps = newSteps.some((step, i) => step !== oldSteps[i])
   const isOld =
+    hasOldSteps ||
     (isJsonObject(view) && 'slowdown' in view) ||
     (isJsonObject(settings) && Object.keys(NO_BUGS).some((key) => !(key in settings))) ||
     listSettings(scenario).some((some) => Object.keys(some).some(isRemovedBug))
@@ -31,6 +38,7 @@ export function upgradeScenario(scenario: unknown): unknown {
   const { slowdown: _, ...currentView } = view
   return {
     ...scenario,
+    ...(hasOldSteps && { steps: newSteps }),
     view: currentView,
     settings: { ...NO_BUGS, ...dropUnusedBugs(settings) },
     script: script.map((item) =>
@@ -39,6 +47,23 @@ export function upgradeScenario(scenario: unknown): unknown {
         : item,
     ),
   }
+}
+
+/** A task that can no longer be set becomes part of the step's text. Returns the same object if there is nothing to do. */
+function upgradeStep(step: unknown): unknown {
+  if (!isJsonObject(step)) return step
+  const { shows, question, text } = step
+  if (Array.isArray(shows) && shows.includes('clients'))
+    return upgradeStep({ ...step, shows: shows.filter((id) => id !== 'clients') })
+  if (!isJsonObject(question)) return step
+  const goal = upgradeConditions(question['goal'])
+  if (question['kind'] === 'do' || goal === null)
+    return {
+      ...step,
+      question: null,
+      text: `${text}\n\n${question['text']}`.trim().slice(0, MAX_STEP_TEXT_LENGTH),
+    }
+  return dequal(goal, question['goal']) ? step : { ...step, question: { ...question, goal } }
 }
 
 /** Returns the error message for an upgraded scenario that turns on a removed bug, or `null` if it does not. */

@@ -104,8 +104,7 @@ export function HandoutSheets({ lesson, steps, fragment, onFigureSettled }: Prop
   )
 }
 
-const hasQuestion = ({ step: { question } }: HandoutStep): boolean =>
-  question !== null && question.kind !== 'do'
+const hasQuestion = ({ step: { question } }: HandoutStep): boolean => question !== null
 
 interface PrintedStepProps extends HandoutStep {
   readonly number: number
@@ -132,7 +131,7 @@ function PrintedStep({
   const { question } = step
   const text = frozenRun !== null && previousText?.startsWith(step.text) ? '' : step.text
   const servers = frozenRun?.state.getState().frame?.servers ?? []
-  const printedQuestion = question !== null && (asksQuestion || question.kind === 'do') && (
+  const printedQuestion = question !== null && asksQuestion && (
     <PrintedQuestion question={question} lesson={lesson} servers={servers} />
   )
   return (
@@ -190,12 +189,6 @@ interface PrintedQuestionProps {
 
 /** A printed question, with checkboxes and space for an explanation. */
 function PrintedQuestion({ question, lesson, servers }: PrintedQuestionProps) {
-  if (question.kind === 'do')
-    return (
-      <p className="handout-next">
-        {tRich('What happens next: <b>{action}</b>', { action: question.button })}
-      </p>
-    )
   const options = listOptions({ question, lesson, servers })
   return (
     <div className="handout-question">
@@ -224,7 +217,7 @@ function listOptions({ question, lesson, servers }: PrintedQuestionProps): reado
 
 /** Shows the correct answer to a step's question and explains it. */
 function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: HandoutStep) {
-  if (question === null || question.kind === 'do') return null
+  if (question === null) return null
   const correctAnswer = formatCorrectAnswer(question, electionForecasts ?? [])
   return (
     <>

@@ -162,9 +162,6 @@ function StepCaption() {
       {title !== '' && question === null && <h2>{title}</h2>}
       <StepContent />
       {startsLesson && <LessonSources sources={sources} isBrief />}
-      {question?.kind === 'do' && (
-        <CaptionButton onClick={() => revealAnswerOrAdvance(run)}>{question.button}</CaptionButton>
-      )}
       {question?.kind === 'what if' && !isAnswerRevealed && (
         <CaptionButton onClick={() => revealAnswerOrAdvance(run)}>{t('Compare runs')}</CaptionButton>
       )}

@@ -4,10 +4,10 @@ import { loadRouteContent } from '../sharing/route-content.ts'
 
 test.for([
   ['#/learn/two-leaders-at-once', { leaders: [1, 3] }],
-  ['#/learn/race-ahead', { termsAheadOfLeader: 2 }],
+  ['#/learn/race-ahead', { terms: { 2: { atLeast: 3 } } }],
   ['#/learn/hands-off/1', { happened: [{ server: 1 }] }],
   ['#/learn/stop-all-commits/goal', { clientWaiting: 100_000 }],
-  ['#/learn/read-the-past', { violation: 'Linearizability' }],
+  ['#/learn/read-the-past', { violations: { atLeast: ['Linearizability'] } }],
 ] as const)('%s opens the goal that replaces the challenge', async ([fragment, goal]) => {
   const content = await loadRouteContent(parseRoute(fragment))
   assert(typeof content !== 'string' && content.kind === 'lesson')

@@ -25,7 +25,6 @@ export function chooseAnswer(run: Run, choice: number): void {
   const question = lesson.steps[index]?.question
   if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
   if (question.kind === 'goal') return
-  if (question.kind === 'do') return void (question.server === choice && goToAdjacentStep(run, 1))
   if (question.kind === 'majorities') {
     const count = countServers(run)
     const picks = togglePick(chosenAnswers, choice, count)
@@ -123,7 +122,7 @@ export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonS
   const question = lesson.steps[index]?.question ?? null
   // Homework withholds the solution to a challenge.
   if (question?.kind === 'goal' && question.solution.length === 0 && !question.isImpossible) return false
-  return question !== null && question.kind !== 'do' && !isAnswerRevealed
+  return question !== null && !isAnswerRevealed
 }
 
 /** Returns the goal toward which the user can act on the cluster now, or `null` if there is none. */
@@ -149,7 +148,6 @@ export function isServerChoiceQuestion({ lesson, index }: LessonState): boolean 
 /** Whether the current step asks the user to click a server. */
 export function isAwaitingServerClick(state: LessonState): boolean {
   const question = getCurrentStep(state)?.question
-  if (question?.kind === 'do') return question.server !== null
   return (isServerChoiceQuestion(state) || question?.kind === 'majorities') && !state.isAnswerRevealed
 }
 

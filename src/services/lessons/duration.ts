@@ -12,7 +12,7 @@ const SECONDS_PER_STEP = 10
 /** The time that the audience gets to decide on an answer. */
 const SECONDS_PER_QUESTION = 30
 /** The time that other kinds of question and task take, apart from their words. */
-const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { do: 5, 'what if': 35, goal: 35 }
+const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { 'what if': 35, goal: 35 }
 /** Playback at Auto speed, averaged over the course. Longer ways between steps are mostly quiet, and so faster. */
 const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.09
 const MAX_PLAYBACK_SECONDS = 15

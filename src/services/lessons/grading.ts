@@ -74,7 +74,6 @@ export function findCorrectAnswer(question: Question, winners?: readonly number[
       return winners === undefined ? null : toServerAnswer(winners)
     case 'goal':
     case 'what if':
-    case 'do':
     case 'majorities':
       return null
   }

@@ -60,9 +60,7 @@ export function StepNavigation({
   const isAnimating = useLessonState((state) => state.isAnimating)
   const nextLabel = useNextButtonLabel()
   const isFinished = useLessonState((state) => state.isFinished)
-  const hasTask = useLessonState(
-    (state) => hasUnrevealedAnswer(state) || getCurrentStep(state)?.question?.kind === 'do',
-  )
+  const hasTask = useLessonState(hasUnrevealedAnswer)
   // The picture is then the thing to click.
   const isTrying = useLessonState(
     (state) =>
@@ -129,7 +127,6 @@ export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   const question = getCurrentStep(state)?.question ?? null
   if (isAnimating || state.attempt?.phase === 'showing') return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
-  if (question.kind === 'do') return question.button
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')

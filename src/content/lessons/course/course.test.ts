@@ -69,7 +69,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     expect(steps.length).toBeGreaterThanOrEqual(5)
     expect(steps.length).toBeLessThanOrEqual(14)
     expect(steps.some(({ question }) => question !== null)).toBe(true)
-    const answers = steps.filter(({ question }) => question !== null && question.kind !== 'do')
+    const answers = steps.filter(({ question }) => question !== null)
     expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(18)
   })
 

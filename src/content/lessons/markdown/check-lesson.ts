@@ -83,21 +83,14 @@ function findFalseWhatIfClaims(scenario: Scenario, { at, question }: Step, claim
   )
 }
 
-/** The conditions that hold if their value is one of several, which are then reported as a list. */
-const ONE_OF_CONDITIONS = ['leader', 'violation', 'readReturned']
-/** The conditions that are made of others, and so have no value in the run. */
-const COMBINED_CONDITIONS = ['all', 'any', 'not', 'inOrder']
-
 /** Describes claims as they are written in a lesson. `parent` is the claim that they are nested in. */
 const describeFalseClaims = (unmet: UnmetConditions, parent?: string): string[] =>
   Object.entries(unmet).map(([name, { claimed, actual }]) => {
     const write = (value: unknown): YamlData => Object(claimsSyntax.write({ [name]: value }))[name]
     const format = (data: YamlData) =>
       formatYamlFields(parent ? { [parent]: { [name]: data } } : { [name]: data }).join()
-    const missing = name === 'happened' ? (actual as { missing: unknown }).missing : null
-    const claim = format(write(missing ?? claimed))
-    // A negative wait means that no client is waiting.
-    if (missing !== null || COMBINED_CONDITIONS.includes(name) || (actual ?? -1) === -1)
+    const claim = format(write(claimed))
+    if (actual == null)
       return t(/* id: claimDoesNotHold */ 'The step expects “{claim}”, but that is not true of the run.', {
         claim,
       })
@@ -105,7 +98,7 @@ const describeFalseClaims = (unmet: UnmetConditions, parent?: string): string[] 
     const found = JSON.parse(JSON.stringify(actual))
     return t(/* id: claimDiffers */ 'The step expects “{claim}”, but the run has “{actual}”.', {
       claim,
-      actual: format(ONE_OF_CONDITIONS.includes(name) ? found.map(write) : write(found)),
+      actual: format(write(found)),
     })
   })
 
@@ -131,7 +124,7 @@ function describeGoalProblem(problem: GoalProblem): string {
       return t('“{solution}” does not reach the goal.', { solution })
     case 'needsTiming':
       return t(
-        '“{solution}” works only if a move is made while time is running. Try “time: manual”, or other waits.',
+        '“{solution}” works only if a move is made while time is running. Try other waits. If one is shorter than 100 ms, time stands still between all moves.',
         { solution },
       )
     case 'scriptInterferes':

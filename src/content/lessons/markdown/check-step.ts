@@ -21,7 +21,7 @@ const FIELD_NAMES = new Map([
 ])
 
 /** The fields of questions whose servers must exist. */
-const SERVER_FIELDS = ['answer', 'whatIf', 'click', 'solution']
+const SERVER_FIELDS = ['answer', 'whatIf', 'solution']
 
 const EXCERPT_LENGTH = 30
 

@@ -1,6 +1,6 @@
 // The fields of a lesson's front matter and of its steps. See docs/lessons.md.
 
-import type { Micros } from '#core/base/ids.ts'
+import type { StepPosition } from '#analysis/goals/attempt.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
@@ -29,7 +29,7 @@ import {
   textSyntax,
 } from './syntax.ts'
 import { focusSyntax, highlightSyntax } from './targets.ts'
-import { timeSyntax } from './values.ts'
+import { positionSyntax } from './values.ts'
 
 /** The ID of the section that lists a lesson's recap instead of being a step. */
 export const RECAP_ID = 'recap'
@@ -77,8 +77,7 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
 
 /** What the block quote below a step's title can say. */
 export interface StepFields extends QuestionFields {
-  readonly at?: Micros
-  readonly skip?: number
+  readonly at?: StepPosition
   readonly focus?: readonly PictureId[] | 'text'
   /** The ID or encoding of the experiment to show in place of a cluster. */
   readonly experiment?: string
@@ -104,8 +103,7 @@ const experimentSyntax: Syntax<string> = {
 }
 
 const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
-  at: timeSyntax,
-  skip: integerSyntax,
+  at: positionSyntax,
   focus: focusSyntax,
   experiment: experimentSyntax,
   highlight: highlightSyntax,

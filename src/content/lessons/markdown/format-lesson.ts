@@ -140,8 +140,7 @@ const formatStep = memoize((step: LessonStep): string => {
   const { scene, at, skip, text, targets, shows, question, notes } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const fields = stepFieldsSyntax.write({
-    ...(scene !== null && { at }),
-    ...(skip !== null && { skip }),
+    ...(scene !== null && { at: { at, skip } }),
     ...(shows.length > 0 && { focus: shows }),
     ...(isTextStep(step) && { focus: 'text' }),
     ...(experiment !== undefined && { experiment }),

@@ -18,7 +18,7 @@ script:
 
 ## Make two leaders {#goal}
 > at: 100 ms
-> goal: { leadersInOneTerm: 2, happened: [vote-granted S3], not: { any: [{ down: [S1] }] } }
+> goal: { violations: [ElectionSafety, ...], happened: [vote-granted S3], not: { any: [{ down: [S1] }] } }
 > allow: [time-out, cut-link, put x 1 to S1]
 > solution: [cut-link S1 S2, time-out S1, wait 5 ms, time-out S2]
 > alsoSolvedBy: [[time-out S2, time-out S1]]
@@ -28,7 +28,7 @@ script:
 1. A hint.
 
 ## Two leaders {#after}
-> expect: { leaders: [S1, S2], inOrder: [{ leadersAtOnce: 1 }, { violation: ElectionSafety }] }
+> expect: { leaders: [S1, S2], inOrder: [{ leaders: 1+ }, { violations: [ElectionSafety, ...] }] }
 
 Both lead.
 
@@ -37,7 +37,7 @@ servers: 3
 \`\`\`
 
 ## Try again {#again}
-> goal: { leadersInOneTerm: 2 }
+> goal: { violations: [ElectionSafety, ...] }
 > allow: [time-out]
 > impossible: true
 

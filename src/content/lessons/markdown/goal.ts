@@ -33,7 +33,6 @@ export interface GoalFields {
   readonly allow?: readonly (GoalControl | Intervention)[]
   readonly solution?: readonly GoalMove[]
   readonly alsoSolvedBy?: readonly (readonly GoalMove[])[]
-  readonly time?: GoalQuestion['time']
   readonly impossible?: boolean
 }
 
@@ -85,7 +84,6 @@ export const GOAL_FIELD_SYNTAXES: FieldSyntaxes<GoalFields> = {
   allow: listSyntax(controlSyntax),
   solution: movesSyntax,
   alsoSolvedBy: listSyntax(movesSyntax),
-  time: choiceSyntax(['auto', 'manual']),
   impossible: booleanSyntax,
 }
 
@@ -101,7 +99,7 @@ export function readGoal(fields: GoalFields, { text, hints, reply }: GoalText): 
     goal,
     allow: allow.filter((control) => typeof control === 'string'),
     buttons: allow.filter((control) => typeof control !== 'string'),
-    time: fields.time ?? chooseGoalTime(solution),
+    time: chooseGoalTime(solution),
     solution,
     alsoSolvedBy,
     isImpossible: impossible,
@@ -116,7 +114,6 @@ export const writeGoalFields = (question: GoalQuestion): GoalFields => ({
   allow: [...question.buttons, ...question.allow],
   ...(question.solution.length > 0 && { solution: question.solution }),
   ...(question.alsoSolvedBy.length > 0 && { alsoSolvedBy: question.alsoSolvedBy }),
-  ...(question.time !== chooseGoalTime(question.solution) && { time: question.time }),
   ...(question.isImpossible && { impossible: true }),
 })
 

@@ -9,6 +9,7 @@ import { checkStep } from './check-step.ts'
 import { createSlug, type MarkdownDocument, rejectUnusedScenario } from './document.ts'
 import { MarkdownError } from './error.ts'
 import { frontMatterSyntax, RECAP_ID, type StepFields, stepFieldsSyntax } from './fields.ts'
+import { upgradeSection } from './former-names.ts'
 import { listSolutionItems } from './goal.ts'
 import { type FindIncludable, readInclude } from './include.ts'
 import { asksQuestion, readQuestion, splitStepText } from './questions.ts'
@@ -135,7 +136,7 @@ function readSteps(sections: readonly Section[]): { line: number; step: LessonSt
   const named = new Map<string, Scenario>()
   let open: OpenScene = { scenario: DEFAULT_SCENE }
   let unused: YamlNode[] = []
-  const read = sections.map((section) => {
+  const read = sections.map(upgradeSection).map((section) => {
     for (const node of section.scenarios) open = { scenario: readScene(node, named) }
     const fields = stepFieldsSyntax.read(section.fields)
     const hasCluster = fields.focus !== 'text' && fields.experiment === undefined
@@ -181,9 +182,7 @@ function findStepEnd(scenario: Scenario, step: Step): Pick<Step, 'at' | 'skip'> 
 /** Reads the next step of a scene, and adds it to the scene. */
 function readStep(section: Section, fields: StepFields, scene: OpenScene): Step {
   const { scenario, last } = scene
-  const previous = last && fields.at === undefined ? findStepEnd(scenario, last) : undefined
-  const at = fields.at ?? previous?.at ?? micros(0)
-  const skip = fields.skip ?? previous?.skip ?? null
+  const { at, skip } = fields.at ?? (last ? findStepEnd(scenario, last) : { at: micros(0), skip: null })
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
   const step = moveStepToDecision(scenario, {

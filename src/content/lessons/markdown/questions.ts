@@ -3,43 +3,30 @@
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import {
-  DECISION_KINDS,
-  type DecisionKind,
-  MAJORITY_SUBJECTS,
-  type MajoritiesQuestion,
-  type Question,
-} from '#core/scenario/step.ts'
+import { DECISION_KINDS, type DecisionKind, type Question } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { MarkdownError } from './error.ts'
 import { GOAL_FIELD_SYNTAXES, type GoalFields, readGoal, writeGoalFields } from './goal.ts'
 import { interventionSyntax } from './interventions.ts'
 import type { Section, SectionText } from './section.ts'
-import {
-  choiceSyntax,
-  type FieldSyntaxes,
-  integerSyntax,
-  readMap,
-  type Syntax,
-  textSyntax,
-} from './syntax.ts'
+import { choiceSyntax, type FieldSyntaxes, integerSyntax, readMap, type Syntax } from './syntax.ts'
 import { serverSyntax, serversSyntax, timeSyntax } from './values.ts'
+
+const READY_QUESTIONS = ['winners', 'majorities', 'entry-majorities'] as const
 
 /** The fields of a step that describe its question. */
 export interface QuestionFields extends GoalFields {
-  readonly ask?: 'winners'
+  /** A question that needs no answer from the author. */
+  readonly ask?: (typeof READY_QUESTIONS)[number]
   /** The correct servers or number. */
   readonly answer?: readonly ServerId[] | number
   readonly whatIf?: Intervention
   readonly until?: Micros
-  readonly button?: string
-  readonly click?: ServerId
   /** The server in whose place the learner decides. */
   readonly be?: ServerId
   readonly decide?: DecisionKind
   readonly sender?: ServerId
-  readonly majorities?: MajoritiesQuestion['subject']
 }
 
 const answerSyntax: Syntax<readonly ServerId[] | number> = {
@@ -50,17 +37,14 @@ const answerSyntax: Syntax<readonly ServerId[] | number> = {
 
 /** The syntax of each of the `QuestionFields`. */
 export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
-  ask: choiceSyntax(['winners']),
+  ask: choiceSyntax(READY_QUESTIONS),
   answer: answerSyntax,
   whatIf: interventionSyntax,
   until: timeSyntax,
-  button: textSyntax,
-  click: serverSyntax,
   ...GOAL_FIELD_SYNTAXES,
   be: serverSyntax,
   decide: choiceSyntax(DECISION_KINDS),
   sender: serverSyntax,
-  majorities: choiceSyntax(MAJORITY_SUBJECTS),
 }
 
 /** A step as it is written, and the run that it shows. */
@@ -161,14 +145,14 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
     }),
   },
   majorities: {
-    read: ({ fields: { majorities: subject }, text, reply }) =>
-      subject === undefined ? null : { kind: 'majorities', text, subject, reply },
-    write: ({ subject, reply }) => ({ fields: { majorities: subject }, reply }),
-  },
-  do: {
-    read: ({ fields: { button, click = null }, text }) =>
-      button === undefined ? null : { kind: 'do', text, button, server: click },
-    write: ({ button, server }) => ({ fields: { button, ...(server !== null && { click: server }) } }),
+    read: ({ fields: { ask }, text, reply }) =>
+      ask === undefined || ask === 'winners'
+        ? null
+        : { kind: 'majorities', text, subject: ask === 'majorities' ? 'any' : 'entry', reply },
+    write: ({ subject, reply }) => ({
+      fields: { ask: subject === 'any' ? 'majorities' : 'entry-majorities' },
+      reply,
+    }),
   },
 }
 

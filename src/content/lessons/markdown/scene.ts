@@ -29,7 +29,7 @@ import {
   textSyntax,
   unknownName,
 } from './syntax.ts'
-import { commandSyntax, serverSyntax, settingsSyntax, timeSyntax } from './values.ts'
+import { commandSyntax, positionSyntax, serverSyntax, settingsSyntax, timeSyntax } from './values.ts'
 import { formatYamlFields, type YamlNode } from './yaml.ts'
 
 /** `380 ms: crash S1`. After `380 ms +2`, two other events of that microsecond run first. */
@@ -37,15 +37,11 @@ const scriptItemSyntax: Syntax<ScriptItem> = {
   read(node) {
     const [entry, ...others] = node.value instanceof Map ? readMap(node) : []
     if (entry === undefined || others.length > 0) return expected(node, '100 ms: crash S1')
-    const [, time = '', skip = 0] = /^(.*?)(?: \+(\d{1,9}))?$/s.exec(entry[0]) ?? []
-    return {
-      at: timeSyntax.read({ line: node.line, value: time }),
-      skip: Number(skip),
-      act: interventionSyntax.read(entry[1]),
-    }
+    const { at, skip } = positionSyntax.read({ line: node.line, value: entry[0] })
+    return { at, skip: skip ?? 0, act: interventionSyntax.read(entry[1]) }
   },
   write: ({ at, skip, act }) => ({
-    [`${timeSyntax.write(at)}${skip === 0 ? '' : ` +${skip}`}`]: interventionSyntax.write(act),
+    [`${positionSyntax.write({ at, skip: skip || null })}`]: interventionSyntax.write(act),
   }),
 }
 

@@ -1,5 +1,6 @@
 // How the simulator's basic values are written in a lesson. See docs/lessons.md.
 
+import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
@@ -28,6 +29,15 @@ export const timeSyntax: Syntax<Micros> = patternSyntax(
   (amount, unit) => millis(Number(amount) * (unit === 's' ? 1000 : 1)),
   (time) => `${time / 1000} ms`,
 )
+
+/** A time, such as `120 ms`. `120 ms +2` is just after the first two events of that microsecond. */
+export const positionSyntax: Syntax<StepPosition> = {
+  read(node) {
+    const [, time = '', skip] = /^(.*?)(?: \+(\d{1,9}))?$/s.exec(textSyntax.read(node)) ?? []
+    return { at: timeSyntax.read({ ...node, value: time }), skip: skip === undefined ? null : Number(skip) }
+  },
+  write: ({ at, skip }) => `${timeSyntax.write(at)}${skip === null ? '' : ` +${skip}`}`,
+}
 
 /** A server, such as `S3`. */
 export const serverSyntax: Syntax<ServerId> = patternSyntax(

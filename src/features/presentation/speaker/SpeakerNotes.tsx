@@ -25,7 +25,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
         <h1>{t('This scenario has no steps or notes.')}</h1>
       </div>
     )
-  const isAsking = !isSuspended && question !== null && question.kind !== 'do'
+  const isAsking = !isSuspended && question !== null
   // The picture of a text step has its text already.
   const hasText = text !== '' && text !== status.slide?.text
   return (
@@ -75,7 +75,7 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
 }
 
 /** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */
-function listAnswerParagraphs(question: Exclude<Question, { kind: 'do' }>): string[] {
+function listAnswerParagraphs(question: Question): string[] {
   switch (question.kind) {
     case 'choice':
       // An open question has no correct option, so every option is listed.

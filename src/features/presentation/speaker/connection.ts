@@ -138,10 +138,8 @@ function getMirroredStep(state: LessonState): PresentationStatus['current'] {
   if (current === undefined) return null
   // The scene is sent on its own, and only when it changes.
   const { scene: _, origin: __, ...step } = current
-  // A task is done with Next, which a lesson of one step cannot do.
-  const question = step.question?.kind === 'do' ? null : step.question
   const omits = getOmittedDetails(state)
-  return { step: { ...step, question, omits }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
+  return { step: { ...step, omits }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
 }
 
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {

@@ -98,7 +98,7 @@ const listLeaders = () =>
 const listButtons = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
 
 const TWO_LEADERS = buildGoal({
-  goal: { leadersInOneTerm: 2 },
+  goal: { violations: { atLeast: ['ElectionSafety'] } },
   allow: ['time-out'],
   solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
 })
@@ -201,7 +201,7 @@ test('only the allowed actions are offered, and the cluster reacts to each', asy
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { click, clickServer } = await renderGoal(
     buildGoal({
-      goal: { writesAcknowledged: 1, down: [3] },
+      goal: { happened: [{ kind: 'write-acknowledged', server: null }], down: [3] },
       buttons: [write],
       solution: buildMoves(write, 100, crashServer(3)),
     }),
@@ -218,7 +218,7 @@ test('a move out of order reminds the user of Reset, and a click on a server sen
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { clickServer } = await renderGoal(
     buildGoal({
-      goal: { writesAcknowledged: 1, down: [1] },
+      goal: { happened: [{ kind: 'write-acknowledged', server: null }], down: [1] },
       allow: [],
       buttons: [crashServer(1), write],
       solution: buildMoves(crashServer(1), 100, write),
@@ -230,7 +230,7 @@ test('a move out of order reminds the user of Reset, and a click on a server sen
 
 test('a run that a violation has stopped asks for a reset', async () => {
   const { click, clickServer } = await renderGoal(
-    { ...TWO_LEADERS, goal: { termAtLeast: 9 } },
+    { ...TWO_LEADERS, goal: { terms: { atLeast: 9 } } },
     { voteTwice: true },
   )
   await clickServer(1)
@@ -252,7 +252,7 @@ test('when every button needs a server that is down, the attempt is called a dea
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { click } = await renderGoal(
     buildGoal({
-      goal: { writesAcknowledged: 2, down: [3] },
+      goal: { happened: [{ kind: 'write-acknowledged', server: null, times: 2 }], down: [3] },
       allow: [],
       buttons: [write, crashServer(3)],
       solution: buildMoves(write, 100, write, 100, crashServer(3)),
