@@ -48,17 +48,32 @@ describe('a condition holds after the moves that bring it about, and not after s
     clientRequest(3, buildGetCommand('x')),
   ]
   test.each<[ClusterConditions, ScenarioOptions['settings'], Moves, Moves]>([
-    [{ down: [3], happened: [{ kind: 'write-acknowledged', server: null }] }, {}, [put(3, '1'), 100, crashServer(3)], [crashServer(3)]],
+    [
+      { down: [3], happened: [{ kind: 'write-acknowledged', server: null }] },
+      {},
+      [put(3, '1'), 100, crashServer(3)],
+      [crashServer(3)],
+    ],
     [{ leaders: { atLeast: [4] } }, {}, [expireElectionTimer(4)], [expireElectionTimer(5)]],
     [{ leaders: { atLeast: 2 } }, {}, [isolateServer(3)], [crashServer(3)]],
-    [{ violations: { atLeast: ['ElectionSafety'] } }, { voteTwice: true }, [1, 2].map(expireElectionTimer), [isolateServer(3)]],
+    [
+      { violations: { atLeast: ['ElectionSafety'] } },
+      { voteTwice: true },
+      [1, 2].map(expireElectionTimer),
+      [isolateServer(3)],
+    ],
     [{ now: ['split-vote'] }, {}, [crashServer(3), ...allTimeOut], [1, 2, 3].map(crashServer)],
     [{ terms: { atLeast: 3 } }, {}, [isolateServer(1)], [expireElectionTimer(1)]],
     [{ terms: { 1: { atLeast: 3 } } }, {}, [isolateServer(1)], [isolateServer(2)]],
     [{ down: 2 }, {}, [1, 2].map(crashServer), [crashServer(1)]],
     [{ leaders: 0 }, {}, [{ kind: 'Pause', server: serverId(3) }], [isolateServer(3)]],
     [{ down: { atLeast: [2] } }, {}, [1, 2].map(crashServer), [1, 4].map(crashServer)],
-    [{ extraEntries: 1 }, PATIENT, [isolateServer(3), put(3, '1'), 500, crashServer(3), restartServer(3)], [put(3, '1')]],
+    [
+      { extraEntries: 1 },
+      PATIENT,
+      [isolateServer(3), put(3, '1'), 500, crashServer(3), restartServer(3)],
+      [put(3, '1')],
+    ],
     [
       { now: ['all-answered'], happened: [{ kind: 'answered', server: null, times: 2 }] },
       PATIENT,
@@ -112,7 +127,12 @@ describe('a condition holds after the moves that bring it about, and not after s
       [crashServer(1), restartServer(1), crashServer(1)],
       [1, 2].map(crashServer),
     ],
-    [{ happened: [{ kind: 'crashed', server: null, servers: 2 }] }, {}, [1, 2].map(crashServer), [crashServer(1), restartServer(1), crashServer(1)]],
+    [
+      { happened: [{ kind: 'crashed', server: null, servers: 2 }] },
+      {},
+      [1, 2].map(crashServer),
+      [crashServer(1), restartServer(1), crashServer(1)],
+    ],
     [
       { violations: { atLeast: ['Linearizability'] }, replies: { atLeast: ['1'] } },
       { reads: 'local' },

@@ -96,6 +96,6 @@ test('a validation error identifies the step', () => {
   const given = { ...DEFAULT_SCENARIO, steps: [...steps, { ...steps[0], text: '\0' }] }
   expect(validateScenario(given)).toEqual({
     ok: false,
-    sentence: `LessonState step ${steps.length + 1}: ${sourceText('fieldTooLong', { field: 'text', maxLength: 600 })}`,
+    sentence: `Step ${steps.length + 1}: ${sourceText('fieldTooLong', { field: 'text', maxLength: 1200 })}`,
   })
 })
