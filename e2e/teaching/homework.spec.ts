@@ -86,8 +86,7 @@ async function download(page: Page, label: string): Promise<string> {
 
 test('two students complete an assignment, and grading ignores a tampered score', async ({ page }) => {
   await page.clock.install()
-  await openApp(page, '#/lectures')
-  await button(page, 'Assign homework').click()
+  await openApp(page, '#/homework')
   await page.getByLabel('Title').fill('Week 3')
   await page.getByRole('checkbox', { name: LESSON.title }).check()
   await page.getByRole('combobox', { name: PRACTICE_KIND_LABELS.vote }).selectOption('2')
@@ -168,4 +167,74 @@ test('two students complete an assignment, and grading ignores a tampered score'
     await button(page, 'Switch anyway').click()
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   })
+})
+
+const OWN_LESSON = `---
+title: Elections
+---
+
+## Agenda
+> focus: text
+
+- Who can win
+
+## Left out
+> focus: text
+> answer: 2
+
+How many of three servers are a majority?
+
+## Open election
+> ask: winners
+
+Who can win?
+
+## Measured
+> experiment: back-off
+`
+
+test('a student earns the points that the teacher chose in a lesson of every kind of step', async ({
+  page,
+}) => {
+  await openApp(page, '#/teach')
+  await page.evaluate((text) => {
+    const draft = { title: 'Week 1', lessons: [], practice: [], challenges: [], ownLessons: [text] }
+    localStorage.setItem('whitewater.homework.draft', JSON.stringify(draft))
+  }, OWN_LESSON)
+  await openApp(page, '#/homework')
+  const panel = page.getByRole('region', { name: 'Share the assignment' })
+  await panel.getByText('Elections').click()
+  await panel.getByRole('checkbox', { name: /How many/ }).uncheck()
+  await panel.getByRole('checkbox', { name: /Who can win/ }).check()
+  await panel.getByRole('checkbox', { name: /Finish the lesson/ }).check()
+  await expectNoAxeViolations(page, 'what counts')
+  await button(page, 'Copy link').click()
+  await expect(page.getByText('The assignment is saved').first()).toBeVisible()
+  await button(page, 'Preview').click()
+
+  await signIn(page, ADA)
+  await button(page, /Elections/).click()
+  const next = (name: string) => page.locator('.step-nav').getByRole('button', { name }).click()
+  await next('Next')
+  await expect(page.getByText('Not worth points')).toBeVisible()
+  await page.getByLabel('Your answer').fill('2')
+  await next('Check answer')
+  await next('Next')
+  await expect(page.getByText('Worth 1 point')).toBeVisible()
+  for (const name of ['S1', 'S2', 'S3', 'S4', 'S5'])
+    await page.locator('.question-option', { hasText: name }).click()
+  await next('Check answer')
+  await expect(page.getByText(sourceText('answerCorrect'), { exact: true })).toBeVisible()
+  await next('Next')
+  await next('Finish lesson')
+  await expect(page.getByText('Your score: 2 of 2')).toBeVisible()
+  await next('Back to the assignment')
+  const file = await download(page, 'Save result file')
+
+  await openApp(page, '#/grade')
+  await page.getByRole('link', { name: /Week 1/ }).click()
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer: Buffer.from(file) })
+  await expect(rows(page, 'Scores').locator('th, td')).toHaveText([ADA, '2 / 2', '2', '', '2 / 2'])
 })

@@ -10,6 +10,7 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { spendEvents } from '../goals/event-budget.ts'
 import {
   canServerReachQuorum,
   canVoteForOutdatedLog,
@@ -171,6 +172,7 @@ function runElectionTrial(
     )
       return { ...abstention(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
+    spendEvents(1)
     if (world.nextAt() > horizon || !world.advance()) break
   }
   return observer.result()

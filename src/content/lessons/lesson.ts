@@ -50,6 +50,8 @@ export interface Lesson {
   readonly savedId?: string
   /** If set, an unfinished attempt at the lesson's only goal is kept under this name for as long as the tab is open. */
   readonly attemptName?: string
+  /** Set if the lesson is assigned: the IDs of the points that its teacher chose. See `listLessonPoints`. */
+  readonly countedIds?: readonly string[]
   /** What to tell the reader on opening it, such as that an included step no longer exists. */
   readonly notice?: string
   /** The reports that an outage is modeled on, the main one first. */

@@ -27,7 +27,7 @@ const getHome = ({ source }: Props['route']) => ({
 })
 
 /** Plays a lesson with the student's own answers and order of options. */
-export function AssignedLesson({
+export function AssignedLessonPage({
   assignment,
   route,
   submission,

@@ -1,38 +1,37 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
 import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
-import { MAX_FRAGMENT_LENGTH } from '#core/scenario/encoding/url-fragment.ts'
+import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { navigate, replaceUrlFragment, toAbsoluteUrl } from '#services/routing/navigation.ts'
-import { assignmentUrlFragment, gradingUrlFragment, HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
+import { loadLessonText } from '#services/lessons/lesson-links.ts'
+import { loadSavedLessons, peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { replaceUrlFragment } from '#services/routing/navigation.ts'
+import { HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { tRich } from '#ui/components/rich-message.ts'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { LAB_STAGES } from '../build/index.ts'
-import {
-  type AssignmentDefinition,
-  encodeAssignmentLink,
-  MAX_NAME_LENGTH,
-  MAX_PRACTICE_COUNT,
-  resolveAssignment,
-} from './data/assignment.ts'
-import { listQuestionIds } from './data/result-file.ts'
-import { listOwnLessonChoices, withOwnLesson } from './own-lesson-choices.ts'
-import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
+import { AssignmentPanel } from './AssignmentPanel.tsx'
+import { assignOwnLesson } from './data/assigned-lesson.ts'
+import { type AssignmentDefinition, MAX_NAME_LENGTH, MAX_PRACTICE_COUNT } from './data/assignment.ts'
+import { addOwnLesson, changeDraft, countItems } from './draft.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
+
+const describeLesson = (lesson: Lesson): string =>
+  t('{minutes} min · {count, plural, =0 {no graded questions} one {# question} other {# questions}}', {
+    minutes: lesson.minutes,
+    count: listGradedQuestions(lesson).length,
+  })
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
   id: lesson.id,
   title: lesson.title,
-  detail: t('{minutes} min · {points, plural, one {# point} other {# points}}', {
-    minutes: lesson.minutes,
-    points: listGradedQuestions(lesson).length,
-  }),
+  detail: describeLesson(lesson),
 }))
 const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
   id,
@@ -41,27 +40,40 @@ const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
 }))
 const PRACTICE_COUNTS = Array.from({ length: MAX_PRACTICE_COUNT + 1 }, (_, count) => count)
 
-/** The page on which a teacher picks an assignment's items and gets its link. `addedLesson` is the ID of a saved lesson to include. */
-export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }) {
-  const [draft, setDraft] = useState(() => withOwnLesson(loadDraft(), addedLesson))
-  const [ownChoices] = useState(() => listOwnLessonChoices(draft))
+/**
+ * The page on which a teacher picks an assignment's items and gets its link.
+ * @param props.lessonId A saved lesson with which to start a new assignment, instead of continuing the draft.
+ */
+export function AssignmentEditor({ lessonId }: { lessonId: string | null }) {
+  const [loaded, setLoaded] = useState<{ lessonText: string | null }>()
+  useEffect(() => {
+    void (lessonId === null ? loadSavedLessons() : loadLessonText(lessonId)).then((found) => {
+      if (typeof found === 'string') showToast(found, 'bad')
+      setLoaded({ lessonText: typeof found === 'object' ? found.text : null })
+    })
+  }, [lessonId])
+  return loaded === undefined ? <div aria-busy="true" /> : <DraftEditor {...loaded} />
+}
+
+function DraftEditor({ lessonText }: { lessonText: string | null }) {
+  // The earlier draft stays in storage until the new one is edited.
+  const [earlier] = useState(loadDraft)
+  const [draft, setDraft] = useState(() =>
+    lessonText === null ? earlier : addOwnLesson(EMPTY_DRAFT, lessonText),
+  )
+  const [combined] = useState(() => (lessonText === null ? null : addOwnLesson(earlier, lessonText)))
+  const [offersDraft, setOffersDraft] = useState(combined !== null && countItems(combined) > 1)
+  const ownChoices = useOwnLessonChoices(combined ?? earlier)
   const wasSaved = useRef(true)
-  const edit = (change: Partial<AssignmentDefinition>) => {
-    // Removed challenges stay only until the first edit, so that the draft still gives the link that was sent.
-    const challenges = draft.challenges.filter((id) => CHALLENGE_CHOICES.some((choice) => choice.id === id))
-    const next = { ...draft, challenges, ...change }
+  const replace = (next: AssignmentDefinition) => {
     const isSaved = saveDraft(next)
     if (!isSaved && wasSaved.current)
       showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')
     wasSaved.current = isSaved
     setDraft(next)
-  }
-  const saveAddedLesson = useEffectEvent(() => edit({}))
-  useEffect(() => {
-    if (addedLesson === null) return
-    saveAddedLesson()
     replaceUrlFragment(HOMEWORK_URL_FRAGMENT)
-  }, [addedLesson])
+  }
+  const edit = (change: Partial<AssignmentDefinition>) => replace(changeDraft(draft, change))
   const countOf = (kind: PracticeKind) => draft.practice.find((set) => set.kind === kind)?.count ?? 0
   const setCount = (changed: PracticeKind, count: number) => {
     const sets = PRACTICE_KINDS.map((kind) => ({ kind, count: kind === changed ? count : countOf(kind) }))
@@ -74,6 +86,19 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
           'Choose lessons and exercises, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
         )}
       </p>
+      {offersDraft && combined !== null && (
+        <p className="homework-notice homework-offer" role="note">
+          {t('This is a new assignment. Editing it replaces your earlier draft.')}
+          <Button
+            onClick={() => {
+              replace(combined)
+              setOffersDraft(false)
+            }}
+          >
+            {t('Add the lesson to that draft instead')}
+          </Button>
+        </p>
+      )}
       <div className="homework homework-editor">
         <div>
           <label className="homework-field">
@@ -146,16 +171,36 @@ export function AssignmentEditor({ addedLesson }: { addedLesson: string | null }
             </label>
           </fieldset>
         </div>
-        <LinkPanel
+        <AssignmentPanel
           draft={draft}
+          takesFocus={lessonText !== null}
+          onChange={edit}
           onClear={() => {
-            edit(EMPTY_DRAFT)
-            showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => edit(draft) })
+            replace(EMPTY_DRAFT)
+            showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => replace(draft) })
           }}
         />
       </div>
     </CourseLayout>
   )
+}
+
+/** Lists the saved lessons, and any other versions that a draft has. A choice's ID is the lesson's text. */
+function useOwnLessonChoices({ ownLessons }: AssignmentDefinition): ChecklistProps['choices'] {
+  const all = useStore(savedLessonStore, (state) => state.all)
+  return useMemo(() => {
+    const saved = (all ?? []).map(({ text }) => removeSpeakerNotes(text))
+    return [...new Set([...(ownLessons ?? []), ...saved])].map((text) => {
+      const lesson = assignOwnLesson(text, '')
+      const detail =
+        lesson === null
+          ? t('This lesson has a mistake.')
+          : saved.includes(text)
+            ? describeLesson(lesson)
+            : t('An earlier version')
+      return { id: text, title: lesson?.title ?? peekLessonTitle(text), detail }
+    })
+  }, [all, ownLessons])
 }
 
 interface ChecklistProps {
@@ -181,72 +226,5 @@ function Checklist({ legend, choices, chosen, onChange }: ChecklistProps) {
         </label>
       ))}
     </fieldset>
-  )
-}
-
-function LinkPanel({ draft, onClear }: { draft: AssignmentDefinition; onClear: () => void }) {
-  const [encoded, setEncoded] = useState<{ draft: AssignmentDefinition; source: string }>()
-  useEffect(() => {
-    let isCurrent = true
-    void encodeAssignmentLink(draft).then((source) => isCurrent && setEncoded({ draft, source }))
-    return () => {
-      isCurrent = false
-    }
-  }, [draft])
-  const assignment = resolveAssignment(draft)
-  const points = listQuestionIds(assignment).length + assignment.challenges.length + assignment.lastStage
-  const missing =
-    assignment.title === ''
-      ? t('Enter a title to get a link.')
-      : points === 0 && assignment.lessons.length === 0
-        ? t('Choose at least one item to get a link.')
-        : (encoded?.source.length ?? 0) > MAX_FRAGMENT_LENGTH
-          ? t('This assignment is too long for a link. Include fewer of your own lessons.')
-          : null
-  const source = missing === null && encoded?.draft === draft ? encoded.source : null
-  const url = source === null ? '' : toAbsoluteUrl(assignmentUrlFragment(source))
-  // The buttons wait for the link, which may still be being encoded.
-  const getFragment = (toFragment: (source: string) => string) => encodeAssignmentLink(draft).then(toFragment)
-  const copy = async () => {
-    if (await copyTextToClipboard(getFragment(assignmentUrlFragment).then(toAbsoluteUrl)))
-      showToast(t('Link copied'))
-    else showToast(t('The link could not be copied. Select it and copy it manually.'), 'bad')
-  }
-  return (
-    <section className="homework-panel" aria-label={t('Share the assignment')}>
-      <p role="status">{missing ?? t('Total points: {points}', { points })}</p>
-      <RemovedChallengesNotice assignment={assignment} />
-      <label className="homework-field">
-        {t('Assignment link')}
-        <input className="field" readOnly value={url} onFocus={(event) => event.target.select()} />
-      </label>
-      <div className="homework-actions">
-        <Button variant="primary" disabledReason={missing} onClick={() => void copy()}>
-          {t('Copy link')}
-        </Button>
-        <Button
-          disabledReason={missing}
-          onClick={() => void getFragment(assignmentUrlFragment).then(navigate)}
-        >
-          {t('Preview')}
-        </Button>
-        <Button disabledReason={missing} onClick={() => void getFragment(gradingUrlFragment).then(navigate)}>
-          {t('Grade results')}
-        </Button>
-        <Button variant="quiet" singleClick onClick={onClear}>
-          {t('Clear')}
-        </Button>
-      </div>
-      <p>
-        {t(
-          'Keep the link that you send, because you will need it for grading. Any change here creates a different assignment.',
-        )}
-      </p>
-      <p>
-        {tRich(
-          '<b>This is homework, not a secure exam.</b> A determined student can look up the answers, start over, or edit the answers in the file.',
-        )}
-      </p>
-    </section>
   )
 }

@@ -1,6 +1,6 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { t } from '#core/i18n/translate.ts'
+import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -15,12 +15,14 @@ import type { Assignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { type GradedFile, gradeFile, type RejectedFile } from './data/grading.ts'
 import { createProgramChecker, type ProgramChecker } from './data/program.ts'
-import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import { formatGradesAsCsv } from './report-text.ts'
+import { listSavedAssignments } from './saved-assignments.ts'
+import { UpdateNotice } from './UpdateNotice.tsx'
 
-/** Asks for the link of the assignment to grade. The questions come from it, never from a student's file. */
-export function AssignmentLinkForm() {
+/** Offers the saved assignments for grading, or takes a link. The questions come from the link, never from a student's file. */
+export function AssignmentChooser() {
   const [link, setLink] = useState('')
+  const [saved] = useState(listSavedAssignments)
   const submit = () => {
     const route = parseRoute(link.trim().replace(/^[^#]*/, ''))
     const source = route.kind === 'assignment' || route.kind === 'grading' ? route.source : null
@@ -31,12 +33,34 @@ export function AssignmentLinkForm() {
   return (
     <CourseLayout title={t('Grade homework')}>
       <FileDropZone
-        text={t('Enter the assignment link first')}
-        onFile={() => showToast(t('Enter the assignment link first, then drop the files.'))}
+        text={t('Choose the assignment first')}
+        onFile={() => showToast(t('Choose the assignment first, then drop the files.'))}
       />
       <p className="learn-about">
-        {t('Paste the link that you sent to your students. You can then add their result files.')}
+        {saved.length > 0
+          ? t('Choose an assignment, or paste its link. You can then add your students’ result files.')
+          : t('Paste the link that you sent to your students. You can then add their result files.')}
       </p>
+      {saved.length > 0 && (
+        <div className="homework homework-narrow">
+          <ul className="homework-items" aria-label={t('Your assignments')}>
+            {saved.map(({ id, title, link, summary, savedAt }) => (
+              <li key={id}>
+                <a className="learn-card" href={gradingUrlFragment(link)}>
+                  <b>{title}</b>
+                  <span>
+                    {summary} ·{' '}
+                    {new Date(savedAt).toLocaleString(activeCatalog().locale, {
+                      dateStyle: 'medium',
+                      timeStyle: 'short',
+                    })}
+                  </span>
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
       <form className="homework homework-narrow" action={submit}>
         <label className="homework-field">
           {t('Assignment link')}
@@ -71,14 +95,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
         text={t('Drop the result files to grade them')}
         onFile={(...dropped) => void add(dropped)}
       />
-      <RemovedChallengesNotice assignment={assignment} />
-      {assignment.isRevised && (
-        <p className="homework-notice" role="note">
-          {t(
-            /* id: assignmentRevisedForTeacher */ 'The lessons have been revised since this assignment was made, so it may no longer be graded as it was. Result files for earlier questions are listed but not counted. Ask those students to open the link again and save a new file.',
-          )}
-        </p>
-      )}
+      <UpdateNotice assignment={assignment} />
       <p className="learn-about">
         {t(
           'Drop your students’ result files anywhere on this page. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',

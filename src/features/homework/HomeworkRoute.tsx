@@ -13,7 +13,7 @@ import {
   decodeAssignmentLink,
   hasAssignedItem,
 } from './data/assignment.ts'
-import { AssignmentLinkForm, GradingPage } from './GradingPage.tsx'
+import { AssignmentChooser, GradingPage } from './GradingPage.tsx'
 import { StudentAssignment } from './StudentAssignment.tsx'
 import '#ui/components/field.css'
 import './homework.css'
@@ -40,8 +40,8 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
     typeof assignment !== 'string' &&
     !hasAssignedItem(assignment, item)
   useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
-  if (route.kind === 'homework') return <AssignmentEditor addedLesson={route.lesson} />
-  if (source === null) return <AssignmentLinkForm />
+  if (route.kind === 'homework') return <AssignmentEditor lessonId={route.lesson} />
+  if (source === null) return <AssignmentChooser />
   if (assignment === null) return <div aria-busy="true" />
   if (typeof assignment === 'string')
     return (

@@ -7,16 +7,13 @@ import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { listEarlierPrograms } from '../build/index.ts'
 import type { Assignment } from './data/assignment.ts'
 import { type RejectedFile, readResultFile } from './data/grading.ts'
-import { describeConflicts, RESULT_FILE_PROBLEM_TEXT } from './report-text.ts'
+import { describeConflicts, describeOutdatedFile, RESULT_FILE_PROBLEM_TEXT } from './report-text.ts'
 import { getProgramId, importSubmission } from './storage.ts'
 
-/** The grading page's advice for these problems is addressed to the teacher. */
+/** The grading page's advice for this problem is addressed to the teacher. */
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
   ...RESULT_FILE_PROBLEM_TEXT,
   damaged: t('This result file is damaged. Save it again in the browser where you did the work.'),
-  otherVersion: t(
-    'This file is for another version of the questions. Reload the assignment in both browsers, and save the file again.',
-  ),
 }
 
 interface Props {
@@ -45,6 +42,7 @@ export function LoadResultButton({ assignment, onLoad }: Props) {
           joinSentences(
             t('Loaded the work of {student}.', { student }),
             ...describeConflicts(conflicts),
+            ...describeOutdatedFile(graded),
             ...codeNotes,
           ),
         )

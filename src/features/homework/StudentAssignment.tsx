@@ -2,6 +2,7 @@ import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
+import { getCompletionId } from '#services/lessons/grading.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { markHomeworkSavedToFile, saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
@@ -12,13 +13,12 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
-import { AssignedChallenge, AssignedLesson, AssignedPractice } from './AssignedItems.tsx'
+import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './AssignedItems.tsx'
 import { type Assignment, PROGRAM_ITEM_ID } from './data/assignment.ts'
-import { gradeSubmission, type ItemGrade } from './data/grading.ts'
+import { gradeSubmission, type ItemGrade, tallyMarks } from './data/grading.ts'
 import { type Submission, serializeResultFile } from './data/result-file.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
 import { NameForm } from './NameForm.tsx'
-import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import {
   getAnswerKey,
   getProgramId,
@@ -28,6 +28,7 @@ import {
   saveCurrentStudent,
   saveFirstAnswer,
 } from './storage.ts'
+import { UpdateNotice } from './UpdateNotice.tsx'
 
 const AssignedProgram = lazyComponent(() =>
   import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),
@@ -57,14 +58,7 @@ export function StudentAssignment(props: Props) {
 
 const Notices = ({ assignment }: { assignment: Assignment }) => (
   <>
-    <RemovedChallengesNotice assignment={assignment} />
-    {assignment.isRevised && (
-      <p className="homework-notice" role="note">
-        {t(
-          /* id: assignmentRevisedForStudent */ 'The lessons have been revised since this assignment was made, so its questions and points may differ. Answers to questions that have changed no longer count. Check your progress, and save a new result file.',
-        )}
-      </p>
-    )}
+    <UpdateNotice assignment={assignment} />
     <p className="learn-about">
       {t(
         /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
@@ -96,7 +90,7 @@ function StudentWork({
   }
   const shared = { assignment, route, submission, onAnswer }
   const lesson = assignment.lessons.find(({ id }) => id === route.item)
-  if (lesson !== undefined) return <AssignedLesson {...shared} lesson={lesson} />
+  if (lesson !== undefined) return <AssignedLessonPage {...shared} lesson={lesson} />
   const challenge = assignment.challenges.find(({ id }) => id === route.item)
   if (challenge !== undefined) {
     const answerKey = getAnswerKey(assignment, student, challenge.id)
@@ -229,11 +223,17 @@ function Overview({
   )
 }
 
-function describeProgress({ kind, score, answered, total }: ItemGrade): string {
+function describeProgress({ kind, id, marks, score, total }: ItemGrade): string {
   if (kind === 'program') return t('Stages passed: {score} of {total}', { score, total })
   if (kind === 'challenge')
     return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
-  return total === 0
-    ? t('No graded questions')
-    : t('Answered: {answered} of {total} · Correct: {score}', { answered, total, score })
+  if (total === 0) return t('Not worth points')
+  const completion = marks.find((mark) => mark.id === getCompletionId(id))
+  const questions = tallyMarks(marks.filter((mark) => mark !== completion))
+  return [
+    questions.total > 0 && t('Answered: {answered} of {total} · Correct: {score}', { ...questions }),
+    completion && (completion.isCorrect ? t('Finished: 1 point') : t('Finishing it is worth 1 point')),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 }

@@ -59,6 +59,30 @@ test('practice answers from commit 7795d103 get the same marks from storage, fro
   expect(read(serializeResultFile(assignment, stored, 0))).toEqual(stored)
 })
 
+// Commits 7795d103 and d5102546 both made this. Neither counted the introduction, or an election without `expect`.
+test('an earlier assignment of lessons keeps its ID, its link and its marks', async () => {
+  const earlier: { draft: object; link: string; resultFile: string; marks: string[] } = JSON.parse(
+    readFileSync(`${import.meta.dirname}/data/testing/earlier-lesson-homework.json`, 'utf8'),
+  )
+  const { assignment: id, answers } = JSON.parse(earlier.resultFile)
+  localStorage.setItem('whitewater.homework.draft', JSON.stringify(earlier.draft))
+  for (const [question, answer] of Object.entries(answers))
+    localStorage.setItem(`whitewater.homework.${id}.${question}.ada`, JSON.stringify(answer))
+  const assignment = await decodeAssignmentLink(earlier.link)
+  if (typeof assignment === 'string') throw new Error(assignment)
+  expect(assignment.isRevised).toBeUndefined()
+  expect(await decodeAssignmentLink(await encodeAssignmentLink(loadDraft()))).toEqual(assignment)
+  const submission = loadSubmission(assignment, 'Ada')
+  expect(parseResultFile(assignment, earlier.resultFile)).toEqual({ submission, statedScore: 9 })
+  const marks = gradeSubmission(assignment, submission).items.map(({ id, marks }) =>
+    [
+      id,
+      ...marks.map(({ id, isAnswered, isCorrect }) => id + (isCorrect ? '✓' : isAnswered ? '✗' : '-')),
+    ].join(' '),
+  )
+  expect(marks).toEqual(earlier.marks)
+})
+
 test('a link from the first generator is refused, and its saved answers can be downloaded', async () => {
   const answer = { id: 'whitewater.homework.1s8bgea.commit-1-v1.ada', entry: '[3]' }
   localStorage.setItem(answer.id, answer.entry)

@@ -7,9 +7,9 @@ import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts
 import { buildClassReport } from './data/class-report.ts'
 import { gradeFile } from './data/grading.ts'
 import { serializeResultFile } from './data/result-file.ts'
-import { RemovedChallengesNotice } from './RemovedChallengesNotice.tsx'
 import { describeIrregularities } from './report-text.ts'
 import { getAnswerKey, loadDraft, loadSubmission } from './storage.ts'
+import { UpdateNotice } from './UpdateNotice.tsx'
 
 // Commit 7795d103 made these links and result files. It still had the challenge `race-ahead`.
 const ONE_OF_TWO = {
@@ -41,7 +41,7 @@ test.for([ONE_OF_TWO, THE_ONLY_ONE])(
 )
 
 test('the notice counts the removed challenges', async () => {
-  render(<RemovedChallengesNotice assignment={await openAssignment(ONE_OF_TWO.link)} />)
+  render(<UpdateNotice assignment={await openAssignment(ONE_OF_TWO.link)} />)
   expect(screen.getByRole('note').textContent).toBe(sourceText('challengesRemoved', { count: 1 }))
 })
 

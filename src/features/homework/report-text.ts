@@ -13,9 +13,7 @@ export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], 
   scenario: t('This is a scenario, not a result file.'),
   notResult: t('This is not a result file.'),
   otherAssignment: t('This file is for a different assignment.'),
-  otherVersion: t(
-    'This file is for another version of the questions. Reload this page, or ask the student to reload the assignment and save the file again.',
-  ),
+  otherVersion: t('This file was saved by a newer version of Whitewater. Reload this page and try again.'),
 }
 
 /** Lists every file that does not count, with a name that is safe to display and the reason. */
@@ -33,11 +31,14 @@ export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
 /** Returns what the teacher should know about a student's files, or an empty string. */
 export function describeIrregularities({
   files,
+  grade,
   conflicts,
   similarNames,
   hasUncheckedCode,
 }: StudentResult): string {
-  const notes = files.flatMap(describeStatedScore)
+  const notes = files.flatMap((file) =>
+    file.outdatedCount === undefined ? describeStatedScore(file) : describeOutdatedFile(file),
+  )
   if (files.length > 1) notes.unshift(t('Combined from {count} files.', { count: files.length }))
   if (hasUncheckedCode)
     notes.push(
@@ -45,6 +46,8 @@ export function describeIrregularities({
         /* id: codeNotChecked */ 'The check of the code could not run. Check your connection, and add the file again.',
       ),
     )
+  if (files.every(({ outdatedCount }) => outdatedCount !== undefined))
+    notes.push(...describeGaps(grade.items))
   notes.push(...describeConflicts(conflicts))
   if (similarNames.length > 0)
     notes.push(
@@ -58,6 +61,22 @@ export function describeIrregularities({
   return joinSentences(...notes)
 }
 
+/** Names the items in which an update may have cost points: a question can be new, and a solution can stop working. */
+function describeGaps(items: readonly ItemGrade[]): string[] {
+  const titles = items
+    .filter(({ kind, score, answered, total }) =>
+      kind === 'challenge' ? score < answered : kind === 'lesson' && answered < total,
+    )
+    .map(({ title }) => t('“{title}”', { title }))
+  if (titles.length === 0) return []
+  return [
+    t(
+      /* id: outdatedFileGaps */ 'The work was saved for another version of the questions, which may be why it is incomplete in {titles}.',
+      { titles: formatList(titles) },
+    ),
+  ]
+}
+
 /** Returns a sentence about the questions that lost their point in a merge, or nothing if there are none. */
 export const describeConflicts = (count: number): string[] =>
   count === 0
@@ -68,6 +87,17 @@ export const describeConflicts = (count: number): string[] =>
           { count },
         ),
       ]
+
+/** Says what could not be graded in a file that was saved for another version of the questions, if anything. */
+export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[] {
+  if (outdatedCount === 0) return []
+  return [
+    t(
+      /* id: answersOutdated */ '{count, plural, one {# answer is to a question that has changed or no longer counts, so it is} other {# answers are to questions that have changed or no longer count, so they are}} not graded.',
+      { count: outdatedCount },
+    ),
+  ]
+}
 
 function describeStatedScore({ statedScore, grade, submission, check }: GradedFile): string[] {
   // Honest code can pass more stages than it was run on, or fewer on a slower computer.

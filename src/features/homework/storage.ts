@@ -42,6 +42,7 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
   challenges: [],
   ownLessons: [],
   lastStage: 0,
+  counted: [],
 }
 
 /** Returns the assignment that the teacher last edited, without any lessons that no longer exist. */

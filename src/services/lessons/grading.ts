@@ -1,19 +1,26 @@
 import { type Lesson, listScenes } from '#content/lessons/lesson.ts'
 import { Hasher } from '#core/base/hash.ts'
+import { t } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 
-/** A lesson's question that has a correct answer. */
-export interface GradedQuestion {
-  /**
-   * Unique across the course. It is derived from the question's position in the run, its kind, its number of
-   * options and its answer, so it survives rewording and translation but changes if any of those do.
-   */
+/** Something in a lesson that can be worth a point: a question, or finishing the lesson. */
+export interface LessonPoint {
+  /** The key of its answer in `LessonAnswers`. */
   readonly id: string
-  /** The 0-based index of the question's step. */
+  /** The 0-based index of its step. */
   readonly stepIndex: number
-  readonly question: Question
+  readonly text: string
   /** The correct answer, in the form used by `LessonAnswers`. */
   readonly correct: readonly number[]
+}
+
+/**
+ * A lesson's question that has a correct answer. Its ID is unique across the course. It is derived from the question's
+ * position in the run, its kind, its number of options and its answer, so it survives rewording and translation but
+ * changes if any of those do.
+ */
+export interface GradedQuestion extends LessonPoint {
+  readonly question: Question
 }
 
 /**
@@ -23,38 +30,58 @@ export interface GradedQuestion {
  */
 export type LessonAnswers = Readonly<Record<string, readonly number[]>>
 
-/** The result of grading a lesson. Each question is worth one point. */
+/** The result of grading a lesson. */
 export interface LessonGrade {
   readonly score: number
   readonly total: number
-  readonly questions: readonly {
-    readonly id: string
-    readonly text: string
-    readonly isAnswered: boolean
-    readonly isCorrect: boolean
-  }[]
+  readonly questions: readonly (LessonPoint & { readonly isAnswered: boolean; readonly isCorrect: boolean })[]
 }
 
-/** Lists a lesson's graded questions in step order. Predictions, open questions, what-ifs and prompts are not graded. */
+/** Lists what earns a point in a lesson: its graded questions or, if it is assigned, what its teacher chose. */
+export function listLessonPoints(lesson: Lesson): readonly LessonPoint[] {
+  const { countedIds } = lesson
+  return countedIds === undefined
+    ? listGradedQuestions(lesson)
+    : listAssignablePoints(lesson).filter(({ id }) => countedIds.includes(id))
+}
+
+/** Lists what a teacher can make worth a point: each graded question, and then finishing the lesson. */
+export const listAssignablePoints = (lesson: Lesson): readonly LessonPoint[] => [
+  ...listGradedQuestions(lesson),
+  getCompletionPoint(lesson),
+]
+
+/** Returns the point for finishing a lesson. Whoever finishes it gets `correct` saved as their answer. */
+export const getCompletionPoint = ({ id, steps }: Lesson): LessonPoint => ({
+  id: getCompletionId(id),
+  stepIndex: steps.length - 1,
+  text: t('Finish the lesson'),
+  correct: [1],
+})
+
+/** Returns the ID of the point for finishing a lesson. */
+export const getCompletionId = (lessonId: string): string => `finish-${lessonId}`
+
+/**
+ * Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts are not
+ * graded, and an experiment leaves no room to ask a question.
+ */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  const scenes = listScenes(lesson)
+  // An update can add or remove included scenes, which must not change the IDs of the other questions.
+  const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
-  return lesson.steps.flatMap(({ id, scene, at, question, claims, isPrediction }, stepIndex) => {
+  return lesson.steps.flatMap((step, stepIndex) => {
+    const { id, scene, origin, at, question, claims, isPrediction, experiment } = step
     const correct = question === null ? null : findCorrectAnswer(question, claims.winners)
-    if (question === null || correct === null || isPrediction) return []
+    if (question === null || correct === null || isPrediction || experiment !== undefined) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
-    const position = [
-      lesson.id,
-      scene && scenes.indexOf(scene),
-      at,
-      question.kind,
-      optionCount,
-      ...correct,
-    ].join()
+    const place = origin ? `${origin.kind}/${origin.id}/${origin.step.id}` : scene && ownScenes.indexOf(scene)
+    const position = [lesson.id, place, at, question.kind, optionCount, ...correct].join()
     // Several questions can be asked at one moment.
     const key = keys.has(position) ? `${position},${id}` : position
     keys.add(key)
-    return [{ id: `q${new Hasher().string(key).value().toString(36)}`, stepIndex, question, correct }]
+    const hash = new Hasher().string(key).value().toString(36)
+    return [{ id: `q${hash}`, stepIndex, text: question.text, question, correct }]
   })
 }
 
@@ -87,14 +114,9 @@ export const isCorrectAnswer = (chosen: readonly number[], correct: readonly num
 
 /** Grades a lesson without simulating it. Answers to unknown questions are ignored. */
 export function gradeLesson(lesson: Lesson, answers: LessonAnswers): LessonGrade {
-  const questions = listGradedQuestions(lesson).map(({ id, question, correct }) => {
-    const chosen = answers[id] ?? []
-    return {
-      id,
-      text: question.text,
-      isAnswered: chosen.length > 0,
-      isCorrect: isCorrectAnswer(chosen, correct),
-    }
+  const questions = listLessonPoints(lesson).map((point) => {
+    const chosen = answers[point.id] ?? []
+    return { ...point, isAnswered: chosen.length > 0, isCorrect: isCorrectAnswer(chosen, point.correct) }
   })
   return { score: questions.filter(({ isCorrect }) => isCorrect).length, total: questions.length, questions }
 }

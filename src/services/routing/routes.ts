@@ -36,7 +36,7 @@ export type Route =
   | { readonly kind: 'trace' }
   /** Build Raft. `source` is a stage's number, `solution`, `bug-N` or an encoded link; null resumes the user's work. */
   | { readonly kind: 'build'; readonly source: string | null }
-  /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to add to it. */
+  /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to start it with. */
   | { readonly kind: 'homework'; readonly lesson: string | null }
   /** A student's view of the encoded assignment `source`. `item` is a lesson's ID or a kind of practice. */
   | {
@@ -249,7 +249,7 @@ export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
 export const lessonEditorUrlFragment = (source?: string): string =>
   source === undefined ? '#/write' : `#/write/${source}`
 
-/** Returns the URL fragment that adds a saved lesson to the assignment being written. */
+/** Returns the URL fragment that starts a new assignment with a saved lesson. */
 export const homeworkUrlFragment = (lessonId: string): string => `${HOMEWORK_URL_FRAGMENT}/${lessonId}`
 
 /** Returns the URL fragment of a practice question. */

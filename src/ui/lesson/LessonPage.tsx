@@ -15,7 +15,7 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { isAwaitingAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
-import { type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
+import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
@@ -198,7 +198,7 @@ function LessonView(props: ActiveLessonProps) {
   const hasText = step !== undefined && needsCaption(step)
   const lesson = useLessonState((state) => state.lesson)
   const hasSummary =
-    !exercise && !isDetour && answers && (lesson.recap.length > 0 || listGradedQuestions(lesson).length > 0)
+    !exercise && !isDetour && answers && (lesson.recap.length > 0 || listLessonPoints(lesson).length > 0)
   const summary = hasSummary ? (
     <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
   ) : undefined
@@ -207,7 +207,7 @@ function LessonView(props: ActiveLessonProps) {
   const requiresAnswer = hasSingleAttempt(props)
   // Later steps give the answer away.
   const lastOpenStep = requiresAnswer
-    ? listGradedQuestions(lesson).find(({ id, stepIndex }) => stepIndex >= index && !answers?.[id])?.stepIndex
+    ? listLessonPoints(lesson).find(({ id, stepIndex }) => stepIndex >= index && !answers?.[id])?.stepIndex
     : undefined
   const commands = hasCluster
     ? CLUSTER_COMMANDS
@@ -284,6 +284,7 @@ function LessonView(props: ActiveLessonProps) {
               requiresAnswer={requiresAnswer}
               lastOpenStep={lastOpenStep}
               hasSummary={summary !== undefined}
+              lastOpenStep={lastOpenStep}
               hotkey={getShortcutHint('step.next')}
             />
           </footer>

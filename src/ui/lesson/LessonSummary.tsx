@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { jumpToStep } from '#services/lesson-player/lesson-state.ts'
-import { gradeLesson, type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
+import { gradeLesson, type LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
@@ -28,7 +28,6 @@ const RESULT_ICONS = {
 export function LessonSummary({ lesson, answers, onRetry }: Props) {
   const run = useRun()
   const { score, total, questions } = gradeLesson(lesson, answers)
-  const steps = listGradedQuestions(lesson).map(({ stepIndex }) => stepIndex)
   // A lesson stays done when it is retaken, or when a revision replaces its questions.
   const isDone = useStore(courseProgressStore, ({ done }) => done.includes(lesson.id))
   const { recap, experiment } = lesson
@@ -48,11 +47,11 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
       )}
       {total > 0 && (
         <ol className="lesson-results" aria-label={t('Results')}>
-          {questions.map(({ id, text, isAnswered, isCorrect }, i) => {
+          {questions.map(({ id, stepIndex, text, isAnswered, isCorrect }) => {
             const result = isCorrect ? 'correct' : isAnswered ? 'incorrect' : 'unanswered'
             return (
               <li key={id} data-result={result}>
-                <button type="button" onClick={() => void jumpToStep(run, steps[i] ?? 0)}>
+                <button type="button" onClick={() => void jumpToStep(run, stepIndex)}>
                   {RESULT_ICONS[result]} {text}
                 </button>
               </li>

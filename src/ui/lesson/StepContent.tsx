@@ -26,7 +26,7 @@ import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { LazyGoalTask } from './goal/lazy.ts'
-import { ShuffleSeedContext } from './lesson-answers.ts'
+import { ShuffleSeedContext, useStepQuestionId } from './lesson-answers.ts'
 import { MarkupText } from './MarkupText.tsx'
 import { useFamiliarTerms } from './use-familiar-terms.ts'
 
@@ -71,12 +71,9 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
 function QuestionForm({ question, controls }: { question: Question; controls: ReactNode }) {
   const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
-  const isPrediction = useLessonState(isPredictionStep)
   return (
     <div className="question">
-      {isPrediction && !showsElectionResults && question.kind !== 'decide' && (
-        <p className="question-label">{t('Make a prediction')}</p>
-      )}
+      {!showsElectionResults && <QuestionLabel question={question} />}
       {!showsElectionResults && <h2>{question.text}</h2>}
       {controls}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
@@ -96,6 +93,16 @@ function QuestionForm({ question, controls }: { question: Question; controls: Re
         ))}
     </div>
   )
+}
+
+/** Says that a question is a prediction or, in an assigned lesson, whether it counts. */
+function QuestionLabel({ question: { kind } }: { question: Question }) {
+  const isPrediction = useLessonState(isPredictionStep)
+  const isAssigned = useLessonState(({ lesson }) => lesson.countedIds !== undefined)
+  const isCounted = useStepQuestionId() !== undefined
+  if (isPrediction && kind !== 'decide') return <p className="question-label">{t('Make a prediction')}</p>
+  if (!isAssigned || kind === 'do') return null
+  return <p className="question-label">{isCounted ? t('Worth 1 point') : t('Not worth points')}</p>
 }
 
 function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }) {

@@ -52,7 +52,9 @@ const sourceSyntax = objectSyntax<LessonSource>(
 
 /** What a lesson's front matter can say. */
 export type FrontMatterFields = Pick<Lesson, 'title'> &
-  Partial<Omit<Lesson, 'steps' | 'recap' | 'chapter' | 'savedId' | 'attemptName' | 'notice'>> & {
+  Partial<
+    Omit<Lesson, 'steps' | 'recap' | 'chapter' | 'savedId' | 'attemptName' | 'countedIds' | 'notice'>
+  > & {
     readonly chapter?: NonNullable<Lesson['chapter']>
   }
 

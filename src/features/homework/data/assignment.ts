@@ -2,8 +2,8 @@ import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import type { Lesson } from '#content/lessons/lesson.ts'
-import { parseLessonFile, withSharedLessonBudget } from '#content/user-lessons/lesson-file.ts'
+import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
+import { withSharedLessonBudget } from '#content/user-lessons/lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
@@ -18,8 +18,10 @@ import {
 import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
-import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { listLessonPoints } from '#services/lessons/grading.ts'
+import { peekLessonTitle } from '#services/lessons/saved-lessons.ts'
 import { LAB_STAGES } from '../../build/index.ts'
+import { type AssignedLesson, assignBuiltInLesson, assignOwnLesson } from './assigned-lesson.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */
 export const MAX_NAME_LENGTH = 80
@@ -38,20 +40,24 @@ export interface AssignmentDefinition {
   readonly ownLessons?: readonly string[]
   /** Build Raft is assigned from stage 1 through this one. Defaults to 0, which leaves it out. */
   readonly lastStage?: number
+  /** The IDs of what is worth a point in each lesson. Older links and drafts lack this, and count every question. */
+  readonly counted?: readonly { readonly lesson: string; readonly ids: readonly string[] }[]
 }
 
 /** An assignment with its lessons and challenges looked up. */
 export interface Assignment {
-  /** A checksum of the definition. The same title and choices always give the same ID. */
+  /** A checksum of the definition. The same title and items give the same ID, whichever points count. */
   readonly id: string
   readonly title: string
-  readonly lessons: readonly Lesson[]
+  readonly lessons: readonly AssignedLesson[]
+  /** The titles of the teacher's own lessons that this version cannot read. They earn no points. */
+  readonly unreadableTitles: readonly string[]
   readonly practice: AssignmentDefinition['practice']
   readonly challenges: readonly CourseChallenge[]
   /** The assigned challenges that this version no longer has. They earn no points. */
   readonly removedChallengeIds: readonly string[]
   readonly lastStage: number
-  /** Whether the lessons' questions may have changed since the assignment's link was made. */
+  /** Set if the link does not list its points, and the lessons' questions may have changed since it was made. */
   readonly isRevised?: boolean
 }
 
@@ -70,7 +76,11 @@ export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 export const stageCodec = integerCodec<number>(0, LAB_STAGES.length)
 
 const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
-const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'lastStage'>>({
+const countedCodec = arrayCodec(
+  objectCodec({ lesson: shortTextCodec, ids: arrayCodec(shortTextCodec, MAX_LESSON_STEPS + 1) }),
+  2 * MAX_ITEMS,
+)
+const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'lastStage' | 'counted'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -83,10 +93,11 @@ const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'last
 /** Whether untrusted data has the shape of an assignment definition. */
 export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
   if (!isJsonObject(value)) return false
-  const { ownLessons = [], lastStage = 0, ...choices } = value
+  const { ownLessons = [], lastStage = 0, counted = [], ...choices } = value
   return (
     ownLessonsCodec.validate(ownLessons) === null &&
     stageCodec.validate(lastStage) === null &&
+    countedCodec.validate(counted) === null &&
     choicesCodec.validate(choices) === null
   )
 }
@@ -97,35 +108,52 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
  * @param questions The lessons' checksum, which a link has but an ID does not.
  */
 function toBytes(
-  { ownLessons = [], lastStage = 0, ...choices }: AssignmentDefinition,
+  { ownLessons = [], lastStage = 0, counted = [], ...choices }: AssignmentDefinition,
   questions?: string,
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
-  const hasQuestionsField = questions !== undefined || lastStage > 0
+  const hasStageField = lastStage > 0 || counted.length > 0
+  const hasQuestionsField = questions !== undefined || hasStageField
   const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
   writer.varint(PRACTICE_GENERATOR_VERSION)
   if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
   if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
-  if (lastStage > 0) stageCodec.write(writer, lastStage)
+  if (hasStageField) stageCodec.write(writer, lastStage)
+  if (counted.length > 0) countedCodec.write(writer, counted)
   return writer.toBytes()
 }
 
-/** Looks up a definition's lessons and challenges, in course order. Unknown, invalid and repeated items are left out. */
-export const resolveAssignment = (definition: AssignmentDefinition): Assignment => ({
-  id: crc32(toBytes(definition)).toString(36),
-  title: sanitizeDisplayName(definition.title),
-  lessons: [
-    ...COURSE_LESSONS.filter((lesson) => definition.lessons.some((id) => findLesson(id) === lesson)),
-    ...withSharedLessonBudget(() => (definition.ownLessons ?? []).map(parseLessonFile)).flatMap(
-      (parsed, i) => (parsed.ok ? [{ ...parsed.lesson, id: `${OWN_LESSON_PREFIX}${i + 1}` }] : []),
-    ),
-  ],
-  practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
-  challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
-  removedChallengeIds: definition.challenges.filter((id) => CHALLENGE_REPLACEMENTS.has(id)),
-  lastStage: definition.lastStage ?? 0,
-})
+/** Looks up a definition's lessons and challenges, in course order. Unknown and repeated items are left out. */
+export function resolveAssignment(definition: AssignmentDefinition): Assignment {
+  const { ownLessons = [], counted = [] } = definition
+  const findCounted = (id: string) =>
+    counted.find(({ lesson }) => (findLesson(lesson)?.id ?? lesson) === id)?.ids
+  const builtIn = COURSE_LESSONS.filter((lesson) =>
+    definition.lessons.some((id) => findLesson(id) === lesson),
+  )
+  const own = withSharedLessonBudget(() =>
+    ownLessons.map((text, i) => {
+      const id = `${OWN_LESSON_PREFIX}${i + 1}`
+      return assignOwnLesson(text, id, findCounted(id))
+    }),
+  )
+  return {
+    id: crc32(toBytes({ ...definition, counted: [] })).toString(36),
+    title: sanitizeDisplayName(definition.title),
+    lessons: [
+      ...builtIn.map((lesson) => assignBuiltInLesson(lesson, findCounted(lesson.id))),
+      ...own.filter((lesson) => lesson !== null),
+    ],
+    unreadableTitles: ownLessons
+      .filter((_, i) => own[i] === null)
+      .map((text) => sanitizeDisplayName(peekLessonTitle(text).slice(0, MAX_NAME_LENGTH))),
+    practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
+    challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
+    removedChallengeIds: definition.challenges.filter((id) => CHALLENGE_REPLACEMENTS.has(id)),
+    lastStage: definition.lastStage ?? 0,
+  }
+}
 
 /** Whether an assignment has an item that has or once had this ID. The ID of practice is its kind. */
 export const hasAssignedItem = (
@@ -136,17 +164,13 @@ export const hasAssignedItem = (
   [...lessons, ...challenges].some(({ id, formerIds }) => id === item || formerIds?.includes(item)) ||
   practice.some(({ kind }) => kind === item)
 
-/** Returns a checksum of the lessons' graded questions, which does not depend on their wording. */
-const hashLessonQuestions = ({ lessons }: Assignment): string =>
-  new Hasher()
-    .string(
-      lessons
-        .flatMap(listGradedQuestions)
-        .map(({ id }) => id)
-        .join(),
-    )
-    .value()
-    .toString(36)
+/** Lists the IDs of what is worth a point in an assignment's lessons. */
+export const listLessonPointIds = ({ lessons }: Assignment): string[] =>
+  lessons.flatMap(listLessonPoints).map(({ id }) => id)
+
+/** Returns a checksum of the lessons' points, which does not depend on their wording. */
+const hashLessonQuestions = (assignment: Assignment): string =>
+  new Hasher().string(listLessonPointIds(assignment).join()).value().toString(36)
 
 /** Encodes an assignment as URL-safe text such as `h1.…`. */
 export async function encodeAssignmentLink(definition: AssignmentDefinition): Promise<string> {
@@ -154,6 +178,10 @@ export async function encodeAssignmentLink(definition: AssignmentDefinition): Pr
   const questions = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
   return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, questions))).slice(1)
 }
+
+/** Whether the result of `encodeAssignmentLink` is too long to be opened, as it is or once it is decompressed. */
+export const isLinkTooLong = async (encoded: string): Promise<boolean> =>
+  typeof (await decodeUrlFragment(LINK_PREFIX, encoded)) === 'string'
 
 /** Reverses `encodeAssignmentLink`. Problems are returned, not thrown. */
 export async function decodeAssignmentLink(encoded: string): Promise<Assignment | AssignmentLinkProblem> {
@@ -171,16 +199,17 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
     const questions = reader.atEnd ? null : shortTextCodec.read(reader)
     const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
     if (lastStage > LAB_STAGES.length) return 'otherVersion'
-    const definition: unknown = { ...choices, ownLessons, lastStage }
+    const counted = reader.atEnd ? undefined : countedCodec.read(reader)
+    const definition: unknown = { ...choices, ownLessons, lastStage, counted }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
     const isComplete =
       reader.atEnd &&
       definition.lessons.every(findLesson) &&
-      assignment.lessons.filter(({ id }) => id.startsWith(OWN_LESSON_PREFIX)).length === ownLessons.length &&
       assignment.challenges.length + assignment.removedChallengeIds.length === definition.challenges.length
     // A link without the checksum is older than the current lessons.
-    const isRevised = assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
+    const isRevised =
+      counted === undefined && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
     return isComplete ? { ...assignment, ...(isRevised && { isRevised }) } : 'otherVersion'
   } catch (error) {
     if (error instanceof DecodeError) return 'damaged'

@@ -5,6 +5,8 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { describeIrregularities } from '../report-text.ts'
 import {
   type AssignmentDefinition,
   decodeAssignmentLink,
@@ -100,11 +102,22 @@ test.each([
   ['notResult', 'null'],
   ['scenario', serializeScenario(DEFAULT_SCENARIO)],
   ['otherAssignment', serializeResultFile(resolveAssignment({ ...DEFINITION, title: 'Week 4' }), ada, 0)],
-  ['otherVersion', edited({ questions: 'old' })],
   ['otherVersion', edited({ whitewaterResult: 2 })],
   ['tooLarge', adaText.padEnd(MAX_RESULT_FILE_BYTES + 1)],
 ])('bad file %# is rejected as %s', async (problem, text) => {
   expect(await grade(text)).toEqual({ fileName: 'a.json', problem })
+})
+
+test('in a file for another version of the questions, whatever still fits is graded and the rest is named', async () => {
+  const [changed = ''] = listQuestionIds(assignment)
+  const { [changed]: answer, ...unchanged } = ada.answers
+  const scripts = { 'elect-s4': [{ at: 0, skip: 0, act: { kind: 'Gone' } }], 'build-figure-8': [] }
+  const file = await grade(edited({ questions: 'old', answers: { ...unchanged, qold: answer }, scripts }))
+  expect(file).toMatchObject({ grade: { score: TOTAL - 3, total: TOTAL } })
+  const titles = `“${assignment.lessons[0]?.title}” and “${assignment.challenges[1]?.title}”`
+  expect(buildClassReport([file]).students.map(describeIrregularities)).toEqual([
+    `${sourceText('answersOutdated', { count: 2 })} ${sourceText('outdatedFileGaps', { titles })}`,
+  ])
 })
 
 test('each student counts once, whatever the order of the files', async () => {

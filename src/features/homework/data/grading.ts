@@ -8,6 +8,7 @@ import { type Assignment, PROGRAM_ITEM_ID } from './assignment.ts'
 import { createProgramChecker, getPassedStage } from './program.ts'
 import {
   MAX_RESULT_FILE_BYTES,
+  type ParsedResult,
   parseResultFile,
   type ResultFileProblem,
   type Submission,
@@ -110,10 +111,9 @@ export interface GradedSubmission {
   readonly grade: AssignmentGrade
 }
 
-/** A result file that was graded. `statedScore` is what the file claims, and is never used as a score. */
-export interface GradedFile extends GradedSubmission {
+/** A result file that was graded. */
+export interface GradedFile extends GradedSubmission, ParsedResult {
   readonly fileName: string
-  readonly statedScore: number | null
   /** Present if the file has code. `verdict` is `null` if the check could not run. */
   readonly check?: { readonly verdict: LabVerdict | null; readonly statedStage: number }
 }

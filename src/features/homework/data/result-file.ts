@@ -9,8 +9,7 @@ import { COMPATIBLE_ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
-import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { type Assignment, shortTextCodec } from './assignment.ts'
+import { type Assignment, listLessonPointIds, shortTextCodec } from './assignment.ts'
 import { isSubmittedProgram, type SubmittedProgram } from './program.ts'
 import { getAssignmentVariant, normalizeStudentName } from './variant.ts'
 
@@ -31,6 +30,15 @@ export interface Submission {
   readonly ungradedCount?: number
 }
 
+/** The contents of a result file. */
+export interface ParsedResult {
+  readonly submission: Submission
+  /** The score that the file claims, if it is a number. It is never used as a score. */
+  readonly statedScore: number | null
+  /** Set if the file was saved for another version of the questions: how many of its answers fit none of these. */
+  readonly outdatedCount?: number
+}
+
 /** Why a file is not a result of the assignment that is being graded. */
 export type ResultFileProblem = 'damaged' | 'scenario' | 'notResult' | 'otherAssignment' | 'otherVersion'
 
@@ -48,12 +56,9 @@ export const isChallengeScript = (
   script: unknown,
 ): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, steps: [] }).ok
 
-const listLessonQuestionIds = ({ lessons }: Assignment): string[] =>
-  lessons.flatMap(listGradedQuestions).map(({ id }) => id)
-
-/** Lists the IDs of an assignment's lesson and practice questions, which are the same for all students. */
+/** Lists the IDs of an assignment's lesson points and practice questions, which are the same for all students. */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [
-  ...listLessonQuestionIds(assignment),
+  ...listLessonPointIds(assignment),
   ...getAssignmentVariant(assignment, '').practice.map(({ id }) => id),
 ]
 
@@ -66,7 +71,7 @@ export function readAnswers(
   student: string,
   read: (id: string) => unknown,
 ): (readonly [id: string, answer: unknown])[] {
-  const lessons = listLessonQuestionIds(assignment).map((id) => [id, read(id)] as const)
+  const lessons = listLessonPointIds(assignment).map((id) => [id, read(id)] as const)
   const practice = getAssignmentVariant(assignment, student).practice.map(({ id, name, kind, seed }) => {
     const answer = read(id)
     if (answer !== undefined) return [id, answer] as const
@@ -82,7 +87,7 @@ export function readAnswers(
 /** Returns a checksum that changes when an update changes how the assignment is graded, but not with wording. */
 function getQuestionsVersion(assignment: Assignment): string {
   const practice = getAssignmentVariant(assignment, '').practice.map(({ name }) => name)
-  const hasher = new Hasher().string([...listLessonQuestionIds(assignment), ...practice].join())
+  const hasher = new Hasher().string([...listLessonPointIds(assignment), ...practice].join())
   if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
   if (assignment.challenges.length + assignment.removedChallengeIds.length > 0)
     hasher.number(COMPATIBLE_ENGINE_VERSION)
@@ -105,12 +110,9 @@ export const serializeResultFile = (assignment: Assignment, submission: Submissi
 
 /**
  * Parses and validates a result file. Problems are returned, not thrown. Only the answers that the assignment asks
- * for are kept, in its order. `statedScore` is `null` unless the file states a number.
+ * for are kept, in its order.
  */
-export function parseResultFile(
-  assignment: Assignment,
-  text: string,
-): { readonly submission: Submission; readonly statedScore: number | null } | ResultFileProblem {
+export function parseResultFile(assignment: Assignment, text: string): ParsedResult | ResultFileProblem {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -123,24 +125,27 @@ export function parseResultFile(
   if (whitewaterResult !== FILE_VERSION) return 'otherVersion'
   if (typeof id !== 'string' || typeof questions !== 'string') return 'damaged'
   if (id !== assignment.id) return 'otherAssignment'
-  if (questions !== getQuestionsVersion(assignment)) return 'otherVersion'
   if (typeof student !== 'string' || shortTextCodec.validate(student) !== null) return 'damaged'
   if (normalizeStudentName(student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
     return 'damaged'
   const answered = readAnswers(assignment, student, (id) => answers[id])
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
   if (!answered.every(isAnswerEntry)) return 'damaged'
-  if (!attempted.every((challenge) => isChallengeScript(challenge, scripts[challenge.id]))) return 'damaged'
+  const isOutdated = questions !== getQuestionsVersion(assignment)
+  const playable = attempted.filter((challenge) => isChallengeScript(challenge, scripts[challenge.id]))
+  const unplayableCount = attempted.length - playable.length
+  if (unplayableCount > 0 && !isOutdated) return 'damaged'
   if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
   const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
   return {
     submission: {
       student: sanitizeDisplayName(student),
       answers: Object.fromEntries(answered),
-      scripts: Object.fromEntries(attempted.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
+      scripts: Object.fromEntries(playable.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
       ...(assignment.lastStage > 0 && program && { program }),
       ...(ungradedCount > 0 && { ungradedCount }),
     },
     statedScore: typeof score === 'number' ? score : null,
+    ...(isOutdated && { outdatedCount: Object.keys(answers).length - answered.length + unplayableCount }),
   }
 }

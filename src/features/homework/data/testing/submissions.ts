@@ -1,6 +1,6 @@
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { CHALLENGE_SOLUTIONS } from '#content/challenges/testing/solutions.ts'
-import { listGradedQuestions } from '#services/lessons/grading.ts'
+import { listLessonPoints } from '#services/lessons/grading.ts'
 import type { Assignment } from '../assignment.ts'
 import type { Submission } from '../result-file.ts'
 import { getAssignmentVariant } from '../variant.ts'
@@ -9,7 +9,7 @@ import { getAssignmentVariant } from '../variant.ts'
 export const buildPerfectSubmission = (assignment: Assignment, student: string): Submission => ({
   student,
   answers: Object.fromEntries([
-    ...assignment.lessons.flatMap(listGradedQuestions).map(({ id, correct }) => [id, correct]),
+    ...assignment.lessons.flatMap(listLessonPoints).map(({ id, correct }) => [id, correct]),
     ...getAssignmentVariant(assignment, student).practice.map(({ id, kind, seed }) => [
       id,
       generatePracticeQuestion(kind, seed).solution,
