@@ -282,7 +282,6 @@ function LessonView(props: ActiveLessonProps) {
             <StepNavigation
               endAction={endAction}
               requiresAnswer={requiresAnswer}
-              lastOpenStep={lastOpenStep}
               hasSummary={summary !== undefined}
               lastOpenStep={lastOpenStep}
               hotkey={getShortcutHint('step.next')}
