@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
-import { encodeLectureLink } from '#services/compatibility/lecture-format.ts'
+import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'

@@ -1,14 +1,14 @@
+import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
-import { encodeLectureLink } from '#services/compatibility/lecture-format.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
+import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
   clusterStage,
   dialogByTitle,
-  libraryScenarioWithoutSteps,
   openApp,
-  openPaused,
   press,
   reloadApp,
   runCommand,
@@ -24,35 +24,168 @@ import { expect, test } from '../support/test.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
+const lessons = (page: Page) => page.getByRole('region', { name: 'Your lessons' })
+const lessonTitles = (page: Page) => lessons(page).getByRole('link')
+const rowButton = (page: Page, title: string, name: string) =>
+  page.getByRole('group', { name: title }).getByRole('button', { name })
 
-test('a lecture of a lesson and a saved scenario is put together, presented and joined from a phone', async ({
+const FIRST_STEP_TEXT = 'One server leads'
+
+/** Fills the browser's storage from a page that runs none of the app. */
+async function fillStorage(
+  page: Page,
+  stored: { indexedDB: Record<string, readonly object[]>; localStorage: Record<string, string> },
+): Promise<void> {
+  await page.route('/blank', (route) => route.fulfill({ contentType: 'text/html', body: '' }))
+  await page.goto('/blank')
+  await page.evaluate(async (stored) => {
+    Object.assign(localStorage, stored.localStorage)
+    for (const [name, records] of Object.entries(stored.indexedDB)) {
+      const opening = indexedDB.open(name, 1)
+      opening.onupgradeneeded = () => {
+        const store = opening.result.createObjectStore('works', { keyPath: 'id' })
+        store.createIndex('savedAt', 'savedAt')
+        for (const record of records) store.put(record)
+      }
+      await new Promise((resolve) => opening.addEventListener('success', resolve))
+    }
+  }, stored)
+}
+
+async function openFile(page: Page, name: string, text: string): Promise<void> {
+  const chooser = page.waitForEvent('filechooser')
+  await lessons(page).getByRole('button', { name: 'Open file…' }).click()
+  await (await chooser).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
+}
+
+test('Teach starts without lessons or assignments, and loads none of the editor', async ({ page }) => {
+  const scripts: string[] = []
+  page.on('request', (request) => scripts.push(request.url()))
+  await openApp(page, '#/teach')
+  await expect(lessons(page)).toContainText('No lessons yet')
+  await expect(page.getByRole('region', { name: 'Your assignments' })).toContainText('No assignments yet')
+  expect(scripts.filter((url) => /editor|codemirror|convert-lecture/i.test(url))).toEqual([])
+  await expectNoAxeViolations(page, 'the empty Teach page')
+  await click(page.getByRole('button', { name: 'New lesson' }))
+  await expect(page).toHaveURL(/#\/write/)
+})
+
+test('Teach lists earlier work as lessons, which can be deleted, restored or downloaded', async ({
+  page,
+}) => {
+  const damaged = { ...LECTURE, id: 'damaged', file: '{' }
+  const { indexedDB, localStorage } = SAVED_WORK
+  await fillStorage(page, {
+    localStorage,
+    indexedDB: { ...indexedDB, 'whitewater-lectures': [LECTURE, damaged] },
+  })
+  await openApp(page, '#/lectures')
+  await expect(lessonTitles(page)).toHaveText(CONVERTED_TITLES)
+  const row = (title: string) => lessons(page).getByRole('listitem').filter({ hasText: title })
+  await expect(row('Week 1')).toContainText('3 steps')
+  await expect(row('Unfinished')).toContainText(sourcePattern('lessonMistake', { line: 6 }))
+  await expect(rowButton(page, 'Unfinished', 'Present')).toBeDisabled()
+  await expectNoAxeViolations(page, 'the Teach page')
+
+  await click(rowButton(page, 'Week 1', 'Delete'))
+  await expect(rowButton(page, 'Week 1', 'Undo')).toBeFocused()
+  await press(page, 'Enter')
+  await click(rowButton(page, 'Raft: week 5', 'Delete'))
+  await reloadApp(page)
+  await expect(lessonTitles(page)).toHaveText(CONVERTED_TITLES.filter((title) => title !== 'Raft: week 5'))
+
+  const download = page.waitForEvent('download')
+  await lessons(page).getByRole('button', { name: 'Save to file' }).click()
+  expect(JSON.parse(await readFile(await (await download).path(), 'utf8'))).toEqual([damaged])
+})
+
+test('Teach says what an update has changed in a lesson, and survives a costly one', async ({ page }) => {
+  const record = { savedAt: 1, version: {}, undo: [], redo: [] }
+  const updated = {
+    ...record,
+    id: 'updated',
+    text: '---\ntitle: Updated\n---\n\n```include\nlesson: two-leaders\n```\n',
+    included: { 'lesson/two-leaders/gone': 1 },
+  }
+  const costly = {
+    ...record,
+    id: 'costly',
+    text: '---\ntitle: Costly\n---\n\n## Vote\n> at: 3000 s\n> be: S1\n> decide: vote\n\n### Well?\n',
+  }
+  await fillStorage(page, { localStorage: {}, indexedDB: { 'whitewater-lessons': [updated, costly] } })
+  await openApp(page, '#/teach')
+  await expect(lessons(page)).toContainText(sourceText('includedStepsChanged'))
+  await expect(lessons(page)).toContainText(sourceText('lessonSimulatesTooMuch'))
+})
+
+test('Teach copies an assignment’s link, and leads to its grading', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const assignment = { title: 'Quiz', link: 'h1.AbC', savedAt: 1, itemCount: 2, points: 5 }
+  await fillStorage(page, {
+    indexedDB: {},
+    localStorage: { 'whitewater.assignment.a': JSON.stringify(assignment) },
+  })
+  await openApp(page, '#/teach')
+  await click(rowButton(page, 'Quiz', 'Copy link'))
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/#\/assignment\/h1\.AbC$/)
+  await click(rowButton(page, 'Quiz', 'Delete'))
+  await click(rowButton(page, 'Quiz', 'Undo'))
+  await reloadApp(page)
+  await click(rowButton(page, 'Quiz', 'Grade'))
+  await expect(page).toHaveURL(/#\/grade\/h1\.AbC$/)
+})
+
+test('an earlier version’s files open: a lecture as a lesson, and a scenario with its steps', async ({
+  page,
+}) => {
+  await openApp(page, '#/teach')
+  await openFile(page, 'week-5.lecture.json', LECTURE.file)
+  await expect(page).toHaveURL(/#\/write\/my-/)
+  await openApp(page, '#/teach')
+  await expect(lessonTitles(page)).toHaveText(['Raft: week 5'])
+  await openFile(page, 'crash.whitewater.json', SAVED_WORK.scenarioFile)
+  await expect(clusterStage(page)).toBeVisible()
+  await expect(stepPanel(page)).toContainText('Crash, week 5')
+})
+
+test('a tab that is reloaded after the update keeps its scenario and its what-if run', async ({ page }) => {
+  await fillStorage(page, SAVED_WORK)
+  await page.evaluate((tab) => {
+    Object.assign(sessionStorage, tab.sessionStorage)
+    history.replaceState(tab.historyState, '', '/')
+  }, SAVED_WORK.tab)
+  await reloadApp(page)
+  await expect(heading(page)).toHaveText('What if S1 crashes?')
+  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText(
+    sourcePattern('whatIfChange'),
+  )
+  await press(page, 'Escape')
+  await expect(stepPanel(page)).toContainText('Crash, week 5')
+  await press(page, 'Control+z')
+  await openApp(page, '#/teach')
+  await expect(lessonTitles(page).filter({ hasText: 'Crash, week 5' })).toHaveCount(1)
+})
+
+test('an earlier version’s lecture opens at its address, is presented and is joined from a phone', async ({
   page,
   newIsolatedPage,
 }) => {
-  const lesson = getLesson('who-decides-who-leads')
-  await openPaused(page, libraryScenarioWithoutSteps('leader-crash'), 245)
-  await runCommand(page, 'Add a tour step here')
-  await dialogByTitle(page, 'Your tour').getByLabel('Step text').fill('S3 leads.')
-  await press(page, 'Escape')
+  await fillStorage(page, SAVED_WORK)
+  await openApp(page, `#/talk/${LECTURE.id}/4`)
+  await expect(stepPanel(page)).toContainText('S1 has won the election')
 
-  await openApp(page, '#/lectures')
-  await click(page.getByRole('button', { name: 'New lecture' }))
-  await page.getByLabel('Title', { exact: true }).fill('Raft, week 5')
-  await page.getByLabel('Description').fill('How servers agree.')
-  for (const name of [lesson.title, 'Your own', 'The leader crashes'])
-    await click(page.getByRole('region', { name: 'Add a part' }).getByRole('button', { name }))
-  await page.getByRole('button', { name: 'Move “The leader crashes” up' }).click()
-  await page.getByRole('button', { name: 'Notes for “The leader crashes”' }).click()
-  await page.getByRole('textbox', { name: 'Notes for “The leader crashes”' }).fill('Ask who was here.')
-
-  await click(page.getByRole('button', { name: 'Present now' }))
-  await expect(heading(page)).toHaveText('Raft, week 5')
+  await openApp(page, '#/teach')
+  await click(rowButton(page, 'Raft: week 5', 'Present'))
+  await expect(heading(page)).toHaveText('Raft: week 5')
   await expect(page.getByRole('main')).toContainText('How servers agree.')
   await press(page, 'PageDown')
-  await expect(stepPanel(page)).toContainText('S3 leads.')
+  await expect(stepPanel(page)).toContainText(FIRST_STEP_TEXT)
   const firstSlide = await readSlide(page)
   const speaker = await openSpeakerWindow(page)
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
+  await expect(notes).toContainText('Notes for part 1.')
   await expect(notes).toContainText('Ask who was here.')
   await page.bringToFront()
 
@@ -66,30 +199,30 @@ test('a lecture of a lesson and a saved scenario is put together, presented and 
     expect(await readSlide(page)).toEqual(firstSlide)
   })
 
-  await test.step('a reload keeps the step and the connection to the speaker window', async () => {
-    await press(page, '3', 'Enter')
-    await expect(heading(page)).toHaveText(`${lesson.title}3 / ${listLessonSteps(lesson.id).length + 1}`)
+  await test.step('a reload keeps the step, the notes and the connection to the speaker window', async () => {
+    await press(page, '5', 'Enter')
+    await expect(heading(page)).toContainText('5 /')
     const before = await readSlide(page)
     await reloadApp(page)
     await expect.poll(() => readSlide(page)).toEqual(before)
     await speaker.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(heading(page)).toContainText('2 /')
-    await expect(notes).toContainText(lesson.title)
+    await expect(heading(page)).toContainText('4 /')
+    await expect(notes).toContainText('Notes for part 2.')
   })
 
-  await test.step('a phone joins at the same step, and gets the saved scenario too', async () => {
+  await test.step('a phone joins at the same step, and gets the teacher’s own run too', async () => {
     await press(page, 'q')
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
     const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')
-    await expect(stepPanel(phone)).toContainText(getStepText(lesson.id, 1))
+    await expect(stepPanel(phone)).toContainText('S1 has won the election')
     await stepPanel(phone).getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(stepPanel(phone)).toContainText('S3 leads.')
+    await expect(stepPanel(phone)).toContainText('What if S1 crashes?')
     await expect(clusterStage(phone)).toBeVisible()
   })
 })
 
-test('a lecture’s link opens with its title, and a clicker leads through its parts to the end @journey', async ({
+test('an earlier version’s link to a lecture opens, and a clicker leads through its sections to the end @journey', async ({
   page,
 }) => {
   const [first, last] = [getLesson('who-decides-who-leads'), getLesson('two-leaders')]
@@ -98,13 +231,9 @@ test('a lecture’s link opens with its title, and a clicker leads through its p
   const count = firstCount + listLessonSteps(last.id).length
   await page.clock.install()
   await openApp(page, `#/talk/${await encodeLectureLink({ name: 'Week 5', about: 'Read §5 first.', parts })}`)
-  await expect(heading(page)).toHaveText('Week 5')
-  await expect(page.getByRole('main')).toContainText('Read §5 first.')
-  await expectNoAxeViolations(page, 'the title page')
-  await press(page, 'PageDown')
-  await expect(heading(page)).toHaveText(first.title)
+  await expect(stepPanel(page)).toContainText(getStepText(first.id, 1))
   await press(page, 'p', ...`${firstCount}`, 'Enter')
-  // The part ends with a goal, whose solution the clicker plays first.
+  // The section ends with a goal, whose solution the clicker plays first.
   await press(page, 'PageDown')
   await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=shown]'))
   await playToNextStep(page)
@@ -118,10 +247,10 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   page,
 }) => {
   const figure8 = getLesson('is-a-majority-enough').title
-  await openApp(page, '#/lectures')
+  await openApp(page, '#/teach')
   await page
     .getByRole('group', { name: 'Raft in 45 minutes' })
-    .getByRole('button', { name: 'Present now' })
+    .getByRole('button', { name: 'Present' })
     .click()
   await expect(heading(page)).toHaveText('Raft in 45 minutes')
   const back = page.getByRole('button', { name: 'Back', exact: true })
@@ -132,7 +261,7 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await expect(page.getByRole('option').first()).toContainText('In this presentation')
   await press(page, 'Enter')
   await expect(heading(page)).toContainText(figure8)
-  await expect(page).toHaveURL(/#\/talk\/raft-in-45-minutes\/\d+$/)
+  await expect(page).toHaveURL(/#\/learn\/raft-in-45-minutes\/\d+$/)
   expect(await back.boundingBox()).toEqual(place)
 
   const speaker = await openSpeakerWindow(page)

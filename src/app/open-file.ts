@@ -4,6 +4,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { isLectureFile } from '#services/compatibility/earlier-work.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -45,6 +46,7 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     navigate(lessonEditorUrlFragment(addLesson(text.replace(/\r\n?/g, '\n'))))
     return true
   }
+  if (text !== null && isLectureFile(text)) return openAsLesson(text)
   if (text !== null && isExperimentFile(text)) return openExperiment(text)
   const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {
@@ -53,6 +55,16 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     void openScenario(run, checked.scenario)
   } else showToast(checked?.sentence ?? t('This file could not be read.'), 'bad')
   return checked?.ok === true
+}
+
+async function openAsLesson(lectureFile: string): Promise<boolean> {
+  const module = await import('#services/compatibility/convert-lecture.ts').catch(notifyChunkLoadError)
+  const converted = module?.convertLectureFile(lectureFile)
+  if (typeof converted === 'string') showToast(converted, 'bad')
+  if (typeof converted !== 'object') return false
+  navigate(lessonEditorUrlFragment(addLesson(converted.text)))
+  if (converted.notice !== '') showToast(converted.notice)
+  return true
 }
 
 async function openExperiment(text: string): Promise<boolean> {
@@ -64,5 +76,5 @@ async function openExperiment(text: string): Promise<boolean> {
 const isLessonFile = (name: string, prefix: string): boolean =>
   /\.(md|markdown)$/i.test(name) || (prefix.startsWith('---') && /^title:/m.test(prefix))
 
-/** Whether a file has the fields of an experiment. Scenarios and lectures have neither of them. */
+/** Whether a file has the fields of an experiment. Scenarios have neither of them. */
 const isExperimentFile = (text: string): boolean => /"(metric|vary)"\s*:/.test(text)

@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { isLectureFile } from './earlier-work.ts'
 import type { Lecture } from './lecture-format.ts'
-import {
-  decodeLectureLink,
-  encodeLectureLink,
-  isLectureFile,
-  parseLectureFile,
-  serializeLecture,
-} from './lecture-format.ts'
+import { decodeLectureLink, parseLectureFile } from './lecture-format.ts'
+import { encodeLectureLink } from './testing/lecture-link.ts'
+import { LECTURE } from './testing/saved-work.ts'
 
 const figure8 = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8')?.scenario as Scenario
 const lecture: Lecture = {
@@ -31,12 +28,6 @@ describe('a lecture link', () => {
     })
   })
 
-  it('stays short if it only references built-in content', async () => {
-    const ids = Array.from({ length: 12 }, (_, i) => `a-lesson-with-a-name-${i}`)
-    const parts = ids.map((id) => ({ kind: 'lesson', id, notes: 'x'.repeat(500) }) as const)
-    expect((await encodeLectureLink({ ...lecture, parts })).length).toBeLessThan(300)
-  })
-
   it('detects truncation at any length', async () => {
     const link = await encodeLectureLink(lecture)
     for (let length = 1; length < link.length; length += 7)
@@ -57,12 +48,6 @@ describe('a lecture link', () => {
 })
 
 describe('a lecture file', () => {
-  it('round-trips with the speaker notes', () => {
-    const text = serializeLecture(lecture)
-    expect(isLectureFile(text)).toBe(true)
-    expect(parseLectureFile(text)).toEqual({ ok: true, lecture })
-  })
-
   it.each([
     ['{', 'This file is not a lecture: it is not valid JSON.'],
     ['[]', 'This file is not a lecture.'],
@@ -82,6 +67,7 @@ describe('a lecture file', () => {
   })
 
   it('is distinguished from a scenario file', () => {
+    expect(isLectureFile(LECTURE.file)).toBe(true)
     expect(isLectureFile('{"whitewater": 1, "seed": 1}')).toBe(false)
   })
 })

@@ -1,7 +1,7 @@
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
+import { ByteReader, DecodeError } from '#core/scenario/encoding/bytes.ts'
 import {
   arrayCodec,
   type Codec,
@@ -16,18 +16,14 @@ import {
   validateFields,
   visibleTextCodec,
 } from '#core/scenario/encoding/codec.ts'
-import {
-  decodeUrlFragment,
-  encodeUrlFragment,
-  type UrlFragmentDecodeFailure,
-} from '#core/scenario/encoding/url-fragment.ts'
-import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from '#core/scenario/file.ts'
-import { MAX_LESSON_FILE_LENGTH, removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { decodeUrlFragment, type UrlFragmentDecodeFailure } from '#core/scenario/encoding/url-fragment.ts'
+import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson } from '#core/scenario/file.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import { decodeScenarioBytes, encodeScenarioBytes } from '#core/scenario/scenario-codec.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 
-/** A sequence of lessons, scenarios and experiments that a teacher presents or shares. */
+/** A sequence of lessons, scenarios and experiments as earlier versions saved and shared it. */
 export interface Lecture {
   readonly name: string
   /** A short description shown to people who open the lecture's link. */
@@ -52,11 +48,11 @@ export type LecturePart =
     }
 
 /** The maximum number of parts in one lecture. */
-export const MAX_LECTURE_PARTS = 40
+const MAX_LECTURE_PARTS = 40
 /** The maximum length of `Lecture.about`, in UTF-16 code units. */
-export const MAX_LECTURE_DESCRIPTION_LENGTH = 300
+const MAX_LECTURE_DESCRIPTION_LENGTH = 300
 /** The maximum length of a lecture part's speaker notes, in UTF-16 code units. */
-export const MAX_LECTURE_NOTES_LENGTH = 2000
+const MAX_LECTURE_NOTES_LENGTH = 2000
 
 /**
  * The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them.
@@ -65,10 +61,6 @@ const notes: Codec<string> = {
   ...visibleTextCodec(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
   read: () => '',
-}
-const lessonText: Codec<string> = {
-  ...textCodec(MAX_LESSON_FILE_LENGTH),
-  write: (writer, text) => void writer.text(removeSpeakerNotes(text)),
 }
 const id = stringCodec(
   (value) => /^[\w-]{1,60}$/.test(value),
@@ -109,13 +101,13 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
       library: [2, { id, notes }],
       own: [3, { scenario, notes }],
       experiment: [4, { source, title: visibleTextCodec(MAX_SCENARIO_NAME_LENGTH), notes }],
-      markdown: [5, { text: lessonText, notes }],
+      markdown: [5, { text: textCodec(MAX_LESSON_FILE_LENGTH), notes }],
     }),
     MAX_LECTURE_PARTS,
   ),
 }
 /** A valid lecture, or an error message to show to the user. */
-type LectureValidationResult =
+export type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 
 /**
@@ -131,26 +123,7 @@ function validateLecture(value: unknown, errorPrefix: string): LectureValidation
 /** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
 const VERSION_FIELD = 'whitewaterLecture'
 
-/** Whether a file's text starts like a lecture file. Does not validate it. */
-export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)
-
-/** The version of the file format that added each kind of part. A file has the lowest version that can hold it. */
-const FILE_VERSIONS: Readonly<Record<LecturePart['kind'], number>> = {
-  lesson: 1,
-  library: 1,
-  own: 1,
-  experiment: 2,
-  markdown: 3,
-}
-
-/** Formats a lecture as a JSON file, including the speaker notes. */
-export function serializeLecture({ name, about, parts }: Lecture): string {
-  const written = parts.map((part) =>
-    part.kind === 'own' ? { ...part, scenario: JSON.parse(serializeScenario(part.scenario)) } : part,
-  )
-  const version = Math.max(1, ...parts.map(({ kind }) => FILE_VERSIONS[kind]))
-  return `${JSON.stringify({ [VERSION_FIELD]: version, name, about, parts: written }, null, 1)}\n`
-}
+const LAST_FILE_VERSION = 3
 
 /** Parses and validates a lecture file. Errors are returned, not thrown. */
 export function parseLectureFile(text: string): LectureValidationResult {
@@ -164,7 +137,7 @@ export function parseLectureFile(text: string): LectureValidationResult {
   if (!isJsonObject(json) || typeof json[VERSION_FIELD] !== 'number')
     return failure(t('This file is not a lecture.'))
   const { [VERSION_FIELD]: version, ...fields } = json
-  if (version > Math.max(...Object.values(FILE_VERSIONS)))
+  if (version > LAST_FILE_VERSION)
     return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
   const lecture = { name: '', about: '', parts: [], ...fields }
   const parts =
@@ -186,7 +159,8 @@ function readPart(part: unknown): unknown {
 
 const failure = (sentence: string): LectureValidationResult => ({ ok: false, sentence })
 
-const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
+/** The binary form of a lecture in a link. */
+export const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
 
 const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
   'cut short': t('This link is incomplete. Ask the sender to resend it, or to send a file.'),
@@ -195,14 +169,7 @@ const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
   'too long': t('This link is too long to be a lecture link.'),
 }
 
-/** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */
-export async function encodeLectureLink(lecture: Lecture): Promise<string> {
-  const writer = new ByteWriter()
-  lectureCodec.write(writer, lecture)
-  return (await encodeUrlFragment('l', writer.toBytes())).slice(1)
-}
-
-/** Decodes and validates the output of `encodeLectureLink`. Errors are returned, not thrown. */
+/** Decodes and validates an encoded lecture, such as `l1.…`. Errors are returned, not thrown. */
 export async function decodeLectureLink(text: string): Promise<LectureValidationResult> {
   const payload = await decodeUrlFragment('l', text)
   if (typeof payload === 'string') return { ok: false, sentence: LINK_ERRORS[payload] }

@@ -6,6 +6,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { isLectureLink } from '../compatibility/earlier-work.ts'
 import { describeIncludedChanges } from './included-changes.ts'
 import type { SavedLesson } from './lesson-repository.ts'
 import { findSavedLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
@@ -25,6 +26,8 @@ export async function encodeLessonLink(text: string): Promise<string | null> {
 export interface LessonText {
   readonly text: string
   readonly saved?: SavedLesson | undefined
+  /** How the lesson differs from what an earlier version put in the link. */
+  readonly notice?: string
 }
 
 /**
@@ -37,6 +40,8 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
     const saved = findSavedLesson(idOrLink)
     return saved === undefined ? describeMissingLesson(idOrLink) : { text: saved.text, saved }
   }
+  if (isLectureLink(idOrLink))
+    return (await import('../compatibility/convert-lecture.ts')).convertLectureLink(idOrLink)
   const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
@@ -67,7 +72,7 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   const parsed = parseLessonFile(text)
   if (!parsed.ok) return joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed))
   const { formerIds: _, ...lesson } = parsed.lesson
-  if (saved === undefined) return { ...lesson, id: idOrLink }
+  if (saved === undefined) return { ...lesson, id: idOrLink, ...(found.notice && { notice: found.notice }) }
   const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
   const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))
   return { ...lesson, id, savedId: saved.id, notice }

@@ -1,5 +1,4 @@
 import type { Lecture } from '../compatibility/lecture-format.ts'
-import { MAX_LECTURE_PARTS, serializeLecture } from '../compatibility/lecture-format.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { IndexedDbStore } from '../persistence/database.ts'

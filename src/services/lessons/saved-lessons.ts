@@ -7,6 +7,7 @@ import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/s
 import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
+import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
   applyTextPatch,
@@ -56,9 +57,26 @@ const writerId = createRandomId()
 const spareIds = new Map<string, string>()
 let lastEdit: { readonly result: SavedLesson; readonly field: string | undefined } | null = null
 
-/** Refreshes `savedLessonStore` from storage. If storage hangs, resolves with a partial list and completes it later. */
+/** The conversion of earlier versions' work, which a page starts once. */
+let conversion: Promise<Conversion> | null = null
+let unconverted: readonly UnreadableStoredRecord[] = []
+
+/**
+ * Refreshes `savedLessonStore` from storage, after converting what earlier versions have saved. If storage hangs,
+ * resolves with a partial list and completes it later.
+ */
 export async function loadSavedLessons(): Promise<void> {
-  mergeStored(await lessonRepository.all(mergeStored))
+  conversion ??= convertSavedWork(() => {
+    conversion = null
+    void loadSavedLessons()
+  })
+  // Both are awaited together, so that hanging storage costs only one timeout.
+  const [listing, { hasAdded, unreadable }] = await Promise.all([
+    lessonRepository.all(mergeStored),
+    conversion,
+  ])
+  unconverted = unreadable
+  mergeStored(hasAdded && !listing.isPartial ? await lessonRepository.all(mergeStored) : listing)
 }
 
 /** Loads the saved lessons now and whenever another tab may have changed them. Returns a cleanup function. */
@@ -91,7 +109,7 @@ function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<S
   savedLessonStore.setState({
     all: [...merged.values()],
     deleted: deleted.filter(({ id }) => !merged.has(id)),
-    unreadable,
+    unreadable: [...unreadable, ...unconverted],
     isPartial,
   })
 }

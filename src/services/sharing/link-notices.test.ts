@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { LecturePart } from '../compatibility/lecture-format.ts'
-import { encodeLectureLink } from '../compatibility/lecture-format.ts'
+import { encodeLectureLink } from '../compatibility/testing/lecture-link.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
 import { parseRoute } from '../routing/routes.ts'
 import { describeMissingStep } from './link-notices.ts'
@@ -43,10 +43,10 @@ test('a lecture has one notice for all its scenarios from older engines', async 
   expect(notice).toContain('older version')
 })
 
-test('a lecture says how many of its parts are unknown', async () => {
+test('a lecture says which of its parts are unknown', async () => {
   const lesson = (id: string): LecturePart => ({ kind: 'lesson', id, notes: '' })
   expect(await loadLectureNotice(lesson('two-leaders'), lesson('gone'), lesson('also-gone'))).toMatch(
-    /^2 parts /,
+    /^“gone” .* “also-gone” /,
   )
 })
 

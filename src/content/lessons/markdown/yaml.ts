@@ -1,7 +1,18 @@
 // The YAML in a lesson is read as text, lists and maps that know their line. Each field then interprets its own
 // text, so `no` or `1.10` never turns into something that its author did not mean.
 
-import { isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser, parseDocument, stringify } from 'yaml'
+import {
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  Parser,
+  parseDocument,
+  Scalar,
+  stringify,
+} from 'yaml'
 import { t } from '#core/i18n/translate.ts'
 import { MarkdownError } from './error.ts'
 
@@ -75,7 +86,7 @@ function rejectDeepNesting(text: string, line: number): void {
 
 /** Formats a value as one line of YAML. */
 export const formatYamlLine = (data: YamlData): string =>
-  stringify(data, {
+  stringify(data, quoteLineBreaks, {
     schema: 'failsafe',
     collectionStyle: 'flow',
     flowCollectionPadding: false,
@@ -84,6 +95,12 @@ export const formatYamlLine = (data: YamlData): string =>
     doubleQuotedAsJSON: true,
     lineWidth: 0,
   }).trimEnd()
+
+/** Unless it is in double quotes, a string's line breaks are written as they are. */
+const quoteLineBreaks = (_: string, value: unknown): unknown =>
+  typeof value === 'string' && value.includes('\n')
+    ? Object.assign(new Scalar(value), { type: Scalar.QUOTE_DOUBLE })
+    : value
 
 /** Formats fields as lines of YAML: one for each field, or for each item of the lists named in `expanded`. */
 export function formatYamlFields(

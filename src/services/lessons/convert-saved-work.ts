@@ -1,0 +1,106 @@
+// Copies the work that earlier versions saved (see `compatibility/earlier-work.ts`) into the store of lessons.
+//
+// A copy's ID and version follow from its original. So saving it again, after an interruption or in a second tab,
+// changes nothing, even if the user has edited it. Once a copy is committed, a mark in localStorage keeps it from
+// being made again, so that a deleted lesson stays deleted.
+
+import { dequal } from 'dequal'
+import { trackWork } from '#engine/client/pending-work.ts'
+import {
+  hasTourEdits,
+  LECTURE_REPOSITORY,
+  type LectureRecord,
+  listLocalStorageLessons,
+  removeLocalStorageLesson,
+} from '../compatibility/earlier-work.ts'
+import { parseEditJournal } from '../persistence/journal.ts'
+import {
+  DocumentRepository,
+  type StoredDocumentListing,
+  type UnreadableStoredRecord,
+} from '../persistence/repository.ts'
+import { type SavedScenario, scenarioRepository } from '../persistence/scenario-repository.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { lessonRepository } from './lesson-repository.ts'
+
+/** The outcome of `convertSavedWork`. */
+export interface Conversion {
+  /** Whether lessons were added after the call returned, so that a list requested in the meantime may lack them. */
+  readonly hasAdded: boolean
+  /** What could not be converted. It stays where it is, and the next visit tries again. */
+  readonly unreadable: readonly UnreadableStoredRecord[]
+}
+
+/** Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original again. */
+interface Copy {
+  readonly id: string
+  readonly savedAt: number
+  readonly revision: number
+}
+
+const lectureRepository = new DocumentRepository(LECTURE_REPOSITORY.name, LECTURE_REPOSITORY)
+
+/**
+ * Converts whatever has not been converted yet. It never rejects. If storage hangs, it resolves without the rest, and
+ * calls `onLate` once that can be read.
+ */
+export async function convertSavedWork(onLate: () => void): Promise<Conversion> {
+  for (const { id, savedAt, text } of listLocalStorageLessons())
+    void save({ id, savedAt, revision: savedAt }, text).then(
+      (isCommitted) => isCommitted && removeLocalStorageLesson(id, text),
+    )
+  const [lectures, scenarios] = await Promise.all([
+    lectureRepository.all(onLate),
+    scenarioRepository.all(onLate),
+  ])
+  const { hasAdded, unreadable } = await convertRecords(lectures, scenarios)
+  return { hasAdded, unreadable: [...lectures.unreadable, ...unreadable] }
+}
+
+async function convertRecords(
+  allLectures: StoredDocumentListing<LectureRecord>,
+  allScenarios: StoredDocumentListing<SavedScenario>,
+): Promise<Conversion> {
+  const lectures = allLectures.records.filter((record) => !isConverted(copyOfLecture(record)))
+  const scenarios = allScenarios.records.filter(
+    (record) => !isConverted(copyOfScenario(record)) && hasTourEdits(record.journal),
+  )
+  if (lectures.length + scenarios.length === 0) return { hasAdded: false, unreadable: [] }
+  const converter = await trackWork(import('../compatibility/convert-lecture.ts')).catch(() => null)
+  if (converter === null) return { hasAdded: false, unreadable: lectures }
+  const unreadable: LectureRecord[] = []
+  for (const record of lectures) {
+    const converted = converter.convertLectureFile(record.file)
+    if (typeof converted === 'string') unreadable.push(record)
+    else void save(copyOfLecture(record), converted.text)
+  }
+  for (const record of scenarios) {
+    // The list of scenarios offers a damaged one for download.
+    const read = parseEditJournal(record.journal, record.view)
+    if (!read.ok) continue
+    const { scenario, undoable } = read.edits
+    if (scenario.steps.length > 0 && !dequal(scenario.steps, (undoable[0] ?? read.edits).scenario.steps))
+      void save(copyOfScenario(record), converter.convertTour(scenario).text)
+  }
+  return { hasAdded: true, unreadable }
+}
+
+const copyOfLecture = ({ id, savedAt }: LectureRecord): Copy => ({ id, savedAt, revision: savedAt })
+
+/** This version saves the scenario too, but cannot edit its steps, so the copy has only one revision. */
+const copyOfScenario = ({ id, savedAt }: SavedScenario): Copy => ({ id: `my-${id}`, savedAt, revision: 1 })
+
+const MARK_PREFIX = 'whitewater.converted.'
+
+const isConverted = ({ id, revision }: Copy): boolean =>
+  Number(safeLocalStorage.get(MARK_PREFIX + id) ?? -1) >= revision
+
+/** Saves a copy, unless that has been done. Resolves to whether it is committed. */
+async function save(copy: Copy, text: string): Promise<boolean> {
+  if (isConverted(copy)) return true
+  const { id, savedAt, revision } = copy
+  const lesson = { id, savedAt, text, version: { converted: revision }, undo: [], redo: [] }
+  const { problem } = await lessonRepository.save(lesson, `${id}-${revision}`)
+  if (problem === null) safeLocalStorage.set(MARK_PREFIX + id, `${revision}`)
+  return problem === null
+}
