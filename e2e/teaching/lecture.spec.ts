@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { findLesson } from '#content/built-in/find-lesson.ts'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
@@ -80,7 +81,10 @@ test('Teach lists earlier work as lessons, which can be deleted, restored or dow
     indexedDB: { ...indexedDB, 'whitewater-lectures': [LECTURE, damaged] },
   })
   await openApp(page, '#/lectures')
-  await expect(lessonTitles(page)).toHaveText(CONVERTED_TITLES)
+  // Their order is not fixed, because starting the app saves the last scenario again.
+  const readTitles = async () => (await lessonTitles(page).allTextContents()).toSorted()
+  const titles = CONVERTED_TITLES.toSorted()
+  await expect.poll(readTitles).toEqual(titles)
   const row = (title: string) => lessons(page).getByRole('listitem').filter({ hasText: title })
   await expect(row('Week 1')).toContainText('3 steps')
   await expect(row('Unfinished')).toContainText(sourcePattern('lessonMistake', { line: 6 }))
@@ -92,7 +96,7 @@ test('Teach lists earlier work as lessons, which can be deleted, restored or dow
   await press(page, 'Enter')
   await click(rowButton(page, 'Raft: week 5', 'Delete'))
   await reloadApp(page)
-  await expect(lessonTitles(page)).toHaveText(CONVERTED_TITLES.filter((title) => title !== 'Raft: week 5'))
+  await expect.poll(readTitles).toEqual(titles.filter((title) => title !== 'Raft: week 5'))
 
   const download = page.waitForEvent('download')
   await lessons(page).getByRole('button', { name: 'Save to file' }).click()
@@ -212,6 +216,7 @@ test('an earlier version’s lecture opens at its address, is presented and is j
 
   await test.step('a phone joins at the same step, and gets the teacher’s own run too', async () => {
     await press(page, 'q')
+    await click(page.getByRole('button', { name: 'Show the code anyway' }))
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
     const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')
@@ -237,7 +242,8 @@ test('an earlier version’s link to a lecture opens, and a clicker leads throug
   await press(page, 'PageDown')
   await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=shown]'))
   await playToNextStep(page)
-  await expect(heading(page)).toHaveText(`${last.title}${firstCount + 1} / ${count}`)
+  await expect(heading(page)).toContainText(`${firstCount + 1} / ${count}`)
+  await expect(stepPanel(page)).toContainText(getStepText(last.id, 1))
   await press(page, ...`${count}`, 'Enter', 'PageDown', 'PageDown', 'PageDown')
   await expect(stepPanel(page)).toContainText('The end')
   await expect(heading(page)).toContainText(`${count} / ${count}`)
@@ -247,6 +253,8 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   page,
 }) => {
   const figure8 = getLesson('is-a-majority-enough').title
+  const steps = findLesson('raft-in-45-minutes')?.steps ?? []
+  const readSection = async () => steps[Number(/\d+$/.exec(page.url())) - 1]?.section
   await openApp(page, '#/teach')
   await page
     .getByRole('group', { name: 'Raft in 45 minutes' })
@@ -260,7 +268,7 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await page.getByRole('combobox').fill('Figure 8')
   await expect(page.getByRole('option').first()).toContainText('In this presentation')
   await press(page, 'Enter')
-  await expect(heading(page)).toContainText(figure8)
+  await expect.poll(readSection).toBe(figure8)
   await expect(page).toHaveURL(/#\/learn\/raft-in-45-minutes\/\d+$/)
   expect(await back.boundingBox()).toEqual(place)
 
@@ -284,5 +292,5 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await expect(heading(page)).toHaveText('Raft in 45 minutes')
   await page.getByRole('button', { name: 'Outline' }).click()
   await page.getByRole('button', { name: figure8, exact: true }).click()
-  await expect(heading(page)).toContainText(figure8)
+  await expect.poll(readSection).toBe(figure8)
 })

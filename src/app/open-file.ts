@@ -7,8 +7,12 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { isLectureFile } from '#services/compatibility/earlier-work.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
-import { navigate } from '#services/routing/navigation.ts'
-import { lessonEditorUrlFragment, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
+import {
+  lessonEditorUrlFragment,
+  SIMULATOR_URL_FRAGMENT,
+  TRACE_CHECKER_URL_FRAGMENT,
+} from '#services/routing/routes.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -50,6 +54,11 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   if (text !== null && isExperimentFile(text)) return openExperiment(text)
   const checked = text === null ? null : parseScenarioFile(text)
   if (checked?.ok === true) {
+    if (currentRoute().kind !== 'cluster') {
+      navigate(SIMULATOR_URL_FRAGMENT)
+      // Otherwise, the browser's Back button would first show the simulator's previous scenario.
+      clearHistoryEntryScenarioId()
+    }
     // Stay at the position at which the file was saved.
     if (checked.scenario.view.at > 0) pausePlayback(run)
     void openScenario(run, checked.scenario)

@@ -2,7 +2,6 @@ import { Presentation } from 'lucide-react'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { describeLessonLength } from '#services/lessons/duration.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -34,7 +33,7 @@ export const TeachPage = () => (
 )
 
 function LectureCard({ lecture }: { readonly lecture: Lesson }) {
-  const { id, title, description, thumbnail } = lecture
+  const { id, title, description, thumbnail, steps } = lecture
   return (
     <li>
       <ClusterThumbnail notation={thumbnail} />
@@ -43,7 +42,9 @@ function LectureCard({ lecture }: { readonly lecture: Lesson }) {
           <a href={lessonUrlFragment(id)}>{title}</a>
         </h3>
         <p>{description}</p>
-        <p className="teach-details">{describeLessonLength(lecture)}</p>
+        <p className="teach-details">
+          {t('{count, plural, one {# step} other {# steps}}', { count: steps.length })}
+        </p>
       </div>
       <fieldset className="teach-actions" aria-label={title}>
         <Button onClick={() => presentLesson(id)}>
