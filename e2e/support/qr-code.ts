@@ -18,9 +18,11 @@ export async function scanQrCode(page: Page, downscaleFactor = DOWNSCALE_FACTOR)
       const context = new OffscreenCanvas(width ?? 0, height ?? 0).getContext('2d')
       context?.drawImage(image, 0, 0, width ?? 0, height ?? 0)
       const { data = [] } = context?.getImageData(0, 0, width ?? 0, height ?? 0) ?? {}
-      return { width: width ?? 0, pixels: Array.from(data) }
+      // Playwright passes one string much faster than a million numbers.
+      return { width: width ?? 0, pixels: Array.from(data).join() }
     },
     [screenshot, downscaleFactor] as const,
   )
-  return jsQR(Uint8ClampedArray.from(pixels), width, pixels.length / 4 / width)?.data ?? null
+  const data = Uint8ClampedArray.from(pixels.split(','), Number)
+  return jsQR(data, width, data.length / 4 / width)?.data ?? null
 }

@@ -45,10 +45,12 @@ test('only an https address or a page of the app makes a link', () => {
     expect(parseMarkup(text)).toEqual([{ kind: 'plain', text }])
 })
 
-test('blank lines separate paragraphs and lists', () => {
-  expect(parseTextBlocks('One\n- more\n\n- a\n- b\n \n1. c\n2. d\n')).toEqual([
-    { kind: 'paragraph', text: 'One\n- more' },
-    { kind: 'list', isOrdered: false, items: ['a', 'b'] },
-    { kind: 'list', isOrdered: true, items: ['c', 'd'] },
+test('blank lines separate paragraphs and lists, and a list can interrupt a paragraph', () => {
+  const items = (...texts: string[]) => texts.map((text) => ({ text, children: [] }))
+  expect(parseTextBlocks('One\ntwo\n\nThree\n- a\n- b\n \n1. c\n2. d\n')).toEqual([
+    { kind: 'paragraph', text: 'One\ntwo' },
+    { kind: 'paragraph', text: 'Three' },
+    { kind: 'list', isOrdered: false, items: items('a', 'b') },
+    { kind: 'list', isOrdered: true, items: items('c', 'd') },
   ])
 })
