@@ -84,7 +84,9 @@ const EMPTY = { title: 'Week 1', lessons: [], practice: [], challenges: [] }
 const ownLesson = (title: string, steps: string) => `---\ntitle: ${title}\n---\n${steps}`
 const TWO_QUESTIONS = '## A\n> answer: 3\n\nHow many?\n\n## B\n> answer: 4\n\nAnd now?\n'
 
-test('“who can win?” gets the answer that the course states, whether a copy claims nothing or something false', () => {
+test('“who can win?” gets the answer that the course states, whether a copy claims nothing or something false', {
+  tags: 'slow',
+}, () => {
   const lessons = COURSE_LESSONS.filter(({ steps }) =>
     steps.some(({ question }) => question?.kind === 'winners'),
   )
@@ -101,7 +103,9 @@ test('“who can win?” gets the answer that the course states, whether a copy 
     }
 })
 
-test('an election that is too far away to simulate is not graded, and the lesson still opens', () => {
+test('an election that is too far away to simulate is not graded, and the lesson still opens', {
+  tags: 'slow',
+}, () => {
   const lesson = assignOwnLesson(ownLesson('Late', '## A\n> at: 3000 s\n> ask: winners\n\nWho?\n'), 'own-1')
   expect(lesson && listGradedQuestions(lesson)).toEqual([])
 })
