@@ -216,7 +216,7 @@ test('a student earns the points that the teacher chose in a lesson of every kin
   await button(page, /Elections/).click()
   const next = (name: string) => page.locator('.step-nav').getByRole('button', { name }).click()
   await next('Next')
-  await expect(page.getByText('Not worth points')).toBeVisible()
+  await expect(page.getByText('Ungraded')).toBeVisible()
   await page.getByLabel('Your answer').fill('2')
   await next('Check answer')
   await next('Next')

@@ -87,7 +87,7 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
         )}
       </p>
       {offersDraft && combined !== null && (
-        <p className="homework-notice homework-offer" role="note">
+        <p className="homework-notice homework-row" role="note">
           {t('This is a new assignment. Editing it replaces your earlier draft.')}
           <Button
             onClick={() => {

@@ -69,7 +69,12 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
     })
   return (
     <section className="homework-panel" aria-label={t('Share the assignment')}>
-      <p role="status">{problem ?? t('Total points: {points}', { points })}</p>
+      <div className="homework-row">
+        <p role="status">{problem ?? t('Total points: {points}', { points })}</p>
+        <Button variant="quiet" singleClick onClick={onClear}>
+          {t('Clear')}
+        </Button>
+      </div>
       <label className="homework-field">
         {t('Assignment link')}
         <input
@@ -92,9 +97,6 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
         </Button>
         <Button disabledReason={problem} onClick={() => void getFragment(gradingUrlFragment).then(navigate)}>
           {t('Grade results')}
-        </Button>
-        <Button variant="quiet" singleClick onClick={onClear}>
-          {t('Clear')}
         </Button>
       </div>
       <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />

@@ -227,7 +227,7 @@ function describeProgress({ kind, id, marks, score, total }: ItemGrade): string 
   if (kind === 'program') return t('Stages passed: {score} of {total}', { score, total })
   if (kind === 'challenge')
     return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
-  if (total === 0) return t('Not worth points')
+  if (total === 0) return t('Ungraded')
   const completion = marks.find((mark) => mark.id === getCompletionId(id))
   const questions = tallyMarks(marks.filter((mark) => mark !== completion))
   return [

@@ -62,18 +62,15 @@ export const getCompletionPoint = ({ id, steps }: Lesson): LessonPoint => ({
 /** Returns the ID of the point for finishing a lesson. */
 export const getCompletionId = (lessonId: string): string => `finish-${lessonId}`
 
-/**
- * Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts are not
- * graded, and an experiment leaves no room to ask a question.
- */
+/** Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts are not graded. */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
   // An update can add or remove included scenes, which must not change the IDs of the other questions.
   const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
   return lesson.steps.flatMap((step, stepIndex) => {
-    const { id, scene, origin, at, question, claims, isPrediction, experiment } = step
+    const { id, scene, origin, at, question, claims, isPrediction } = step
     const correct = question === null ? null : findCorrectAnswer(question, claims.winners)
-    if (question === null || correct === null || isPrediction || experiment !== undefined) return []
+    if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
     const place = origin ? `${origin.kind}/${origin.id}/${origin.step.id}` : scene && ownScenes.indexOf(scene)
     const position = [lesson.id, place, at, question.kind, optionCount, ...correct].join()

@@ -18,7 +18,7 @@ import {
   getCorrectAnswerServers,
   getNarratedStep,
 } from '#services/lesson-player/questions.ts'
-import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
+import { findCorrectAnswer, getCompletionId, isCorrectAnswer } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
@@ -98,11 +98,13 @@ function QuestionForm({ question, controls }: { question: Question; controls: Re
 /** Says that a question is a prediction or, in an assigned lesson, whether it counts. */
 function QuestionLabel({ question: { kind } }: { question: Question }) {
   const isPrediction = useLessonState(isPredictionStep)
-  const isAssigned = useLessonState(({ lesson }) => lesson.countedIds !== undefined)
+  const { id, countedIds } = useLessonState((state) => state.lesson)
   const isCounted = useStepQuestionId() !== undefined
   if (isPrediction && kind !== 'decide') return <p className="question-label">{t('Make a prediction')}</p>
-  if (!isAssigned || kind === 'do') return null
-  return <p className="question-label">{isCounted ? t('Worth 1 point') : t('Not worth points')}</p>
+  if (countedIds === undefined) return null
+  // A goal is a way to the point for finishing, if there is one.
+  if (kind === 'goal' && countedIds.includes(getCompletionId(id))) return null
+  return <p className="question-label">{isCounted ? t('Worth 1 point') : t('Ungraded')}</p>
 }
 
 function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }) {
