@@ -65,24 +65,30 @@ async function convertRecords(
   const scenarios = allScenarios.records.filter(
     (record) => !isConverted(copyOfScenario(record)) && hasTourEdits(record.journal),
   )
-  if (lectures.length + scenarios.length === 0) return { hasAdded: false, unreadable: [] }
-  const converter = await trackWork(import('../compatibility/convert-lecture.ts')).catch(() => null)
-  if (converter === null) return { hasAdded: false, unreadable: lectures }
-  const unreadable: LectureRecord[] = []
-  for (const record of lectures) {
-    const converted = converter.convertLectureFile(record.file)
-    if (typeof converted === 'string') unreadable.push(record)
-    else void save(copyOfLecture(record), converted.text)
-  }
-  for (const record of scenarios) {
-    // The list of scenarios offers a damaged one for download.
-    const read = parseEditJournal(record.journal, record.view)
-    if (!read.ok) continue
-    const { scenario, undoable } = read.edits
-    if (scenario.steps.length > 0 && !dequal(scenario.steps, (undoable[0] ?? read.edits).scenario.steps))
-      void save(copyOfScenario(record), converter.convertTour(scenario).text)
-  }
-  return { hasAdded: true, unreadable }
+  const unreadable: UnreadableStoredRecord[] = []
+  // One record that fails, or a failed download, must not keep the other lessons from opening.
+  const attempt = (record: UnreadableStoredRecord, converting: Promise<void>) =>
+    trackWork(converting).catch(() => unreadable.push(record))
+  for (const record of lectures) await attempt(record, convertLectureRecord(record))
+  for (const record of scenarios) await attempt(record, convertScenarioRecord(record))
+  return { hasAdded: lectures.length + scenarios.length > 0, unreadable }
+}
+
+const loadConverter = () => import('../compatibility/convert-lecture.ts')
+
+async function convertLectureRecord(record: LectureRecord): Promise<void> {
+  const converted = (await loadConverter()).convertLectureFile(record.file)
+  if (typeof converted === 'string') throw new Error(converted)
+  void save(copyOfLecture(record), converted.text)
+}
+
+async function convertScenarioRecord(record: SavedScenario): Promise<void> {
+  const read = parseEditJournal(record.journal, record.view)
+  if (!read.ok) throw new Error(read.sentence)
+  const { scenario, undoable } = read.edits
+  const opened = undoable[0]?.scenario ?? scenario
+  if (scenario.steps.length > 0 && !dequal(scenario.steps, opened.steps))
+    void save(copyOfScenario(record), (await loadConverter()).convertTour(scenario).text)
 }
 
 const copyOfLecture = ({ id, savedAt }: LectureRecord): Copy => ({ id, savedAt, revision: savedAt })
