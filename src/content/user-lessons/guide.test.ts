@@ -1,0 +1,45 @@
+import { assert, expect, test } from 'vitest'
+import { CLUSTER_SITUATIONS, RUN_OCCURRENCE_KINDS } from '#core/scenario/conditions.ts'
+import GUIDE from '../../../docs/lessons.md?raw'
+import { findLessonProblems } from '../lessons/markdown/check-lesson.ts'
+import { claimsSyntax } from '../lessons/markdown/claims.ts'
+import { STEP_FIELD_NAMES } from '../lessons/markdown/fields.ts'
+import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
+import { parseLessonFile } from './lesson-file.ts'
+
+/** Turns an example into a whole lesson. */
+function complete(language: string, example: string): string {
+  if (example.startsWith('---')) return example
+  const head = '---\ntitle: A\n---\n'
+  if (language === 'markdown') return head + example
+  return example.startsWith('script:')
+    ? `${head}\`\`\`scenario\n${example}\`\`\`\n## A`
+    : `${head}## A\n${example.trimEnd().replace(/^/gm, '> ')}`
+}
+
+test('the guide’s examples are lessons without mistakes', () => {
+  const examples = [...GUIDE.matchAll(/^(`{3,})(\w+)\n(.*?)^\1$/gms)]
+  expect(examples.length).toBeGreaterThan(5)
+  for (const [, , language = '', example = ''] of examples) {
+    const parsed = parseLessonFile(complete(language, example))
+    assert(parsed.ok, `${JSON.stringify(parsed.ok || parsed)}\n${example}`)
+    const steps = parsed.lesson.steps.filter(({ origin }) => origin === undefined)
+    expect([...parsed.missing, ...findLessonProblems({ ...parsed.lesson, steps })], example).toEqual([])
+  }
+})
+
+test('the guide writes each condition as the editor does', () => {
+  const section = GUIDE.slice(GUIDE.indexOf('## Conditions'), GUIDE.indexOf('## Lessons of the course'))
+  const rows = [...section.matchAll(/^\| `(\w+)` \| `(.*?)` \|/gm)]
+  expect(rows.length).toBeGreaterThan(20)
+  for (const [, name, examples = ''] of rows)
+    for (const written of examples.split('`, `').map((example) => `{${name}: ${example}}`))
+      expect(formatYamlLine(claimsSyntax.write(claimsSyntax.read(parseYaml(written, 1))))).toBe(written)
+})
+
+test('the guide names every field of a step, and all that `now` and `happened` take', () =>
+  expect(
+    [...STEP_FIELD_NAMES, ...CLUSTER_SITUATIONS, ...RUN_OCCURRENCE_KINDS].filter(
+      (name) => !new RegExp(`\`${name}[\`:]`).test(GUIDE),
+    ),
+  ).toEqual([]))
