@@ -46,7 +46,8 @@ export function parseTextBlocks(text: string): TextBlock[] {
       const rows = take((i) => lines[i]?.includes('|') === true).toSpliced(1, 1)
       blocks.push({ kind, rows: rows.map(splitCells) })
     } else {
-      const [fence = '', ...code] = take((i) => kindAt(i) !== kind)
+      const ticks = /`+/.exec(lines[next] ?? '')?.[0] ?? FENCE
+      const [fence = '', ...code] = take((i) => !lines[i]?.trim().startsWith(ticks))
       blocks.push({ kind, language: /\w+/.exec(fence)?.[0] ?? '', text: code.join('\n').trimEnd() })
       next++
     }
@@ -94,7 +95,10 @@ export function formatTextBlock(block: TextBlock, mapText = (text: string) => te
       const [header = [], ...rows] = block.rows.map((cells) => cells.map(mapText))
       return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')
     }
-    case 'code':
-      return [FENCE + block.language, block.text, FENCE].join('\n')
+    case 'code': {
+      const longest = (block.text.match(/`{3,}/g) ?? []).reduce((a, b) => (b.length > a.length ? b : a), '``')
+      const fence = `${longest}\``
+      return [fence + block.language, block.text, fence].join('\n')
+    }
   }
 }

@@ -7,7 +7,7 @@ import { MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
 import { INTERVENTION_SCHEMAS } from '#core/simulation/model/script.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
-import { type Lesson, listScenes } from '../lessons/lesson.ts'
+import { BLANK_STEP, type Lesson, listScenes } from '../lessons/lesson.ts'
 import { formatLesson } from '../lessons/markdown/format-lesson.ts'
 import { interventionSyntax } from '../lessons/markdown/interventions.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
@@ -99,6 +99,12 @@ test.for<[from: string, to: string, line: number, id: string]>([
   ['title: Example', 'id: example', 2, 'missingField'],
   ['servers: 3', 'break: [vote-thrice]', 6, 'unknownName'],
   ['servers: 3', 'settings: {loss: 5}', 6, 'unexpectedValue'],
+  ['```scenario', '```senario', 5, 'mislabeledBlock'],
+  ['```scenario', '```yaml', 5, 'mislabeledBlock'],
+  ['<!-- A note. -->', '```inlcude\nlesson: two-leaders\n```', 19, 'mislabeledBlock'],
+  ['servers: 3', 'servers: 3\n---\nseed: 1', 7, 'invalidYaml'],
+  ['at: 90 ms', 'focus: text', 14, 'fieldNeedsCluster'],
+  ['at: 90 ms', 'experiment: figure-61', 13, 'unknownName'],
   ['time-out S1', 'timeout S1', 8, 'unknownName'],
   ['time-out S1', 'time-out', 8, 'unexpectedValue'],
   ['x 1 to S1', 'x 1 to S4', 9, 'noSuchServer'],
@@ -137,6 +143,38 @@ test('restore-link restores both directions, and is written as one move', () => 
   expect(formatLesson(lesson)).toContain('[restore-link S1 S2]')
 })
 
+test('a step can show only text or an experiment, and the run continues after it', () => {
+  const middle = `## Text\n> focus: text\n> answer: 3\n\nHow many?\n\n## Chart\n> experiment: figure-16\n\n## Again\n> review: true\n\n## Second`
+  const lesson = parse(EXAMPLE.replace('## Second', middle))
+  expect(lesson.steps.slice(1, 4)).toMatchObject([
+    { scene: null, question: { kind: 'number', right: 3 } },
+    { scene: null, experiment: 'figure-16' },
+    { at: 90_000, needsReview: true },
+  ])
+  expect(listScenes(lesson)).toHaveLength(1)
+  expect(parse(formatLesson(lesson)).steps).toEqual(lesson.steps)
+})
+
+test.for([
+  '## Text\n> focus: text',
+  '## Recap\n\n- A point.\n\n## Third',
+  '```include\nlesson: two-leaders\n```',
+])('a scenario that no step shows is reported: %j', (rest) =>
+  expect(parseLessonFile(`${EXAMPLE}\n\`\`\`scenario\nseed: 2\n\`\`\`\n\n${rest}`)).toMatchObject({
+    line: 32,
+  }),
+)
+
+test.for([
+  ['* One\n  wrapped\n    1. Two\n        - Three\n* Four', '- One wrapped\n  - Two\n  - Three\n- Four'],
+  ['Term | Leader\n---: | ---\n1 | S1', 'Term | Leader\n---: | ---\n1 | S1'],
+  ['~~~go\nif a <b {\n\n\t## c\n}\n~~~', '```go\nif a <b {\n\n  ## c\n}\n```'],
+  ['```text\nservers: 3\n```', '```text\nservers: 3\n```'],
+  ['~~~\n```\n~~~', '````\n```\n````'],
+])('a step’s text can be %j', ([written = '', text]) =>
+  expect(parse(`---\ntitle: A\n---\n## A\n> focus: text\n\n${written}`).steps[0]?.text).toBe(text),
+)
+
 test('a source cannot link to a script', () => {
   const source = '{kind: Analysis, title: a, publisher: b, date: 2020-01, url: "javascript:alert(1)"}'
   expect(parseLessonFile(EXAMPLE.replace('Example', `Example\nsources: [${source}]`))).toMatchObject({
@@ -158,6 +196,7 @@ test.for<[string, string, string]>([
   ['unclosed links', '[a](*~~'.repeat(8000), 'stepTextTooLong'],
   ['nested lists', `${'- '.repeat(25_000)}a`, 'stepTextTooLong'],
   ['a wide table', `${'|a'.repeat(7000)}\n${'|-'.repeat(7000)}\n${'a\n'.repeat(15_000)}`, 'stepTextTooLong'],
+  ['a quote that lacks every other marker', '> a\na\n'.repeat(33_000), 'unexpectedValue'],
   ['nested fields', `> ${'- '.repeat(25_000)}a`, 'yamlTooDeep'],
 ])('names the mistake in a step with %s', ([, text, id]) =>
   expect(parseLessonFile(`---\ntitle: A\n---\n## A\n${text}`)).toMatchObject({
@@ -252,6 +291,25 @@ describe('a copy', () => {
       }),
     )
     expect(copySteps('A: "title"', steps)).toMatchObject({ title: 'A: "title"', steps })
+  })
+
+  test('of any text can be read, and copying it again changes nothing', () => {
+    const piece = fc.constantFrom(
+      ...['\n', '\n', '\n\n', ' ', '  ', 'a', '- ', '* ', '1. ', '|', '|-|', '---', '```', '~~~', '# ', '> '],
+      ...['[x] ', '\\', '<b>', '<!--', 'at: ', 'servers: 3', 'scenario', '=', '[a]: b'],
+    )
+    const copy = (text: string) =>
+      copySteps('A', [{ ...BLANK_STEP, text }])
+        .steps.map((step) => step.text)
+        .join('<another step>')
+    fc.assert(
+      fc.property(fc.string({ unit: piece, maxLength: 12 }), (text) => {
+        const copied = copy(text)
+        expect(copied).not.toContain('<another step>')
+        expect(copy(copied)).toBe(copied)
+      }),
+      { seed: 1, numRuns: 300 },
+    )
   })
 
   test('keeps an option that was left blank', () => {

@@ -32,14 +32,15 @@ function upgradeCondition(name: string, value: unknown): unknown[] {
 /** Merges conditions. If two now have the same name, the second goes under `not`, negated. */
 function requireAll(parts: readonly Conditions[]): Conditions {
   const all = new Map<string, unknown>()
-  const add = (name: string, value: unknown): void => {
+  const excluded: unknown[] = []
+  for (const [name, value] of parts.flatMap(Object.entries)) {
     const other = all.get(name)
-    if (other === undefined) all.set(name, value)
-    else if (name === 'not') all.set(name, { any: [other, value] })
-    else if (name === 'now' || name === 'happened') all.set(name, [other, value].flat())
-    else add('not', { not: { [name]: value } })
+    if (name === 'not') excluded.push(value)
+    else if (other === undefined) all.set(name, Array.isArray(value) ? [...value] : value)
+    else if ((name === 'now' || name === 'happened') && Array.isArray(other)) other.push(...[value].flat())
+    else excluded.push({ not: { [name]: value } })
   }
-  for (const [name, value] of parts.flatMap(Object.entries)) add(name, value)
+  if (excluded.length > 0) all.set('not', excluded.length === 1 ? excluded[0] : { any: excluded })
   return Object.fromEntries(all)
 }
 

@@ -1,7 +1,7 @@
 // Splits untrusted Markdown into blocks, on the page's thread. Marked's inline lexer can take minutes for a crafted
 // paragraph, so it is never run. Inline markup is left to `parseMarkup`, which sees only short texts.
 
-import { Lexer, type MarkedToken, type Token, type TokensList } from 'marked'
+import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens, type TokensList } from 'marked'
 import { t } from '#core/i18n/translate.ts'
 import { MarkdownError } from './error.ts'
 import { STEP_FIELD_NAMES } from './fields.ts'
@@ -24,13 +24,15 @@ export const countLines = (text: string): number => text.split('\n').length - 1
 export function listBlocks(text: string, firstLine: number): Block[] {
   let line = firstLine
   // GitHub's extensions are off, because a table of 60 kB can have a hundred million cells.
-  return new TopLevelLexer({ gfm: false }).blockTokens(text).flatMap((token) => {
-    const block = { ...token, line } as Block
-    line += countLines(token.raw)
-    if (token.type === 'space' || token.type === 'hr') return []
-    rejectUnsupportedContent(block)
-    return [block]
-  })
+  return new TopLevelLexer({ gfm: false, tokenizer: new FlatQuoteTokenizer() })
+    .blockTokens(text)
+    .flatMap((token) => {
+      const block = { ...token, line } as Block
+      line += countLines(token.raw)
+      if (token.type === 'space' || token.type === 'hr') return []
+      rejectUnsupportedContent(block)
+      return [block]
+    })
 }
 
 /** Leaves the contents of quotes and list items as text, so that nesting them costs nothing. */
@@ -41,6 +43,14 @@ class TopLevelLexer extends Lexer {
     if (this.hasStarted) return tokens as TokensList
     this.hasStarted = true
     return super.blockTokens(text, tokens) as TokensList
+  }
+}
+
+/** Takes a quote in one piece. Marked's own way takes quadratic time if some of its lines lack their `>`. */
+class FlatQuoteTokenizer extends Tokenizer {
+  override blockquote(text: string): Tokens.Blockquote | undefined {
+    const raw = this.rules.block.blockquote.exec(text)?.[0].trimEnd()
+    return raw === undefined ? undefined : { type: 'blockquote', raw, text: raw, tokens: [] }
   }
 }
 

@@ -4,10 +4,11 @@
 import { revealInvisibleChars } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { countScenarioServers, type Scenario } from '#core/scenario/scenario.ts'
 import { MAX_STEP_NOTES_LENGTH, MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
 import { MarkdownError } from './error.ts'
+import { DEFAULT_SCENE } from './scene.ts'
 import type { Section } from './section.ts'
 import { describeIssue, readMap } from './syntax.ts'
 import { timeSyntax } from './values.ts'
@@ -31,7 +32,10 @@ const EXCERPT_LENGTH = 30
  * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
  */
 export function checkStep(base: Scenario, step: Step, section: Section): void {
-  const scene = { ...base, steps: [step] }
+  // Without a solution, only the number of servers matters, and a long script need not be checked at every step.
+  const cluster =
+    step.question?.kind === 'goal' ? base : { ...DEFAULT_SCENE, servers: countScenarioServers(base) }
+  const scene = { ...cluster, steps: [step] }
   const issue = findScenarioIssue(scene)
   if (issue === null) return
   const fields = readMap(section.fields)
@@ -56,12 +60,12 @@ function listSuspectFields(scene: Scenario, step: Step, { path }: ValidationIssu
 }
 
 function describeInvalidText(text: string, limit: number): string {
+  const revealed = revealInvisibleChars(text.replaceAll('\n', ' '))
   if (text.length > limit)
     return t(
       /* id: stepTextTooLong */ 'The text that starts with “{start}” has {length} characters. Shorten it to {limit}, or split the step.',
-      { start: revealInvisibleChars(text.slice(0, EXCERPT_LENGTH)), length: text.length, limit },
+      { start: revealed.slice(0, EXCERPT_LENGTH), length: text.length, limit },
     )
-  const revealed = revealInvisibleChars(text.replaceAll('\n', ' '))
   const start = Math.max(0, revealed.indexOf('\ufffd') - EXCERPT_LENGTH / 2)
   return t(
     /* id: invisibleCharacter */ 'There is an invisible character in “{excerpt}”. Type that part again.',

@@ -53,7 +53,9 @@ export function parseMarkdownDocument(source: string): MarkdownDocument {
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   const [head = '', frontMatter = ''] = (text.startsWith('---') && FRONT_MATTER.exec(text)) || []
   const units = groupBlocks(listBlocks(text.slice(head.length), countLines(head) + 1))
-  const explicitIds = units.map(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : undefined))
+  const explicitIds = new Set(
+    units.flatMap(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : [])),
+  )
   const ids = new Set<string>()
   const sections: Section[] = []
   const includes: IncludeBlock[] = []
@@ -110,12 +112,35 @@ export function rejectUnusedScenario([unused]: readonly YamlNode[]): void {
 type StartBlock = Block & (Tokens.Heading | Tokens.Code)
 
 const RESERVED_LANGUAGES = ['scenario', 'include'] as const
+/** The language of code that is shown whatever it looks like. */
+const PLAIN_LANGUAGE = 'text'
+
+/** Matches a field that gives away a block of each reserved kind. */
+const TELLTALE_FIELDS = {
+  scenario: /^(?:servers: \d|seed: \d|break: \[|script:$|initial:$)/m,
+  include: /^(?:lesson|scenario): [\w-]+$/m,
+}
+
+/** A misspelled `scenario` block would be shown as code, and the steps after it would show the wrong run. */
+function rejectMislabeledBlock({ lang = '', text, line }: Block & Tokens.Code): void {
+  if ([...RESERVED_LANGUAGES, PLAIN_LANGUAGE].includes(lang)) return
+  const name = RESERVED_LANGUAGES.find((name) => TELLTALE_FIELDS[name].test(text))
+  if (name !== undefined)
+    throw new MarkdownError(
+      line,
+      t(
+        /* id: mislabeledBlock */ 'This looks like a “{name}” block. Start it with “```{name}”, or with “```text” to show it as code.',
+        { name },
+      ),
+    )
+}
 
 /** Puts each block that starts a piece together with the blocks that follow it. */
 function groupBlocks(all: readonly Block[]) {
   const units: { kind: Piece['kind']; start: StartBlock; blocks: Block[] }[] = []
   for (const block of all) {
     const last = units.at(-1)
+    if (block.type === 'code') rejectMislabeledBlock(block)
     const language = RESERVED_LANGUAGES.find((name) => block.type === 'code' && block.lang === name)
     if (block.type === 'heading' && block.depth <= 2)
       units.push({ kind: block.depth === 1 ? 'group' : 'section', start: block, blocks: [] })
@@ -133,12 +158,12 @@ function groupBlocks(all: readonly Block[]) {
 
 const findExplicitId = ({ text }: StartBlock): string | undefined => EXPLICIT_ID.exec(text)?.[1]
 
-function readHeading(heading: StartBlock, takenIds: ReadonlySet<string>, explicitIds: readonly unknown[]) {
+function readHeading(heading: StartBlock, takenIds: ReadonlySet<string>, explicitIds: ReadonlySet<unknown>) {
   const { text, line } = heading
   const explicit = findExplicitId(heading)
   const title = readInline(text.replace(EXPLICIT_ID, ''))
   if (explicit === undefined) {
-    const isFree = (id: string) => id !== '' && !takenIds.has(id) && !explicitIds.includes(id)
+    const isFree = (id: string) => id !== '' && !takenIds.has(id) && !explicitIds.has(id)
     return { line, title, id: [createSlug(title), `step-at-line-${line}`].find(isFree) ?? `line-${line}` }
   }
   if (!/^[A-Za-z][\w-]{0,59}$/.test(explicit))
@@ -255,8 +280,10 @@ const escapeText = (text: string, { keepsLists = true } = {}): string =>
   parseTextBlocks(text)
     .map((block) => {
       if (block.kind === 'list' && !keepsLists) return escapeParagraph(formatTextBlock(block))
-      const isReserved = block.kind === 'code' && RESERVED_LANGUAGES.some((name) => name === block.language)
-      return formatTextBlock(isReserved ? { ...block, language: 'yaml' } : block, escapeParagraph)
+      const isReserved =
+        block.kind === 'code' &&
+        RESERVED_LANGUAGES.some((name) => name === block.language || TELLTALE_FIELDS[name].test(block.text))
+      return formatTextBlock(isReserved ? { ...block, language: PLAIN_LANGUAGE } : block, escapeParagraph)
     })
     .join('\n\n')
 
@@ -264,7 +291,8 @@ const escapeText = (text: string, { keepsLists = true } = {}): string =>
 const BLANK_OPTION = '…'
 
 /** Formats a text as one line of Markdown, such as a heading. */
-export const escapeOneLine = (text: string): string => escapeParagraph(text.replace(/\s*\n\s*/g, ' '))
+export const escapeOneLine = (text: string): string =>
+  escapeParagraph(text.replace(/\s+/g, (space) => (space.includes('\n') ? ' ' : space)))
 
 /** Formats front matter, with one line for each field of the lists named in `expanded`. */
 export const formatFrontMatter = (

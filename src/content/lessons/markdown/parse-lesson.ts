@@ -53,6 +53,7 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
   const fields = frontMatterSyntax.read(frontMatter)
   const written = sections.filter(({ id }) => id !== RECAP_ID)
   rejectExcessSteps(written)
+  rejectUnusedScenario(sections.find(({ id }) => id === RECAP_ID)?.scenarios ?? [])
   const placed = readSteps(written)
   const missing: ParsedLesson['missing'][number][] = []
   for (const block of includes) {
@@ -161,7 +162,7 @@ function readSteps(sections: readonly Section[]): { line: number; step: LessonSt
 }
 
 /** The fields of a step that make sense without a cluster. `answer` must be a number. */
-const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer']
+const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer', 'review']
 
 function rejectClusterFields({ fields: node }: Section, { answer }: StepFields): void {
   for (const [name, { line }] of readMap(node))

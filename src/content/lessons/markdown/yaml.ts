@@ -2,6 +2,8 @@
 // text, so `no` or `1.10` never turns into something that its author did not mean.
 
 import {
+  Composer,
+  type CST,
   isMap,
   isNode,
   isScalar,
@@ -9,7 +11,6 @@ import {
   Lexer,
   LineCounter,
   Parser,
-  parseDocument,
   Scalar,
   stringify,
 } from 'yaml'
@@ -30,17 +31,14 @@ export type YamlData = string | readonly YamlData[] | { readonly [key: string]: 
  * @throws MarkdownError If the text is malformed, is nested too deeply or uses an alias.
  */
 export function parseYaml(text: string, firstLine: number): YamlNode {
-  rejectDeepNesting(text, firstLine)
+  if (text === '') return { line: firstLine, value: new Map() }
   const lineCounter = new LineCounter()
-  const { contents, errors } = parseDocument(text, {
-    schema: 'failsafe',
-    lineCounter,
-    prettyErrors: false,
-    // The library's check takes quadratic time.
-    uniqueKeys: false,
-  })
+  // The library's check for unique keys takes quadratic time.
+  const composer = new Composer({ schema: 'failsafe', uniqueKeys: false })
+  const [document, other] = composer.compose(parseTokens(text, firstLine, lineCounter), true, text.length)
+  const { contents = null, errors = [] } = document ?? {}
   const lineAt = (offset: number) => firstLine + lineCounter.linePos(offset).line - 1
-  const [error] = errors
+  const error = errors[0] ?? (other && { message: 'Source contains multiple documents', pos: other.range })
   if (error !== undefined) {
     const sentence = t(/* id: invalidYaml */ 'This is not valid YAML: {reason}', { reason: error.message })
     throw new MarkdownError(lineAt(Math.min(error.pos[0], text.trimEnd().length)), sentence)
@@ -72,16 +70,18 @@ export function parseYaml(text: string, firstLine: number): YamlNode {
 const MAX_DEPTH = 32
 
 /** Building a document is recursive, and a stack overflow can crash the tab. Parsing the syntax alone is not. */
-function rejectDeepNesting(text: string, line: number): void {
-  const parser = new Parser()
+function* parseTokens(text: string, line: number, { addNewLine }: LineCounter): Generator<CST.Token> {
+  const parser = new Parser(addNewLine)
+  addNewLine(0)
   for (const lexeme of new Lexer().lex(text)) {
-    Array.from(parser.next(lexeme))
+    yield* parser.next(lexeme)
     if (parser.stack.length > MAX_DEPTH)
       throw new MarkdownError(
         line,
         t(/* id: yamlTooDeep */ 'These fields are nested too deeply. Check their brackets and indentation.'),
       )
   }
+  yield* parser.end()
 }
 
 /** Formats a value as one line of YAML. */

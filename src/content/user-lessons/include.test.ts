@@ -1,0 +1,106 @@
+import { assert, expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { LIBRARY_LESSONS } from '../built-in/find-includable.ts'
+import { READY_LECTURES } from '../lectures/ready-lectures.ts'
+import { formatLesson } from '../lessons/markdown/format-lesson.ts'
+import { MAX_LESSON_STEPS } from '../lessons/markdown/parse-lesson.ts'
+import { getLesson } from '../lessons/testing/lesson-text.ts'
+import { parseLessonFile } from './lesson-file.ts'
+
+const INTRODUCTION = getLesson('raft-in-ten-minutes')
+const include = (...fields: string[]) => ['```include', ...fields, '```'].join('\n')
+const fromIntroduction = (...fields: string[]) => include(`lesson: ${INTRODUCTION.id}`, ...fields)
+/** The first piece is on line 4. */
+const read = (...pieces: string[]) => parseLessonFile(`---\ntitle: A\n---\n${pieces.join('\n\n')}`)
+
+/** Also checks that a copy of the lesson has the same steps. */
+function readSteps(...pieces: string[]) {
+  const parsed = read(...pieces)
+  assert(parsed.ok, JSON.stringify(parsed.ok || parsed))
+  const { steps } = parsed.lesson
+  const copy = parseLessonFile(formatLesson(parsed.lesson))
+  expect(copy.ok && copy.lesson.steps).toEqual(steps)
+  return steps
+}
+
+const listOriginIds = (...pieces: string[]) => readSteps(...pieces).map(({ origin }) => origin?.step.id)
+
+test('a whole lesson is included by reference, so its steps are those in the reader’s language', () => {
+  const steps = readSteps(fromIntroduction())
+  expect(steps).toHaveLength(INTRODUCTION.steps.length)
+  for (const [i, original] of INTRODUCTION.steps.entries()) {
+    expect(steps[i]?.origin?.step).toBe(original)
+    expect(steps[i]).toMatchObject({ text: original.text, section: INTRODUCTION.title })
+    expect(steps[i]?.scene).toBe(original.scene)
+  }
+})
+
+test('steps are included in the order given, between the lesson’s own', () =>
+  expect(listOriginIds('## A', fromIntroduction('steps: [crash, store]'), '## B')).toEqual([
+    undefined,
+    'crash',
+    'store',
+    undefined,
+  ]))
+
+test('the lesson’s own run continues after included steps', () => {
+  const [before, , after] = readSteps('## A\n> at: 70 ms', fromIntroduction('steps: crash'), '## B')
+  expect([after?.scene === before?.scene, after?.at]).toEqual([true, 70_000])
+})
+
+test('any step of a section stands for all of it', () =>
+  expect(listOriginIds(fromIntroduction('sectionOf: crash'))).toEqual(['store', 'crash', 'copies']))
+
+test('a heading above the block names the section', () =>
+  expect(readSteps('# Mine', fromIntroduction('steps: crash'))).toMatchObject([{ section: 'Mine' }]))
+
+test('a comment replaces the notes of the first step only', () =>
+  expect(readSteps(fromIntroduction('steps: [store, crash]'), '<!-- Mine -->')).toMatchObject([
+    { notes: 'Mine' },
+    { notes: INTRODUCTION.steps[1]?.notes },
+  ]))
+
+test('a step that is included twice gets two IDs', () => {
+  const steps = readSteps(fromIntroduction('steps: [store, store]'), fromIntroduction('steps: store'))
+  expect(new Set(steps.map(({ id }) => id)).size).toBe(3)
+})
+
+test('every scenario of the library can be included, even if a lesson has its ID', () => {
+  for (const { id, steps } of LIBRARY_LESSONS)
+    expect(readSteps(include(`scenario: ${id}`)).map(({ origin }) => origin?.step)).toEqual(steps)
+})
+
+test('the steps of a ready lecture refer to the lessons that they come from', () => {
+  for (const { id, steps } of READY_LECTURES) {
+    const parsed = read(include(`lesson: ${id}`))
+    assert(parsed.ok)
+    expect(parsed.lesson.steps.map(({ origin }) => origin)).toEqual(steps.map(({ origin }) => origin))
+  }
+})
+
+test('a lesson can be included by a former ID', () =>
+  expect(listOriginIds(include('lesson: raft-in-three-minutes', 'steps: store'))).toEqual(['store']))
+
+test.for([
+  [fromIntroduction('steps: [gone]'), 'raft-in-ten-minutes/gone'],
+  [fromIntroduction('sectionOf: gone'), 'raft-in-ten-minutes/gone'],
+  [include('lesson: gone'), 'gone'],
+] as const)(
+  'what does not exist is named, and is an error only if nothing is left: %j',
+  ([block, addresses]) => {
+    const sentence = sourceText('includedStepMissing', { addresses })
+    expect(read(block, '## A')).toMatchObject({
+      lesson: { notice: sentence, steps: [{ id: 'a' }] },
+      missing: [{ line: 4 }],
+    })
+    expect(read(block)).toEqual({ ok: false, line: 4, sentence })
+  },
+)
+
+test('a block must say what it includes', () =>
+  expect(read(include('steps: [store]'))).toMatchObject({ ok: false, line: 4 }))
+
+test('included steps count toward the limit', () => {
+  const block = fromIntroduction(`steps: [${Array(MAX_LESSON_STEPS).fill('store')}]`)
+  expect([read(block).ok, read('## A', block)]).toMatchObject([true, { ok: false, line: 6 }])
+})
