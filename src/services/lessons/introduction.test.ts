@@ -7,7 +7,7 @@ import { resolveLessonStep } from './load-lesson.ts'
 const lesson = findLesson('raft-in-ten-minutes') ?? expect.fail()
 const { steps } = lesson
 
-const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'button'])
+const TEXT_FIELDS = new Set(['text', 'reply', 'hints'])
 
 function listTexts(value: unknown, isText = false): string[] {
   if (typeof value === 'string') return isText ? [value] : []

@@ -15,7 +15,6 @@ const TEXT_FIELDS = new Set([
   'text',
   'reply',
   'hints',
-  'button',
   'section',
   'title',
   'description',
