@@ -35,7 +35,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     variant.player.currentPosition(variantFrame),
     (draft: Draft<Scenario>) => {
       Object.assign(draft, { name, seed, servers, settings, initial, script })
-      // LessonState steps after the divergence describe a history that no longer happens.
+      // Steps after the divergence describe a history that no longer happens.
       draft.steps = draft.steps.filter(({ at }) => at < divergesAt)
     },
   )
