@@ -33,6 +33,7 @@ test('random input causes no errors, freezes or data loss', async ({ newIsolated
     await scenarioLinkAt(far, 100_000),
     await scenarioLinkAt(far, 1e9),
     '#/learn',
+    '#/teach',
     '#nonsense',
     '',
   ]

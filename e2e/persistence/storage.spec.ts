@@ -2,14 +2,11 @@ import type { Page } from '@playwright/test'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import {
   crashServers,
-  dialogByTitle,
   libraryScenarioWithoutSteps,
   openApp,
   openPaused,
-  press,
   readTimeMs,
   reloadApp,
-  runCommand,
   scenarioLinkAt,
   serverButton,
   settled,
@@ -17,8 +14,8 @@ import {
 import { expect, test } from '../support/test.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
-const nameField = (page: Page) => page.getByLabel('Title', { exact: true })
-const lectureNames = (page: Page) => page.locator('.lectures-list a b')
+const nameField = (page: Page) => page.getByRole('textbox', { name: 'Title of the lesson' })
+const lessonNames = (page: Page) => page.getByRole('region', { name: 'Your lessons' }).getByRole('link')
 
 /** Waits until the write-ahead log is empty. */
 const committed = (page: Page) =>
@@ -50,9 +47,9 @@ async function saveAndLock(page: Page): Promise<void> {
   })
 }
 
-async function newLecture(page: Page, name: string): Promise<void> {
-  await openApp(page, '#/lectures')
-  await button(page, 'Edit a copy').first().click()
+async function newLesson(page: Page, name: string): Promise<void> {
+  await openApp(page, '#/teach')
+  await button(page, 'New lesson').click()
   await nameField(page).fill(name)
   await settled(page)
 }
@@ -114,92 +111,49 @@ for (const [fault, script] of [
   })
 }
 
-test('a lecture open in two tabs gets the edits of both', async ({ page, context }) => {
-  await newLecture(page, 'Week')
-  const other = await context.newPage()
-  await other.goto(page.url())
-  await other.getByLabel('Description').fill('Elections')
-  await expect(page.getByLabel('Description')).toHaveValue('Elections')
-  await nameField(page).pressSequentially(' 5 of 12')
-  await expect(nameField(other)).toHaveValue('Week 5 of 12')
-  await openApp(page, '#/lectures')
-  await expect(lectureNames(page)).toHaveText(['Week 5 of 12'])
-})
-
-test('a tab that missed a change to a lecture continues in a copy', async ({ page, context }) => {
+test('a tab that missed a change to a lesson continues in a copy', async ({ page, context }) => {
   await page.addInitScript(() => {
     for (const type of ['storage', 'focus'])
       addEventListener(type, (event) => event.stopImmediatePropagation())
   })
-  await newLecture(page, 'Week')
+  await newLesson(page, 'Week')
   const other = await context.newPage()
   await other.goto(page.url())
   await nameField(other).fill('Theirs')
   await committed(other)
   await nameField(page).fill('Mine')
-  await expect(page.getByText(sourceText('lectureForked'))).toBeVisible()
+  await expect(page.getByText(sourceText('lessonForked'))).toBeVisible()
   await reloadApp(page)
   await expect(nameField(page)).toHaveValue('Mine')
   await expect(nameField(other)).toHaveValue('Theirs')
-  await openApp(page, '#/lectures')
-  await expect(lectureNames(page)).toHaveText(['Mine', 'Theirs'])
+  await openApp(page, '#/teach')
+  await expect(lessonNames(page)).toHaveText(['Mine', 'Theirs'])
 })
 
-test('a double-click deletes one lecture, and every deletion can be undone', async ({ page }) => {
-  for (const name of ['C', 'B', 'A']) await newLecture(page, name)
-  await openApp(page, '#/lectures')
+test('a double-click deletes one lesson, and every deletion can be undone', async ({ page }) => {
+  for (const name of ['C', 'B', 'A']) await newLesson(page, name)
+  await openApp(page, '#/teach')
   await button(page, 'Delete “A”').dblclick()
-  await expect(lectureNames(page)).toHaveText(['B', 'C'])
+  await expect(lessonNames(page)).toHaveText(['B', 'C'])
   await button(page, 'Delete “B”').click()
   await button(page, 'Undo').first().dblclick()
   await button(page, 'Undo').click()
   await reloadApp(page)
-  await expect(lectureNames(page)).toHaveText(['A', 'B', 'C'])
+  await expect(lessonNames(page)).toHaveText(['A', 'B', 'C'])
 })
 
-test('a double-click removes one part, and undo works after a reload', async ({ page }) => {
-  await newLecture(page, 'Week')
-  const parts = page.locator('.lecture-title b')
-  const titles = await parts.allTextContents()
-  await button(page, /^Remove “/)
-    .first()
-    .dblclick()
-  await expect(parts).toHaveText(titles.slice(1))
-  await button(page, /^Remove “/)
-    .first()
-    .click()
-  await reloadApp(page)
-  await button(page, 'Undo').click()
-  await page.keyboard.press('Control+z')
-  await expect(parts).toHaveText(titles)
-})
-
-test('a lecture that does not fit in storage can be saved to a file', async ({ page, context, baseURL }) => {
+test('a lesson that does not fit in storage can be saved to a file', async ({ page, context, baseURL }) => {
   const devtools = await context.newCDPSession(page)
   await devtools.send('Storage.overrideQuotaForOrigin', {
     origin: new URL(baseURL ?? '').origin,
     quotaSize: 1,
   })
-  await newLecture(page, 'Week 5')
+  await newLesson(page, 'Week 5')
   const download = page.waitForEvent('download')
   await page
     .getByRole('status')
     .filter({ hasText: sourceText('storageFull') })
     .getByText('Save to file')
     .click()
-  expect((await download).suggestedFilename()).toBe('week-5.whitewater.json')
-})
-
-test('a double-click deletes one tour step', async ({ page }) => {
-  await openPaused(page)
-  const text = page.getByLabel('Step text')
-  for (const words of ['First', 'Second']) {
-    await press(page, 'Escape')
-    await runCommand(page, 'Add a tour step here')
-    await expect(text).toBeFocused()
-    await text.fill(words)
-  }
-  await button(page, 'Delete the step').dblclick()
-  await expect(dialogByTitle(page, 'Your tour')).not.toContainText('Second')
-  await expect(dialogByTitle(page, 'Your tour')).toContainText('First')
+  expect((await download).suggestedFilename()).toBe('week-5.md')
 })
