@@ -326,7 +326,9 @@ describe('a presented lesson', () => {
     await press('{PageDown}{PageDown}{PageDown}')
     expect(readSlide()).toContain(`${title}${steps.length} / ${steps.length}`)
     await clickButton('Next lesson', step())
-    await waitFor(() => expect(readSlide()).toMatch(/\D1 \/ \d+$/))
+    await waitFor(() => expect(readTexts('.title-slide')).toHaveLength(1))
+    await press('{PageDown}')
+    expect(readSlide()).toMatch(/\D1 \/ \d+$/)
     expect(readSlide()).not.toContain(title)
   })
 
