@@ -34,7 +34,7 @@ export function selectServer(run: Run, id: number | null): void {
  * highlights of a step, it toggles that highlight instead.
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
-  if (run.state.getState().tool === 'point') return pickHighlight(run, selection)
+  if (pickHighlight(run, selection)) return
   run.state.setState({ selection, selectedLink: null, selectedSite: null })
   if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
@@ -84,13 +84,12 @@ export function applyStageToolToServer(run: Run, id: number): void {
       return run.state.setState(({ frame }) => ({
         draftPartition: cycleGroup(draftPartition, id, frame?.servers.length ?? 0),
       }))
-    case 'point':
-      return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
     case 'select':
     case 'command':
     case 'members': {
       const isSelected = selection?.kind === 'server' && selection.server === id
-      if (!isSelected) return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
+      if (!isSelected || isPickingHighlights(run))
+        return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
       return setSelection(run, null)
     }
     default:
@@ -137,10 +136,23 @@ export function applyDraftPartition(run: Run): void {
   resetStageTool(run)
 }
 
-/** Returns the listeners that a run calls with what the user clicks while the `point` tool is active. */
-export const getHighlightListeners = memoizePerRun(() => new Set<(target: HighlightTarget) => void>())
+const getHighlightPicker = memoizePerRun((): { onPick: ((target: HighlightTarget) => void) | null } => ({
+  onPick: null,
+}))
 
-/** Reports a click with the `point` tool. */
-export function pickHighlight(run: Run, target: HighlightTarget): void {
-  for (const listener of getHighlightListeners(run)) listener(target)
+/** Sends the clicks on a run's picture to `onPick`, unless a tool is active. Returns a function that ends this. */
+export function startPickingHighlights(run: Run, onPick: (target: HighlightTarget) => void): () => void {
+  getHighlightPicker(run).onPick = onPick
+  return () => void Object.assign(getHighlightPicker(run), { onPick: null })
+}
+
+/** Whether a click on the picture chooses a step's subject, rather than selecting or cutting something. */
+export const isPickingHighlights = (run: Run): boolean =>
+  getHighlightPicker(run).onPick !== null && run.state.getState().tool === 'select'
+
+/** Reports a click on the picture if `isPickingHighlights`. Returns whether it did. */
+export function pickHighlight(run: Run, target: HighlightTarget): boolean {
+  if (!isPickingHighlights(run)) return false
+  getHighlightPicker(run).onPick?.(target)
+  return true
 }

@@ -18,8 +18,7 @@ type RunStatus =
  * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
  * `members` open an input box, and `point` picks the highlights of a step.
  */
-export type ClusterDiagramTool =
-  'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
+export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members'
 
 /** The two ends of a network link. */
 export type ServerPair = readonly [ServerId, ServerId]

@@ -32,13 +32,6 @@ export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'sele
 const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <CrashControls />,
   timeout: <p>{t('Click a server to make it start an election now.')}</p>,
-  point: (
-    <p>
-      {t(
-        'Click servers, links, messages or log entries to highlight them. Click again to remove a highlight.',
-      )}
-    </p>
-  ),
   partition: <PartitionControls />,
   command: <ClientCommand />,
   members: <MembershipControls />,

@@ -78,8 +78,7 @@ function activateLogCell(
   servers: readonly ServerViewModel[],
   { server, index }: LogCellPosition,
 ): void {
-  if (run.state.getState().tool === 'point')
-    return pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+  if (pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })) return
   const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
   if (entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return

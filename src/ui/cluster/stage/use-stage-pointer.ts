@@ -19,6 +19,7 @@ import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
 import {
   applyStageToolToSite,
+  isPickingHighlights,
   pickHighlight,
   resetStageTool,
   selectAndOpenSidePanel,
@@ -72,7 +73,8 @@ export function useStagePointer(
     const { tool, selection, frame } = run.state.getState()
     // A finger gets no preview, so a tap that is meant to deselect must not cut anything.
     const isDeselecting = at.device === 'touch' && selection !== null
-    if (!canCutLinks || tool !== 'select' || frame?.end !== null || isDeselecting) return null
+    if (!canCutLinks || isPickingHighlights(run) || tool !== 'select' || frame?.end !== null || isDeselecting)
+      return null
     return findLink(at)
   }
 
@@ -83,15 +85,15 @@ export function useStagePointer(
     if (at === null || event.button !== 0) return
     // A message is picked on the press, because it may have moved on by the release.
     const flight = findMessageUnder(scene.current, at)
-    const isPickingHighlights = run.state.getState().tool === 'point'
+    const isPicking = isPickingHighlights(run)
     if (flight !== null) {
-      if (pausesOnMessage && !isPickingHighlights) pauseUntilNextEdit(run)
+      if (pausesOnMessage && !isPicking) pauseUntilNextEdit(run)
       // An active tool would hide the message's actions.
-      if (!isPickingHighlights) resetStageTool(run)
+      if (!isPicking) resetStageTool(run)
       return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
     }
-    const picked = isPickingHighlights ? findLink(at) : null
-    if (picked !== null) return pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
+    const picked = isPicking ? findLink(at) : null
+    if (picked !== null) return void pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
     pressedLink.current = findCuttableLink(at)
     if (pressedLink.current !== null) return
     // While something is selected, a click on a site only deselects it.
