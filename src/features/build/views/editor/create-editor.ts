@@ -3,8 +3,9 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { bracketMatching, indentOnInput } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import { EditorView, highlightSpecialChars, keymap } from '@codemirror/view'
+import { EditorView, keymap } from '@codemirror/view'
 import { t } from '#core/i18n/translate.ts'
+import { CODE_EDITOR_SETUP } from '#ui/components/code-editor.ts'
 import { SERVER_API } from '../../model/stages/server-api.ts'
 import type { LabSession } from '../../state/lab-session.ts'
 import { LINE_MARKS, listBreakpoints } from './line-marks.ts'
@@ -22,12 +23,7 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
     history(),
     indentOnInput(),
     bracketMatching(),
-    EditorView.domEventHandlers({
-      beforeinput: typeOverSelection,
-      // The page opens a dropped file as a whole, so its text must not also be inserted.
-      drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
-    }),
-    highlightSpecialChars(),
+    CODE_EDITOR_SETUP,
     autocompletion({ override: [completeMember], icons: false }),
     keymap.of([
       { key: 'Mod-s', run },
@@ -36,7 +32,6 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
       ...defaultKeymap,
       ...historyKeymap,
     ]),
-    EditorView.lineWrapping,
     EditorView.contentAttributes.of({
       'aria-label': t('Code'),
       'aria-description': EDITOR_HELP,
@@ -59,13 +54,6 @@ export function createEditor(host: HTMLElement, session: LabSession): EditorView
 export const EDITOR_HELP = t(
   'Click a line number or press F9 to pause after each handler that runs that line. To leave the editor, press Esc and then Tab.',
 )
-
-/** Chrome would carry the style of the replaced text over in an attribute, against the Content Security Policy. */
-function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
-  if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
-  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
-  return true
-}
 
 /** After `this.`, offers what `Server` provides and what the class declares. A name that is complete needs no list. */
 const completeMember: CompletionSource = (context) => {

@@ -1,5 +1,3 @@
-// The page's style sheets do not reach into the editor's shadow root, but its design tokens do.
-
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { EditorView } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
@@ -7,12 +5,8 @@ import { tags } from '@lezer/highlight'
 /** Styles the editor in both themes. It uses no term colors, and a mark differs in its bar as well as its color. */
 export const EDITOR_THEME = [
   EditorView.theme({
-    '&': { height: '100%', color: 'var(--ink)' },
-    '&.cm-focused': { outline: 'none' },
-    '.cm-scroller': { fontFamily: 'var(--font-data)', fontVariantLigatures: 'none', lineHeight: '1.5' },
-    '.cm-content': { caretColor: 'var(--ink)' },
     '.cm-line': { marginLeft: '4px', paddingLeft: '8ch', textIndent: '-7.5ch' },
-    '.cm-gutters': { border: 'none', background: 'var(--surface)', color: 'var(--ink-3)', cursor: 'pointer' },
+    '.cm-gutters': { cursor: 'pointer' },
     '.cm-lineNumbers .cm-gutterElement': {
       minWidth: '3em',
       paddingRight: '0.6em',
@@ -36,7 +30,6 @@ export const EDITOR_THEME = [
       outlineOffset: '-1px',
       background: 'var(--bad-bg)',
     },
-    '.cm-tooltip': { border: '1px solid var(--line-strong)', background: 'var(--surface)' },
     '.cm-tooltip-autocomplete ul li[aria-selected]': {
       background: 'var(--accent)',
       color: 'var(--accent-ink)',

@@ -1,0 +1,30 @@
+// What the page's CodeMirror editors have in common. Each lives in a shadow root, where the Content Security Policy
+// lets it add its styles. The page's style sheets do not reach in there, but its design tokens do.
+
+import { EditorView, highlightSpecialChars } from '@codemirror/view'
+
+/** Chrome would carry the style of the replaced text over in an attribute, against the Content Security Policy. */
+function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+  return true
+}
+
+/** The input handling and the colors of an editor, in both themes. */
+export const CODE_EDITOR_SETUP = [
+  EditorView.domEventHandlers({
+    beforeinput: typeOverSelection,
+    // The page opens a dropped file as a whole, so its text must not also be inserted.
+    drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
+  }),
+  highlightSpecialChars(),
+  EditorView.lineWrapping,
+  EditorView.theme({
+    '&': { height: '100%', color: 'var(--ink)' },
+    '&.cm-focused': { outline: 'none' },
+    '.cm-scroller': { fontFamily: 'var(--font-data)', fontVariantLigatures: 'none', lineHeight: '1.5' },
+    '.cm-content': { caretColor: 'var(--ink)' },
+    '.cm-gutters': { border: 'none', background: 'var(--surface)', color: 'var(--ink-3)' },
+    '.cm-tooltip': { border: '1px solid var(--line-strong)', background: 'var(--surface)' },
+  }),
+]
