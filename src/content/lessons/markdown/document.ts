@@ -252,11 +252,14 @@ const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu
 const readInline = (text: string): string =>
   text
     .split('\n')
-    .map((line) => line.trim())
+    .map((line) => line.trim().replace(/^\\(?=\* |[*_][ *_]*\\?$)/, ''))
     .join('\n')
     .trim()
     .replace(UNSPACED_LINE_BREAK, '')
     .replace(/\\([\n\\<>#[`~=|.:+)-])|\n/g, (_, escaped = ' ') => escaped)
+
+/** Finds where stars or underscores would be a list or a rule. Elsewhere, their escapes are left to `parseMarkup`. */
+const STARS_AT_LINE_START = /^(?=\* |[*_][ *_]*$)/
 
 /** Escapes whatever `parseMarkdownDocument` would take for structure in a paragraph. */
 const escapeParagraph = (text: string): string =>
@@ -266,11 +269,10 @@ const escapeParagraph = (text: string): string =>
       line
         .trim()
         .replace(
-          /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<=^\d+)[.)](?= |$)/gi,
+          /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<= )#(?=#*$)|(?<=^\d+)[.)](?= |$)/gi,
           '\\$&',
         )
-        // Here, they would be a rule or a list. `parseMarkup` undoes this escape.
-        .replace(/^(?=\*(?: |$)|[*_][ *_]*$)/, '\\')
+        .replace(STARS_AT_LINE_START, '\\')
         .replace(UNQUOTED_FIELD, '$1\\: '),
     )
     .join('\\\n')
@@ -320,7 +322,7 @@ export function formatSection(
   } = section
   const formatOption = ({ text, reply, isChecked }: SectionText['options'][number]) =>
     `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text) || BLANK_OPTION}${reply === '' ? '' : `\n  ${escapeOneLine(reply)}`}`
-  const heading = `## ${escapeOneLine(title)} {#${id}}`
+  const heading = ['##', escapeOneLine(title), `{#${id}}`].filter(Boolean).join(' ')
   return [
     [heading, ...formatYamlFields(fields).map((line) => `> ${line}`)].join('\n'),
     ...paragraphs.map((paragraph) => escapeText(paragraph)),

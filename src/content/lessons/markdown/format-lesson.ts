@@ -23,11 +23,14 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
   let previous: LessonStep | undefined
   for (const steps of groupIncludedSteps(lesson.steps, original)) {
     const [step] = steps
-    if (getWrittenSection(step) !== section) {
-      section = getWrittenSection(step)
-      pieces.push(original.sections.get(section) ?? `# ${escapeOneLine(section)}`.trimEnd())
-    }
     const written = original.steps.get(step.id)
+    const startsSection = getWrittenSection(step) !== section
+    section = getWrittenSection(step)
+    const heading = startsSection
+      ? (original.sections.get(section) ?? `# ${escapeOneLine(section)}`.trimEnd())
+      : ''
+    const scene = scenes.get(step) ?? ''
+    pieces.push(...(written?.hasHeadingLast ? [scene, heading] : [heading, scene]))
     if (step.origin !== undefined) {
       const isUnchanged =
         written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
@@ -38,10 +41,7 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
     // A step without `at` starts where the previous one of its scene ends.
     const isUnchanged =
       written?.steps[0] === step && (step.scene === null || written.hasTime || written.previous === previous)
-    pieces.push(
-      scenes.get(step) ?? '',
-      isUnchanged ? written.text : carryComments(written?.text, formatStep(step)),
-    )
+    pieces.push(isUnchanged ? written.text : carryComments(written?.text, formatStep(step)))
     if (step.scene !== null) previous = step
   }
   pieces.push(original.recap ?? formatRecap(lesson))

@@ -23,6 +23,8 @@ interface WrittenSteps {
   readonly steps: readonly LessonStep[]
   /** Whether the step has the field `at`. */
   readonly hasTime?: boolean
+  /** Whether a `#` heading is right above the step, and so below any `scenario` block. */
+  readonly hasHeadingLast?: boolean
   /** The step before it in its scene. */
   readonly previous?: LessonStep | undefined
   readonly scene?: WrittenScene
@@ -53,12 +55,12 @@ export function readOriginalText({ lesson, document, lines }: ParsedLesson): Ori
   let references: { id: unknown; from: unknown }[] = []
   let scene: WrittenScene | undefined
   let previous: LessonStep | undefined
-  for (const { kind, line, text } of pieces) {
+  for (const [i, { kind, line, text }] of pieces.entries()) {
     if (kind === 'group') headings.push(text)
     if (kind === 'scenario') blocks.push(text)
     const section = document.sections.find((other) => other.line === line)
     if (section?.id === RECAP_ID) recap = [...headings, text].join('\n\n')
-    const steps = lesson.steps.filter((_, i) => lines[i] === line)
+    const steps = lesson.steps.filter((_, j) => lines[j] === line)
     const [step] = steps
     if (step === undefined) continue
     if (headings.length > 0) sections.set(getWrittenSection(step), headings.join('\n\n'))
@@ -76,7 +78,14 @@ export function readOriginalText({ lesson, document, lines }: ParsedLesson): Ori
       ;[blocks, references, previous] = [[], [], undefined]
     }
     scene.base = omitSolution(scene.base, step) ?? scene.base
-    written.set(step.id, { text, steps, hasTime: readMap(section.fields).has('at'), previous, scene })
+    written.set(step.id, {
+      text,
+      steps,
+      hasTime: readMap(section.fields).has('at'),
+      hasHeadingLast: pieces[i - 1]?.kind === 'group',
+      previous,
+      scene,
+    })
     previous = step
   }
   return { head, sections, steps: written, recap }
