@@ -25,10 +25,11 @@ import {
   throttleCpu,
   withFreshBrowserPage,
 } from './browser-metrics.ts'
+import { measureTyping } from './editor-metrics.ts'
 import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
 import { gradeClassOnPage } from './grading-metrics.ts'
 
-const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading }
+const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading, editor }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
   --baseline  a built checkout of another commit, measured alternately with this one
@@ -211,6 +212,12 @@ async function experiments(): Promise<void> {
 async function grading(): Promise<void> {
   const seconds = await withFreshBrowserPage(browser, (page) => gradeClassOnPage(page, current.url, 200))
   report('grading 200 result files, s', [seconds], { max: 20 })
+}
+
+async function editor(): Promise<void> {
+  const { slides, markdown } = await withFreshBrowserPage(browser, (page) => measureTyping(page, current.url))
+  report('slowest key press in a lesson of 80 steps, ms', [slides], { max: 100 })
+  report('the same in its Markdown, ms', [markdown], { max: 100 })
 }
 
 function simulate(WorldClass: typeof World): World {
