@@ -199,6 +199,8 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.press('PageUp', 'title slide')
     await walker.press('o', 'outline')
     await press(walker.page, 'Escape', 'p')
+    await walker.open('lesson editor', '#/write/raft-in-15-minutes')
+    await walker.open('new lesson', '#/write')
     await walker.open('assignment editor', '#/homework')
     await walker.page.getByRole('textbox').first().fill('第三周')
     await walker.page.getByRole('checkbox').first().check()

@@ -1,77 +1,232 @@
 import { readFile } from 'node:fs/promises'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
-import { openApp, reloadApp } from '../support/app.ts'
+import type { Locator, Page } from '@playwright/test'
+import { getLesson } from '#content/lessons/testing/lesson-text.ts'
+import { millis, serverId } from '#core/base/ids.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { SAMPLE_LESSON } from '#features/lesson-editor/testing/sample-lesson.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { click, openApp, openPaused, press, reloadApp, serverButton, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { chooseLessonOption } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-test('a teacher opens a Markdown lesson, corrects it, shares it and assigns it', async ({
-  page,
-  newIsolatedPage,
-}) => {
-  const text = LESSON_TEMPLATE.replace(/^title: .*/m, 'title: Week 1')
-  await openApp(page, '#/lectures')
-  await page.getByRole('button', { name: 'Write or open a lesson' }).click()
+const put = (key: string) => ({ kind: 'Put', key, value: '1' }) as const
+
+/** S3 leads, is cut off with S4, gets a command that is lost, and is repaired. */
+const SPLIT_AND_HEAL: Scenario = {
+  ...FRESH_SCENARIO,
+  script: (
+    [
+      [300, { kind: 'Partition', groups: [[3, 4].map(serverId), [1, 2, 5].map(serverId)] }],
+      [320, { kind: 'Command', server: serverId(3), command: put('x'), once: true }],
+      [1200, { kind: 'Heal' }],
+    ] as const
+  ).map(([ms, act]) => ({ at: millis(ms), skip: 0, act })),
+}
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name, exact: true })
+const thumbnails = (page: Page): Locator =>
+  page.getByRole('navigation', { name: 'Steps' }).getByRole('button', { name: /^\d+\. / })
+const readTitles = (page: Page): Promise<string[]> =>
+  thumbnails(page).evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel?.replace(/^\d+\. /, '') ?? ''))
+
+async function openFile(page: Page, text: string): Promise<void> {
+  await openApp(page, '#/teach')
   const chooser = page.waitForEvent('filechooser')
-  await page.getByRole('button', { name: 'Open file…' }).click()
-  const buffer = Buffer.from(text.replace('at: 90 ms', 'at: soon'))
-  await (await chooser).setFiles({ name: 'week-1.md', mimeType: 'text/markdown', buffer })
-  const line = text.split('\n').indexOf('> at: 90 ms') + 1
-  await page.getByRole('button', { name: sourcePattern('lessonMistake', { line }) }).click()
-  await page.keyboard.insertText('> at: 90 ms')
-  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible()
-  await expectNoAxeViolations(page, 'lesson editor')
-  await reloadApp(page)
-  await expect(page.getByRole('textbox')).toHaveValue(text)
+  await button(page, 'Open file…').click()
+  await (await chooser).setFiles({ name: 'week-1.md', mimeType: 'text/markdown', buffer: Buffer.from(text) })
+  await expect(button(page, 'Markdown')).toBeVisible()
+  await settled(page)
+}
 
+async function downloadLesson(page: Page): Promise<string> {
+  await click(button(page, 'Share'))
   const download = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save to file' }).click()
-  expect(await readFile(await (await download).path(), 'utf8')).toBe(text)
+  await button(page, 'Save to file').click()
+  await press(page, 'Escape')
+  return readFile(await (await download).path(), 'utf8')
+}
 
-  await page.getByRole('button', { name: 'Preview “A question”' }).click()
-  await expect(page).toHaveURL(/#\/learn\/m1\..*\/2$/)
-  const student = await newIsolatedPage()
-  await student.goto(page.url())
-  await expect(student.getByRole('heading', { name: 'Week 1' })).toBeVisible()
-  await expect(student.getByRole('button', { name: 'All three' })).toBeVisible()
-
-  await page.getByRole('button', { name: 'Back to your lesson' }).click()
-  await page.getByRole('button', { name: 'Assign', exact: true }).click()
-  const link = page.getByRole('textbox', { name: 'Assignment link' })
-  await expect(link).toHaveValue(/#\/assignment\//)
-  await student.goto(await link.inputValue())
-  await student.getByRole('textbox').fill('Ada')
-  await student.keyboard.press('Enter')
-  await student.getByRole('button', { name: /Week 1/ }).click()
-  await expect(student).toHaveURL(/\/own-1$/)
-})
-
-test('a teacher adds their own lesson to a lecture, whose link plays it in another browser', async ({
+test('a new teacher turns a run into a lesson, presents, shares and assigns it @journey', async ({
   page,
   context,
   newIsolatedPage,
 }) => {
+  test.slow()
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openApp(page, '#/write/new')
-  await page.getByRole('textbox').fill(LESSON_TEMPLATE.replace(/^title: .*/m, 'title: Week 1'))
-  await openApp(page, '#/lectures')
-  await page.getByRole('button', { name: 'New lecture' }).click()
-  await page.getByLabel('Title', { exact: true }).fill('Consensus')
-  await page.getByRole('button', { name: 'Your own' }).click()
-  await page.getByRole('region', { name: 'Add a part' }).getByRole('button', { name: 'Week 1' }).click()
-  await reloadApp(page)
-  await expect(page.getByRole('list', { name: 'Parts' })).toContainText('Week 1')
-  await page.getByRole('button', { name: 'Copy link' }).click()
-  const readLink = () => page.evaluate(() => navigator.clipboard.readText())
-  await expect.poll(readLink).toContain('#/talk/')
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText())
+  let clicks = 0
+  const use = async (target: Locator) => {
+    clicks++
+    await click(target)
+  }
+  await openPaused(page, SPLIT_AND_HEAL, 1600)
+  await use(page.getByRole('button', { name: 'Share' }))
+  await use(button(page, 'Make a lesson from this run'))
+  await expect(thumbnails(page).first()).toHaveAccessibleName('1. S3 wins the election for term 1')
+  await expect(field(page, 'Text')).toHaveValue(/S3 is now the leader/)
+  const episodes = await readTitles(page)
+  expect(episodes).toContain('A client sends x←1')
+  await use(field(page, 'Title of the lesson'))
+  await page.keyboard.type('Week 6')
 
+  await use(page.getByRole('combobox', { name: 'Question' }))
+  // Choosing from a list takes a second click.
+  clicks++
+  await page.getByRole('combobox', { name: 'Question' }).selectOption('Multiple choice')
+  await use(field(page, 'What you ask'))
+  await page.keyboard.type('How many votes did S3 need?')
+  for (const [i, text] of ['Three', 'Five'].entries()) {
+    await use(field(page, `Option ${i + 1}`))
+    await page.keyboard.type(text)
+  }
+
+  await use(button(page, 'Text step'))
+  await expect(field(page, 'Title')).toBeFocused()
+  await page.keyboard.type('Two rules')
+  await page.keyboard.press('Tab')
+  await page.keyboard.type('One vote\nRandom timeouts')
+  const slide = page.getByRole('region', { name: 'Slide' })
+  await expect(slide.getByRole('listitem')).toHaveText(['One vote', 'Random timeouts'])
+
+  await use(thumbnails(page).last())
+  await use(button(page, 'From the course…'))
+  await page.keyboard.type('Figure 8')
+  await expectNoAxeViolations(page, 'steps from the course')
+  await use(button(page, /^Add \d+ steps$/))
+  const figure8 = getLesson('is-a-majority-enough').steps.map(({ title }) => title)
+  await use(thumbnails(page).nth(episodes.length + 2))
+  await use(button(page, 'Move, duplicate or delete this step'))
+  await use(page.getByRole('menuitem', { name: 'Delete' }))
+  expect(await readTitles(page)).toEqual([
+    ...episodes.toSpliced(1, 0, 'Two rules'),
+    ...figure8.toSpliced(1, 1),
+  ])
+  await expectNoAxeViolations(page, 'lesson editor')
+
+  await use(thumbnails(page).nth(1))
+  await use(button(page, 'Present'))
+  await expect(page.getByRole('heading', { name: 'Two rules' })).toBeVisible()
+  await expect(thumbnails(page)).toHaveCount(0)
+  await use(button(page, 'Leave present mode'))
+
+  await use(button(page, 'Share'))
+  await use(button(page, 'Copy link'))
+  await expect.poll(readClipboard).toMatch(/#\/learn\/m1\.[\w-]{0,1200}$/)
   const student = await newIsolatedPage()
-  await student.goto(`${await readLink()}/2`)
-  await expect(student.getByRole('button', { name: 'All three' })).toBeVisible()
-  await chooseLessonOption(student, 'Print as a handout')
-  await expect(student.getByRole('article').getByRole('heading').first()).toHaveText('Consensus')
+  await student.goto(`${await readClipboard()}/2`)
+  await expect(student.getByText('Random timeouts')).toBeVisible()
+  await use(page.getByRole('dialog').getByTitle('Close (Esc)'))
+
+  await use(button(page, 'Assign'))
+  await use(button(page, 'Copy link'))
+  await expect.poll(readClipboard).toContain('#/assignment/')
+  expect(clicks).toBeLessThanOrEqual(30)
+
+  await student.goto(await readClipboard())
+  await student.getByRole('textbox').fill('Ada')
+  await student.keyboard.press('Enter')
+  await student.getByRole('button', { name: /Week 6/ }).click()
+  await button(student, 'Three').click()
+  await student.getByRole('button', { name: 'Check answer' }).click()
   await student.goBack()
-  await student.getByRole('button', { name: 'More' }).click()
-  await student.getByRole('menuitem', { name: 'Edit a copy' }).click()
-  await expect(student.getByRole('textbox')).toHaveValue(/title: Week 1/)
+  await expect(student.getByRole('main')).toContainText(/\b1 of \d+/)
+})
+
+test('acting on the cluster marks the later steps, keeps their episodes, and can be undone', async ({
+  page,
+}) => {
+  await openFile(page, SAMPLE_LESSON)
+  await click(thumbnails(page).nth(1))
+  await click(serverButton(page, 2))
+  await expect(page.getByRole('group', { name: 'Subject' }).getByRole('button')).toHaveText(['S1', 'S2'])
+  const command = page.getByRole('button', { name: 'Replay the command x←1' })
+  await expect(command).toBeVisible()
+
+  await click(button(page, 'Split the network'))
+  await expect(page.getByRole('img', { name: 'Needs review' })).toHaveCount(3)
+  await click(button(page, 'Add this moment'))
+  await expect(thumbnails(page).nth(2)).toHaveAttribute('aria-current', 'step')
+  await expect(field(page, 'Text')).toHaveValue(/network/)
+  await expect(command).toBeVisible()
+  await click(thumbnails(page).nth(4))
+  await expect(page.getByText(sourceText('stepNeedsReview'))).toBeVisible()
+  await click(button(page, 'It fits'))
+  await expect(page.getByRole('img', { name: 'Needs review' })).toHaveCount(2)
+
+  await reloadApp(page)
+  await field(page, 'Title').focus()
+  for (let i = 0; i < 4; i++) await press(page, 'ControlOrMeta+z')
+  expect(await downloadLesson(page)).toBe(SAMPLE_LESSON)
+})
+
+test('steps are reordered, duplicated and deleted by keyboard and by dragging', async ({ page }) => {
+  await openFile(page, SAMPLE_LESSON)
+  const [a, b, c, d] = await readTitles(page)
+  await thumbnails(page).first().focus()
+  await press(page, 'ArrowDown', 'Shift+ArrowDown', 'ControlOrMeta+d', 'Home', 'Delete')
+  expect((await readTitles(page)).slice(0, 4)).toEqual([c, b, b, d])
+  await expect(thumbnails(page).first()).toBeFocused()
+  await thumbnails(page).nth(0).dragTo(thumbnails(page).nth(2))
+  expect((await readTitles(page)).slice(0, 4)).toEqual([b, b, c, d])
+  expect(await readTitles(page)).not.toContain(a)
+})
+
+test('a file with a mistake opens in Markdown at its line, and survives a reload', async ({ page }) => {
+  await openFile(page, SAMPLE_LESSON.replace('at: 90 ms', 'at: soon'))
+  const line = SAMPLE_LESSON.split('\n').indexOf('> at: 90 ms') + 1
+  const mistake = sourcePattern('lessonMistake', { line })
+  await expect(page.getByRole('button', { name: mistake })).toBeVisible()
+  await expectNoAxeViolations(page, 'Markdown')
+  await click(button(page, 'Markdown'))
+  await expect(page.getByRole('alert')).toContainText(mistake)
+  await reloadApp(page)
+  await page.getByRole('button', { name: mistake }).click()
+  await page.keyboard.press('Shift+End')
+  await page.keyboard.insertText('> at: 90 ms')
+  await expect(page.getByText('No mistakes found.')).toBeVisible()
+  await click(button(page, 'Markdown'))
+  await expect(field(page, 'Title')).toHaveValue('A leader')
+  expect(await downloadLesson(page)).toBe(SAMPLE_LESSON)
+})
+
+test('two tabs show each other’s edits', async ({ page, context }) => {
+  await openFile(page, SAMPLE_LESSON)
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await field(other, 'Title').fill('From the other tab')
+  await expect(field(page, 'Title')).toHaveValue('From the other tab')
+  await field(page, 'Speaker notes').fill('From this tab')
+  await expect(field(other, 'Speaker notes')).toHaveValue('From this tab')
+})
+
+test('a lesson that is too long for a link is offered as a file, and can be presented', async ({ page }) => {
+  const steps = Array.from(
+    { length: 80 },
+    (_, i) => `## Step ${i}\n> focus: text\n\n${'Raft is a consensus algorithm. '.repeat(30)}\n`,
+  )
+  const text = `---\ntitle: Long\n---\n\n${steps.join('\n')}`
+  await openFile(page, text)
+  await click(button(page, 'Share'))
+  await expect(page.getByRole('dialog')).toContainText(sourceText('lessonTooLongForLink'))
+  await expect(button(page, 'Copy link')).toHaveCount(0)
+  await press(page, 'Escape')
+  expect(await downloadLesson(page)).toBe(text)
+  await click(button(page, 'Present'))
+  await expect(page.getByRole('heading', { name: 'Long' })).toBeVisible()
+})
+
+test('other pages load none of the editor', async ({ page }) => {
+  const scripts: Promise<string>[] = []
+  page.on(
+    'response',
+    (response) => response.url().endsWith('.js') && scripts.push(response.text().catch(() => '')),
+  )
+  const hasEditor = async () =>
+    (await Promise.all(scripts)).some((text) => /editor-slide|cm-scroller/.test(text))
+  for (const fragment of ['#/', '#/teach', '#/learn/raft-in-15-minutes', '#/homework'])
+    await openApp(page, fragment)
+  expect(await hasEditor()).toBe(false)
+  await openApp(page, '#/write')
+  expect(await hasEditor()).toBe(true)
 })

@@ -66,6 +66,9 @@ const TracePage = lazyComponent(() =>
 const BuildRoute = lazyComponent(() =>
   import('#features/build/BuildRoute.tsx').then((module) => module.BuildRoute),
 )
+const LessonEditorRoute = lazyComponent(() =>
+  import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),
+)
 const HomeworkRoute = lazyComponent(() =>
   import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
@@ -141,7 +144,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'teach':
       return <TeachPage />
     case 'lessonEditor':
-      return <CoursePage key={key} route={{ kind: 'course', part: 'lessons' }} />
+      return <LessonEditorRoute key={key} source={route.source} />
     case 'homework':
     case 'assignment':
     case 'grading':

@@ -5,6 +5,7 @@ import { experimentsFeatureModule } from '#features/experiments/feature.ts'
 import { exportFeatureModule } from '#features/export/feature.ts'
 import { forcedConfigurationFeatureModule } from '#features/forced-configuration/feature.ts'
 import { helpFeatureModule } from '#features/help/feature.ts'
+import { lessonEditorFeatureModule } from '#features/lesson-editor/feature.ts'
 import { commandPaletteFeatureModule } from '#features/palette/feature.ts'
 import { presentationFeatureModule } from '#features/presentation/feature.ts'
 import { qrCodeFeatureModule } from '#features/qr-code/feature.ts'
@@ -31,6 +32,7 @@ export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   settingsFeatureModule,
   forcedConfigurationFeatureModule,
   shareFeatureModule,
+  lessonEditorFeatureModule,
   exportFeatureModule,
   helpFeatureModule,
   commandPaletteFeatureModule,

@@ -53,7 +53,8 @@ function ask({ decision }: PracticeQuestion): Pick<Step, 'text' | 'question'> {
   }
 }
 
-function describeDecision({ kind, message }: Decision): readonly [text: string, title: string] {
+/** Words a question about a vote, an AppendEntries or a leader's commit: its situation, and the question itself. */
+export function describeDecision({ kind, message }: Decision): readonly [text: string, title: string] {
   const names = { server: formatNodeName(message.to), sender: formatNodeName(message.from) }
   if (kind === 'vote')
     return [

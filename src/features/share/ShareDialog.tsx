@@ -1,4 +1,13 @@
-import { Check, ChevronDown, Copy, Download, Printer, QrCode, TriangleAlert } from 'lucide-react'
+import {
+  Check,
+  ChevronDown,
+  Copy,
+  Download,
+  GalleryVerticalEnd,
+  Printer,
+  QrCode,
+  TriangleAlert,
+} from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -7,7 +16,7 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { navigate } from '#services/routing/navigation.ts'
+import { isStandaloneSimulator, navigate } from '#services/routing/navigation.ts'
 import { handoutUrlFragment } from '#services/routing/routes.ts'
 import {
   copyLinkToClipboard,
@@ -138,6 +147,11 @@ function LinkField({ link }: { link: ShareLink | null }) {
           <Button onClick={printHandout}>
             <Printer aria-hidden="true" /> {t('Handout')}
           </Button>
+        )}
+        {isStandaloneSimulator() && (
+          <CommandButton command="lesson.fromRun" singleClick>
+            <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
+          </CommandButton>
         )}
       </div>
     </div>

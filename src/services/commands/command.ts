@@ -19,6 +19,8 @@ export type UiCommandId =
   | `page.${'undo' | 'redo' | 'cancel' | 'theme' | 'legend'}`
   | `language.${string}`
   | `pane.${PaneId | 'reset'}`
+  | 'lesson.fromRun'
+  | `editor.${'addMoment' | 'addText' | 'markdown' | 'assign'}`
   | `step.${'next' | 'back' | 'goTo'}`
   | 'whatIf.start'
   | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lesson'}`

@@ -33,6 +33,8 @@ export type DialogId =
   | 'export'
   | 'qrCode'
   | 'outline'
+  | 'includeSteps'
+  | 'shareLesson'
   | 'shortcuts'
   | 'findViolation'
   | 'forceConfiguration'

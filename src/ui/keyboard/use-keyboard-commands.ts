@@ -68,7 +68,8 @@ const TEXT_FIELDS =
   'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable], [data-text-editor]'
 const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid]'
 
-const controlOwnsKey = (event: KeyboardEvent): boolean =>
+/** Whether the focused control needs a key, such as a text field a letter. It is the default of `focusOwnsKey`. */
+export const controlOwnsKey = (event: KeyboardEvent): boolean =>
   isKeyEventInsideElement(event, TEXT_FIELDS) ||
   isButtonActivationKey(event) ||
   (event.key === ' ' && isKeyEventInsideElement(event, '[type=radio], [type=checkbox]')) ||

@@ -1,28 +1,32 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { listFalseClaims } from './false-claims.ts'
-
-function listMistakes(text: string) {
-  const parsed = parseLessonFile(text)
-  return parsed.ok ? listFalseClaims(parsed.lesson, parsed.sections) : [parsed]
-}
+import { listProblems } from './problems.ts'
+import { SAMPLE_LESSON } from './testing/sample-lesson.ts'
 
 test.for(COURSE_LESSONS)(
   'a copy of $id is checked in full, and has no mistakes',
   { tags: 'slow' },
-  (lesson) => expect(listMistakes(formatLessonCopy(lesson))).toEqual([]),
+  async (lesson) => expect(await listProblems(formatLesson(lesson))).toEqual([]),
 )
 
 test.for([
-  ['a late step', LESSON_TEMPLATE.replace('at: 200 ms', 'at: 3000 s')],
-  ['a long wait', `${LESSON_TEMPLATE.replace('[crash S1]', '[wait 3000 s, crash S1]')}\n## Next\nText.`],
-])('a lesson with %s is reported as not checked', { tags: 'slow' }, ([, text = '']) =>
-  expect(listMistakes(text)).toMatchObject([
+  ['a late step', SAMPLE_LESSON.replace('at: 300 ms', 'at: 3000 s\n> expect: {down: []}')],
+  ['a long wait', SAMPLE_LESSON.replace('[crash S1]', '[wait 3000 s, crash S1]')],
+])('a lesson with %s is reported as not checked', { tags: 'slow' }, async ([, text = '']) =>
+  expect(await listProblems(text)).toMatchObject([
     { sentence: expect.stringMatching(sourcePattern('lessonSimulatesTooMuch')) },
   ]),
 )
+
+test('a missing include and a mark for review are reported at their lines', async () => {
+  const text = '---\ntitle: A\n---\n\n```include\nlesson: gone\n```\n\n## Step\n> at: 1 ms\n> review: true\n'
+  expect(await listProblems(text)).toEqual([
+    { line: 5, sentence: sourceText('includedStepMissing', { addresses: 'gone' }) },
+    { line: 11, sentence: sourceText('stepNeedsReview') },
+  ])
+})
 
 test.for([
   ['a field without its quote', 'Text.\nat: 500 ms'],
@@ -32,8 +36,8 @@ test.for([
     'a solution with an unknown server',
     '> goal: {down: [S1]}\n> solution: [crash S9]\n> allow: [crash]\n\n### Go.',
   ],
-])('%s is reported on its own line', ([, body]) =>
-  expect(listMistakes(`---\ntitle: A\n---\n\n## Step\n${body}\n`)).toMatchObject([{ line: 7 }]),
+])('%s is reported on its own line', async ([, body]) =>
+  expect(await listProblems(`---\ntitle: A\n---\n\n## Step\n${body}\n`)).toMatchObject([{ line: 7 }]),
 )
 
 const LESSON = `---
@@ -87,6 +91,6 @@ test.for<[from: string, to: string, line: number, sentence: string]>([
     16,
     differs('afterWhatIf: {down: []}', 'afterWhatIf: {down: [S1]}'),
   ],
-])('a mistake is reported in the file’s own words: %s → %s', ([from, to, line, sentence]) =>
-  expect(listMistakes(LESSON.replace(from, to))).toMatchObject([{ line, sentence }]),
+])('a mistake is reported in the file’s own words: %s → %s', async ([from, to, line, sentence]) =>
+  expect(await listProblems(LESSON.replace(from, to))).toMatchObject([{ line, sentence }]),
 )

@@ -1,0 +1,398 @@
+// @vitest-environment jsdom
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import 'fake-indexeddb/auto'
+import fc from 'fast-check'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { includeSteps } from '#content/lessons/include.ts'
+import { BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
+import { mergeScripts } from '#content/lessons/markdown/scene.ts'
+import { getLesson } from '#content/lessons/testing/lesson-text.ts'
+import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { micros, millis, serverId } from '#core/base/ids.ts'
+import { highlightServers } from '#core/scenario/step.ts'
+import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
+import {
+  addLesson,
+  findSavedLesson,
+  savedLessonStore,
+  updateLesson,
+} from '#services/lessons/saved-lessons.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { EditorSession } from './editor-session.ts'
+import { listDecisionChoices } from './model/decisions.ts'
+import {
+  changeRun,
+  type Draft,
+  deleteStep,
+  duplicateStep,
+  getSelected,
+  insertMoment,
+  insertSteps,
+  moveStep,
+  toggleHighlight,
+  updateStep,
+} from './model/edits.ts'
+import { createClusterStep } from './moments.ts'
+import { SAMPLE_LESSON } from './testing/sample-lesson.ts'
+
+let disconnect = () => {}
+
+function open(text: string, id: string | null = null) {
+  disconnect()
+  const session = new EditorSession({ text, saved: findSavedLesson(id) })
+  disconnect = session.connect()
+  const getDraft = () => session.state.getState().draft as Draft
+  return {
+    session,
+    getDraft,
+    getText: () => session.state.getState().text,
+    select: (id: string) => session.select(getDraft().lesson.steps.findIndex((step) => step.id === id)),
+  }
+}
+
+beforeEach(() => savedLessonStore.setState({ all: [] }))
+
+function parse(text: string): Lesson {
+  const parsed = parseLessonFile(text)
+  if (!parsed.ok) throw new Error(`line ${parsed.line}: ${parsed.sentence}\n${text}`)
+  return parsed.lesson
+}
+
+/** Text is the same if it is shown the same. */
+const normalize = (text: string): string =>
+  parseTextBlocks(text)
+    .map((block) => formatTextBlock(block))
+    .join('\n\n')
+    .replaceAll('```scenario', '```yaml')
+    .replace(/\s+/g, ' ')
+
+/** Returns all that the reader of a step gets. */
+function describeStep({ id, scene, origin, needsReview = false, notes, ...step }: LessonStep) {
+  const shown = JSON.stringify(step, (name, value) =>
+    ['text', 'reply', 'title'].includes(name) ? normalize(value) : value,
+  )
+  return {
+    ...JSON.parse(shown),
+    notes: notes.trim().replaceAll('-->', '→'),
+    needsReview,
+    id: origin ? `${origin.id}/${origin.step.id}` : id,
+    scene: scene && { ...scene, name: '', view: scene.view.selection },
+  }
+}
+
+const describeSteps = ({ steps }: Lesson) => steps.map(describeStep)
+
+/** Makes every step count as edited, and so a copy if it was included. */
+function touchAll(session: EditorSession): void {
+  session.edit((draft) => {
+    let { lesson } = draft
+    for (const [index, { title }] of lesson.steps.entries())
+      lesson = updateStep({ lesson, index }, { title }).lesson
+    return { ...draft, lesson }
+  })
+}
+
+const FILES = import.meta.glob<string>(
+  ['../../content/{lessons/course,challenges}/**/*.md', '!**/*.zh-CN.md'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+)
+
+describe('a round trip', () => {
+  test('covers the whole course', () =>
+    expect(Object.keys(FILES)).toHaveLength(COURSE_LESSONS.length + COURSE_CHALLENGES.length))
+
+  test.for(Object.entries(FILES))('keeps the file %s', ([, text]) => {
+    const { session, getText } = open(text)
+    const original = parse(text)
+    session.edit((draft) => ({ ...draft }))
+    expect(getText()).toBe(text)
+    touchAll(session)
+    const edited = parse(getText())
+    expect({ ...edited, steps: describeSteps(edited) }).toEqual({
+      ...original,
+      steps: describeSteps(original),
+    })
+    for (const comment of text.match(/(?<=^[ >]+)# .*/gm) ?? []) expect(getText()).toContain(comment)
+  })
+
+  const BUILT_IN = [
+    ...[...COURSE_LESSONS, ...READY_LECTURES].map((lesson) => ({ lesson, kind: 'lesson' }) as const),
+    ...LIBRARY_LESSONS.map((lesson) => ({ lesson, kind: 'scenario' }) as const),
+  ]
+
+  test.for(BUILT_IN)(
+    'keeps a copy of each step of the $kind $lesson.id',
+    { tags: 'slow' },
+    ({ lesson, kind }) => {
+      const { session, getText } = open(formatLesson({ ...lesson, steps: includeSteps(lesson, kind) }))
+      touchAll(session)
+      expect(getText()).not.toContain('```include')
+      const content = (lesson: Lesson) =>
+        describeSteps(lesson).map((step) => ({ ...step, id: '', section: '' }))
+      expect(content(parse(getText()))).toEqual(content(lesson))
+    },
+  )
+})
+
+test('an edit changes only its own step, and keeps what the form lacks', () => {
+  const { session, getText, select } = open(SAMPLE_LESSON)
+  select('leader')
+  session.edit((draft) => updateStep(draft, { text: 'S1 leads.' }))
+  const [before, after] = [SAMPLE_LESSON, getText()].map((text) => text.split(/^(?=## )/m))
+  expect(after?.toSpliced(2, 1)).toEqual(before?.toSpliced(2, 1))
+  expect(after?.[2]).toBe(
+    '## A leader {#leader}\n> at: 90 ms\n> # the winner\n> highlight: [S1]\n> rules: [leader.ownTerm]\n> expect: {leaders: [S1]}\n\nS1 leads.\n\n<!-- Pause here. -->\n\n',
+  )
+})
+
+test('renaming the lesson keeps the rest of the front matter', () => {
+  const { session, getText } = open(SAMPLE_LESSON)
+  session.edit((draft) => ({ ...draft, lesson: { ...draft.lesson, title: 'Week 2: votes' } }))
+  expect(getText()).toBe(SAMPLE_LESSON.replace('Week 1', '"Week 2: votes"'))
+})
+
+const crash = (draft: Draft, at: number): Draft => {
+  const { scene } = getSelected(draft)
+  if (scene === null) return draft
+  const item = { at: micros(at), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
+  return changeRun(draft, { ...scene, script: mergeScripts(scene.script, [item]) }, item)
+}
+
+test('changing a run marks its later steps, and no others', () => {
+  const { session, getText, select } = open(SAMPLE_LESSON)
+  select('leader')
+  session.edit((draft) => crash(draft, millis(150)))
+  const { steps } = parse(getText())
+  expect(steps.filter((step) => step.needsReview).map(({ id }) => id)).toEqual([
+    'question',
+    'task',
+    'after-the-task',
+  ])
+  expect(steps.at(-1)?.scene).toEqual(parse(SAMPLE_LESSON).steps.at(-1)?.scene)
+  expect(getText()).toContain(
+    '  # S1 is the first to time out.\n  - 10 ms: time-out S1\n  # the first command\n',
+  )
+})
+
+test('dropping an included step keeps the others by reference, and editing one copies it', () => {
+  const { session, getText, select } = open(SAMPLE_LESSON)
+  const [first, second, third, ...rest] = getLesson('is-a-majority-enough').steps
+  select(`is-a-majority-enough_${second?.id}`)
+  session.edit(deleteStep)
+  session.edit((draft) => updateStep(draft, { notes: 'Slowly.' }))
+  const listIncluded = () => parse(getText()).steps.flatMap(({ origin }) => origin?.step ?? [])
+  expect(listIncluded()).toEqual([first, third, ...rest])
+  session.edit((draft) => updateStep(draft, { title: 'Mine' }))
+  expect(listIncluded()).toEqual([first, ...rest])
+  expect(parse(getText()).steps.find(({ title }) => title === 'Mine')).toMatchObject({
+    text: third?.text,
+    notes: 'Slowly.',
+    at: third?.at,
+  })
+})
+
+test('a moment goes among the steps of its run, in the order of time', () => {
+  const { session, getDraft, select } = open(SAMPLE_LESSON)
+  select('question')
+  session.edit((draft) =>
+    insertMoment(draft, { ...BLANK_STEP, scene: getSelected(draft).scene, at: millis(60) }),
+  )
+  expect(
+    getDraft()
+      .lesson.steps.slice(0, 3)
+      .map(({ id }) => id),
+  ).toEqual(['your-vote', 'step', 'leader'])
+  expect(getSelected(getDraft()).section).toBe('Elections')
+})
+
+test('text that does not parse survives both views, and blocks the form', () => {
+  const { session, getText } = open(SAMPLE_LESSON)
+  const broken = SAMPLE_LESSON.replace('at: 90 ms', 'at: soon')
+  session.showView('markdown')
+  session.write(broken)
+  session.showView('slides')
+  expect(session.state.getState().mistake?.line).toBe(broken.split('\n').indexOf('> at: soon') + 1)
+  session.edit(deleteStep)
+  expect(getText()).toBe(broken)
+  expect(open(broken, session.save()).session.state.getState()).toMatchObject({
+    text: broken,
+    view: 'markdown',
+  })
+})
+
+test('undo selects the step that it changes', () => {
+  const { session, getDraft, select } = open(SAMPLE_LESSON)
+  for (const change of [deleteStep, (draft: Draft) => updateStep(draft, { title: 'Other' })]) {
+    select('question')
+    session.edit(change)
+    select('leader')
+    session.undoOrRedo('undo')
+    expect(getSelected(getDraft()).id).toBe('question')
+  }
+})
+
+test('says what an update has changed in the included steps, until that is dismissed', () => {
+  const id = addLesson(SAMPLE_LESSON)
+  const [added, revised, ...same] = Object.entries(hashIncludedSteps(parse(SAMPLE_LESSON)))
+  const [first, second] = getLesson('is-a-majority-enough').steps
+  updateLesson(id, SAMPLE_LESSON, {
+    included: { ...Object.fromEntries(same), [revised?.[0] ?? '']: 1, gone: added?.[1] ?? 0 },
+  })
+  const getNotice = () => open(SAMPLE_LESSON, id).session.state.getState().notice
+  expect(getNotice()).toContain(sourceText('includedStepsChanged'))
+  expect(getNotice()).toContain(`New: “${first?.title}”. Revised: “${second?.title}”. 1 step was removed.`)
+  open(SAMPLE_LESSON, id).session.dismissNotice()
+  expect(getNotice()).toBe('')
+})
+
+/** Pieces that mean something in Markdown or YAML. */
+const typedText = fc
+  .array(
+    fc.constantFrom(
+      ...[
+        'word',
+        ' ',
+        '\n',
+        '\n\n',
+        '- ',
+        '  - ',
+        '1. ',
+        '2) ',
+        '* ',
+        '+ ',
+        '# ',
+        '## ',
+        '### ',
+        '> ',
+        '---',
+        '===',
+        '***',
+        '___',
+      ],
+      ...[
+        '```',
+        '```scenario',
+        '~~~',
+        '`',
+        '|',
+        '|-|',
+        '[ ] ',
+        '[x] ',
+        '<b>',
+        '<!--',
+        '-->',
+        '![a](b)',
+        '[a](http://b)',
+        '[a]: b',
+      ],
+      ...['at: 5 ms', '{#id}', '\\', '&amp;', '**', '"', ':', '领导者', '    '],
+    ),
+    { maxLength: 8 },
+  )
+  .map((pieces) => pieces.join(''))
+const typedLine = typedText.map((text) => text.replaceAll('\n', ' '))
+const anyIndex = fc.nat(30)
+const INCLUDABLE = ['two-leaders', 'append-entries', 'raft-in-ten-minutes'].flatMap((id) =>
+  includeSteps(getLesson(id)),
+)
+
+const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
+  fc.constantFrom(deleteStep, duplicateStep),
+  anyIndex.map((to) => (draft) => moveStep(draft, to % draft.lesson.steps.length)),
+  typedText.map((text) => (draft) => updateStep(draft, { text })),
+  typedText.map((notes) => (draft) => updateStep(draft, { notes })),
+  typedLine.map((title) => (draft) => updateStep(draft, { title })),
+  typedText.map((text) => (draft) => insertSteps(draft, [{ ...BLANK_STEP, text }])),
+  fc.tuple(typedLine, typedLine, typedLine).map(([text, option, reply]) => (draft) => {
+    const options = [
+      { text: `A${option}`, reply },
+      { text: `${option}B`, reply: '' },
+    ]
+    return updateStep(draft, { question: { kind: 'choice', text: `${text}?`, options, right: 1 } })
+  }),
+  anyIndex.map((start) => (draft) => insertSteps(draft, INCLUDABLE.slice(start, start + 3))),
+  fc.constant((draft) => insertSteps(draft, [createClusterStep(3)])),
+  fc.nat(600_000).map((at) => (draft) => crash(draft, at)),
+  fc.tuple(fc.nat(600_000), typedText, anyIndex).map(([at, reply, pick]) => (draft) => {
+    const { scene } = getSelected(draft)
+    if (scene === null) return draft
+    const step = { ...BLANK_STEP, scene, at: micros(at) }
+    const choice = listDecisionChoices(scene, step)[pick % 6]
+    const asked = choice ? { ...choice, question: { ...choice.question, reply } } : {}
+    return highlightServers(1).reduce(toggleHighlight, insertMoment(draft, { ...step, ...asked }))
+  }),
+)
+
+const anyAction = fc.oneof(
+  { weight: 5, arbitrary: fc.record({ index: anyIndex, edit: anyEdit }) },
+  { weight: 2, arbitrary: fc.constantFrom('undo', 'redo', 'reload', 'switch views') },
+)
+
+test('no sequence of edits, undos and reloads loses anything', { tags: 'sized' }, () => {
+  const check = (
+    actions: readonly (typeof anyAction extends fc.Arbitrary<infer Action> ? Action : never)[],
+  ) => {
+    let editor = open(SAMPLE_LESSON)
+    const history = [SAMPLE_LESSON]
+    let current = 0
+    for (const action of actions) {
+      const { session, getDraft, getText } = editor
+      if (action === 'reload') editor = open(getText(), session.save())
+      else if (action === 'switch views')
+        for (const view of ['markdown', 'slides'] as const) session.showView(view)
+      else if (action === 'undo' || action === 'redo') {
+        session.undoOrRedo(action)
+        current = Math.max(0, Math.min(history.length - 1, current + (action === 'undo' ? -1 : 1)))
+      } else {
+        session.select(action.index % getDraft().lesson.steps.length)
+        session.edit(action.edit)
+        if (getText() !== history[current]) history.splice(++current, Infinity, getText())
+      }
+      expect(editor.getText()).toBe(history[current])
+      expect(findSavedLesson(editor.session.save())?.text).toBe(history[current])
+      const saved = parse(editor.getText())
+      expect(describeSteps(saved)).toEqual(describeSteps(editor.getDraft().lesson))
+      expect(saved).toMatchObject({ title: 'Week 1', minutes: 12, recap: ['A leader needs a majority.'] })
+    }
+  }
+  fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ quick: 10, full: 100, long: 1500 }),
+  })
+})
+
+test('whatever is typed into a field is read back as it is shown', { tags: 'sized' }, () => {
+  const { lesson } = open(SAMPLE_LESSON).getDraft()
+  const check = (title: string, text: string, line: string, reply: string) => {
+    const options = [
+      { text: `${line}A`, reply: line },
+      { text: `B${line}`, reply: '' },
+    ]
+    const steps: LessonStep[] = [
+      {
+        ...BLANK_STEP,
+        id: 'a',
+        title,
+        text,
+        notes: text,
+        question: { kind: 'choice', text: `${line}?`, options, right: 0 },
+      },
+      { ...createClusterStep(3), id: 'b', text, question: { kind: 'winners', text: line, reply } },
+    ]
+    expect(describeSteps(parse(formatLesson({ ...lesson, title, steps })))).toEqual(steps.map(describeStep))
+  }
+  fc.assert(fc.property(typedLine, typedText, typedLine, typedText, check), {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ quick: 200, full: 3000, long: 30_000 }),
+  })
+})

@@ -1,0 +1,204 @@
+import { dequal } from 'dequal'
+import { createStore } from 'zustand/vanilla'
+import { countLines } from '#content/lessons/markdown/blocks.ts'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
+import { NO_ORIGINAL, readOriginalText } from '#content/lessons/markdown/original-text.ts'
+import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
+import { type LessonMistake, parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
+import { describeIncludedChanges, hashIncludedSteps } from '#services/lessons/included-changes.ts'
+import type { LessonText } from '#services/lessons/lesson-links.ts'
+import { diffText } from '#services/lessons/lesson-repository.ts'
+import {
+  addLesson,
+  findSavedLesson,
+  savedLessonStore,
+  undoOrRedoLesson,
+  updateLesson,
+} from '#services/lessons/saved-lessons.ts'
+import { replaceUrlFragment } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { type Draft, getSelected } from './model/edits.ts'
+
+/** What the editor shows. */
+export interface EditorState {
+  /** The ID of the saved lesson, or `null` until a new lesson or a copy is first changed or used. */
+  readonly id: string | null
+  /** The document. Both views change it, and it is what is saved. */
+  readonly text: string
+  readonly view: 'slides' | 'markdown'
+  /** The lesson in `text`, or the last one that could be read. The Markdown view does not update it while it is open. */
+  readonly draft: Draft | null
+  /** Why `text` cannot be read. The slides cannot be edited meanwhile. */
+  readonly mistake: LessonMistake | null
+  /** Increases whenever the picture should return to the selected step. */
+  readonly visit: number
+  /** What an update has changed in the steps that the lesson includes, until it is dismissed. */
+  readonly notice: string
+}
+
+/** One lesson in the editor. It saves every change, and follows the changes that other tabs make. */
+export class EditorSession {
+  readonly state
+  private original = NO_ORIGINAL
+  /** The text that `draft` and `mistake` describe. */
+  private readText: string | null = null
+
+  constructor({ text, saved }: LessonText) {
+    this.state = createStore<EditorState>(() => ({
+      id: saved?.id ?? null,
+      text,
+      view: 'slides',
+      draft: null,
+      mistake: null,
+      visit: 0,
+      notice: '',
+    }))
+    this.read()
+    const { draft } = this.state.getState()
+    if (draft === null) this.state.setState({ view: 'markdown' })
+    else {
+      const { lesson } = draft
+      this.state.setState({
+        notice: joinSentences(describeIncludedChanges(saved?.included, lesson), lesson.notice ?? ''),
+      })
+    }
+  }
+
+  /** Follows the saved lesson, and records what it includes. Returns a function that stops. */
+  connect(): () => void {
+    const { id, notice } = this.state.getState()
+    if (id !== null) replaceUrlFragment(lessonEditorUrlFragment(id))
+    if (notice === '') this.recordIncluded()
+    return savedLessonStore.subscribe(({ fork }, before) => {
+      if (fork !== before.fork && fork?.from === this.state.getState().id) this.setId(fork.to)
+      const { id, text, view } = this.state.getState()
+      const saved = findSavedLesson(id)
+      if (saved === undefined || saved.text === text) return
+      this.state.setState({ text: saved.text })
+      if (view === 'slides') this.read()
+    })
+  }
+
+  /**
+   * Changes the lesson in the slides view. The rest of the Markdown stays as it was written.
+   * @param field Names what is being typed in, so that typing forms one undo step.
+   */
+  edit(change: (draft: Draft) => Draft, field?: string): void {
+    const { draft: before, mistake } = this.state.getState()
+    if (before === null || mistake !== null) return
+    const draft = change(before)
+    if (draft === before) return
+    const text = formatLesson(draft.lesson, this.original)
+    if (text.length > MAX_LESSON_FILE_LENGTH || draft.lesson.steps.length > MAX_LESSON_STEPS)
+      return showToast(t('This lesson cannot get any longer. Split it into two.'), 'bad')
+    const id = this.save()
+    this.readText = text
+    this.state.setState({ text, draft })
+    updateLesson(id, text, {
+      field: field && `${getSelected(draft).id} ${field}`,
+      included: hashIncludedSteps(draft.lesson),
+    })
+  }
+
+  /** Replaces the text in the Markdown view. It need not be valid. */
+  write(text: string): void {
+    if (text === this.state.getState().text) return
+    const id = this.save()
+    this.state.setState({ text })
+    updateLesson(id, text, { field: 'markdown' })
+  }
+
+  /** Selects a step, and returns the picture to its moment. */
+  select(index: number): void {
+    const { draft, visit } = this.state.getState()
+    if (draft?.lesson.steps[index] !== undefined)
+      this.state.setState({ draft: { ...draft, index }, visit: visit + 1 })
+  }
+
+  /** Undoes or redoes a change made in either view, and selects the step that it was made to. */
+  undoOrRedo(direction: 'undo' | 'redo'): void {
+    const { id, text: before, view, draft: former } = this.state.getState()
+    if (id !== null) undoOrRedoLesson(id, direction)
+    const { text, draft } = this.state.getState()
+    if (view !== 'slides' || text === before || draft === null) return
+    const formerIds = former?.lesson.steps.map((step) => step.id) ?? []
+    const moved = draft.lesson.steps.findIndex((step, i) => step.id !== formerIds[i])
+    const index =
+      moved === -1 ? this.findStepAtLine(countLines(text.slice(0, diffText(before, text).start)) + 1) : moved
+    this.select(index)
+    this.recordIncluded()
+  }
+
+  /** Switches to a view. Coming from Markdown, pass the line of the cursor, whose step is then selected. */
+  showView(view: EditorState['view'], line?: number): void {
+    this.read()
+    this.state.setState({ view })
+    if (line !== undefined) this.select(this.findStepAtLine(line))
+    if (this.state.getState().notice === '') this.recordIncluded()
+  }
+
+  dismissNotice(): void {
+    this.state.setState({ notice: '' })
+    this.recordIncluded()
+  }
+
+  /** Brings `draft` and `mistake` up to date with the text, and returns the mistake. The selected step stays selected. */
+  read(): LessonMistake | null {
+    const { text, draft, mistake } = this.state.getState()
+    if (text === this.readText) return mistake
+    this.readText = text
+    const parsed = parseLessonFile(text)
+    if (!parsed.ok) {
+      this.state.setState({ mistake: parsed })
+      return parsed
+    }
+    const { lesson } = parsed
+    this.original = readOriginalText(parsed)
+    const same = lesson.steps.findIndex(({ id }) => draft !== null && id === getSelected(draft).id)
+    const index = same === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : same
+    this.state.setState({ draft: { lesson, index }, mistake: null })
+    return null
+  }
+
+  /** Saves the lesson if it is new, and returns its ID. */
+  save(): string {
+    const { id, text } = this.state.getState()
+    if (id !== null) return id
+    const added = addLesson(text)
+    this.setId(added)
+    return added
+  }
+
+  /** Returns the 1-based line of the mistake, or else of the selected step. */
+  findSelectedLine(): number {
+    const parsed = parseLessonFile(this.state.getState().text)
+    return parsed.ok ? (parsed.lines[this.state.getState().draft?.index ?? 0] ?? 1) : parsed.line
+  }
+
+  /** Returns the index of the step that a 1-based line is part of. Outside the steps, that is the selected one. */
+  private findStepAtLine(line: number): number {
+    const { text, draft } = this.state.getState()
+    const parsed = parseLessonFile(text)
+    const lines = parsed.ok ? parsed.lines : []
+    const start = lines.findLast((start) => start <= line)
+    const selected = draft?.index ?? 0
+    return start === undefined || start === lines[selected] ? selected : lines.indexOf(start)
+  }
+
+  private setId(id: string): void {
+    this.state.setState({ id })
+    replaceUrlFragment(lessonEditorUrlFragment(id))
+  }
+
+  private recordIncluded(): void {
+    const { id, text, draft, mistake } = this.state.getState()
+    const saved = findSavedLesson(id)
+    if (saved === undefined || draft === null || mistake !== null) return
+    const included = hashIncludedSteps(draft.lesson)
+    if (!dequal(included, saved.included ?? {})) updateLesson(saved.id, text, { included })
+  }
+}

@@ -1,0 +1,138 @@
+// Turns what a run shows into steps.
+
+import type { Episode } from '#analysis/episodes/episode.ts'
+import { BLANK_LESSON, BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
+import { formatEpisodeLabel } from '#content/narration/episodes.ts'
+import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
+import type { Micros } from '#core/base/ids.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { listEpisodes } from '#services/actions/replay.ts'
+import { addLesson } from '#services/lessons/saved-lessons.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { getCaptionStore, loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
+import type { Moment } from './model/edits.ts'
+
+/** Returns a scenario as the scene of a step, without what only the simulator needs. */
+export const toScene = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  engine: ENGINE_VERSION,
+  name: '',
+  view: DEFAULT_SCENARIO.view,
+  steps: [],
+})
+
+/** Returns a step that shows a cluster which has just started. */
+export const createClusterStep = (servers: number): LessonStep => ({
+  ...BLANK_STEP,
+  title: t('{count, plural, one {# server starts} other {# servers start}} without a leader', {
+    count: servers,
+  }),
+  scene: toScene({ ...FRESH_SCENARIO, servers }),
+  shows: ['ring', 'logs'],
+})
+
+/** Returns the moment that a run shows. */
+export function getMoment({ player, state }: Run): Moment {
+  const { frame } = state.getState()
+  const at = Math.floor(player.now) as Micros
+  return { at, skip: frame?.at === at ? frame.eventsNow : null }
+}
+
+/** Returns a step for the moment that a run shows. Its text and subject are those of the caption. */
+export function captureMoment(run: Run, scene: Scenario): LessonStep {
+  const { record, text } = getCaptionStore(run).getState()
+  const isRecent = record !== null && 'fact' in record && !text?.isIdle && !text?.isCutOff
+  return {
+    ...BLANK_STEP,
+    ...getMoment(run),
+    scene,
+    text: joinSentences(text?.headline ?? '', text?.detail ?? ''),
+    targets: isRecent ? findHighlightTargetsForFact(record.fact) : [],
+    shows: run.state.getState().frame?.servers.every(({ entries }) => entries.length === 0)
+      ? []
+      : ['ring', 'logs'],
+  }
+}
+
+/** Under load, a run has thousands of episodes. */
+const MAX_EPISODES = 40
+
+/**
+ * Saves a lesson about the simulator's run, and opens it in the editor. It has the steps that explain the scenario or,
+ * if there are none, one for the end of each episode so far.
+ */
+export async function makeLessonFromRun(run: Run): Promise<void> {
+  const { scenario } = run.state.getState()
+  const scene = toScene(scenario)
+  const explained = toLesson(scenario)
+  const steps =
+    explained.steps.length > 0
+      ? explained.steps.map((step) => ({ ...step, scene }))
+      : await captureEpisodes(run, scene)
+  const lesson: Lesson = {
+    ...BLANK_LESSON,
+    title: scenario.name === FRESH_SCENARIO.name ? '' : explained.title,
+    steps: steps.map((step, i) => ({ ...step, id: `step-${i + 1}` })),
+  }
+  closeDialog()
+  navigate(lessonEditorUrlFragment(addLesson(formatLesson(lesson))))
+}
+
+async function captureEpisodes(run: Run, scene: Scenario): Promise<LessonStep[]> {
+  const all = listEpisodes(run).toSorted((a, b) => a.end.event - b.end.event)
+  if (all.length > MAX_EPISODES)
+    showToast(
+      t('The lesson has the first {limit} of this run’s {count} episodes.', {
+        limit: MAX_EPISODES,
+        count: all.length,
+      }),
+    )
+  await loadCaptionSentences()
+  if (all.length === 0) return [captureMoment(run, scene)]
+  // The user's own run stays where it is.
+  const replay = new Run(scene)
+  pausePlayback(replay)
+  // The caption follows the run from here on.
+  getCaptionStore(replay)
+  replay.start()
+  try {
+    const steps: LessonStep[] = []
+    for (const episode of all.slice(0, MAX_EPISODES)) {
+      await replay.player.seek({ kind: 'events', events: episode.end.event + 1 })
+      steps.push({ ...captureMoment(replay, scene), title: formatEpisodeTitle(episode) })
+    }
+    return steps
+  } finally {
+    replay.close()
+  }
+}
+
+/** Returns the title of a slide about an episode. */
+function formatEpisodeTitle(episode: Episode): string {
+  switch (episode.kind) {
+    case 'election': {
+      const { winner, term } = episode
+      return winner === null
+        ? t('Term {term} has no leader yet', { term })
+        : t('{server} wins the election for term {term}', { server: formatNodeName(winner), term })
+    }
+    case 'command':
+      return t('A client sends {command}', { command: formatEpisodeLabel(episode, 0) })
+    case 'membership':
+      return t('A membership change')
+    case 'repair':
+      return t('Log repair on {servers}', { servers: formatNodeList(episode.followers) })
+    case 'snapshot':
+      return t('A snapshot for {servers}', { servers: formatNodeList(episode.followers) })
+  }
+}

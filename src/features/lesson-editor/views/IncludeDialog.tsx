@@ -1,0 +1,133 @@
+import { matchSorter } from 'match-sorter'
+import { useRef, useState } from 'react'
+import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
+import { EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
+import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { includeSteps } from '#content/lessons/include.ts'
+import { BLANK_STEP, type BuiltInId, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { getStepLabel } from '#services/lesson-player/outline.ts'
+import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { insertSteps } from '../model/edits.ts'
+import { useEditor } from './editor-context.ts'
+
+/** Something built in whose steps can be added. */
+interface Source extends Pick<Lesson, 'title' | 'description'> {
+  readonly group: string
+  readonly keywords: readonly string[]
+  readonly steps: readonly LessonStep[]
+  /** The section that each step is in at its origin. */
+  readonly sections: readonly string[]
+}
+
+const toSource = (lesson: Lesson, kind: BuiltInId['kind'], group: string): Source => ({
+  title: lesson.title,
+  description: lesson.description,
+  keywords: lesson.keywords ?? [],
+  group,
+  steps: includeSteps(lesson, kind),
+  sections: lesson.steps.map(({ section }) => section),
+})
+
+const SOURCES: readonly Source[] = [
+  ...COURSE_LESSONS.map((lesson) => toSource(lesson, 'lesson', t(lesson.chapter ?? 'Foundations'))),
+  ...LIBRARY_LESSONS.map((lesson) => toSource(lesson, 'scenario', t('Scenarios'))),
+  ...Object.entries(EXPERIMENT_SUMMARIES).map(([experiment, { title, finding }]) => ({
+    title: t(title),
+    description: finding,
+    keywords: [],
+    group: t('Experiments'),
+    steps: [{ ...BLANK_STEP, id: experiment, title: t(title), text: finding, experiment }],
+    sections: [],
+  })),
+]
+
+/** Lets the user pick a built-in lesson, scenario or experiment, and which of its steps to add. */
+export function IncludeDialog() {
+  const session = useEditor()
+  const search = useRef<HTMLInputElement>(null)
+  const [query, setQuery] = useState('')
+  const [picked, setPicked] = useState<Source>()
+  const [skipped, setSkipped] = useState<readonly LessonStep[]>([])
+  const found = matchSorter(SOURCES, query.trim(), {
+    keys: ['title', 'description', 'keywords'],
+    threshold: matchSorter.rankings.CONTAINS,
+    sorter: (matches) => matches,
+  })
+  const source = found.find((other) => other === picked) ?? found[0]
+  const all = source?.steps ?? []
+  const steps = all.filter((step) => !skipped.includes(step))
+  const checkbox = (label: string, some: readonly LessonStep[]) => {
+    const isChecked = some.every((step) => steps.includes(step))
+    const toggle = () =>
+      setSkipped([...skipped.filter((step) => !some.includes(step)), ...(isChecked ? some : [])])
+    return (
+      <label>
+        <input type="checkbox" checked={isChecked} onChange={toggle} /> {label}
+      </label>
+    )
+  }
+  const add = () => {
+    session.edit((draft) => insertSteps(draft, steps))
+    closeDialog()
+  }
+  return (
+    <DialogFrame
+      title={t('Add steps from the course')}
+      shape="wide"
+      initialFocus={() => search.current}
+      footer={
+        <Button variant="primary" disabled={steps.length === 0} onClick={add}>
+          {t('Add {count, plural, one {# step} other {# steps}}', { count: steps.length })}
+        </Button>
+      }
+    >
+      <div className="include-dialog">
+        <input
+          ref={search}
+          className="field"
+          type="search"
+          aria-label={t('Search the course')}
+          placeholder={t('Search the course')}
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
+        />
+        <ul className="include-sources" aria-label={t('Lessons')}>
+          {found.map((other, i) => (
+            <li key={SOURCES.indexOf(other)}>
+              {other.group !== found[i - 1]?.group && <p>{other.group}</p>}
+              <button type="button" aria-pressed={other === source} onClick={() => setPicked(other)}>
+                <b>{other.title}</b> <span>{other.description}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+        {source === undefined ? (
+          <p role="status">{t('Nothing in the course matches your search.')}</p>
+        ) : (
+          <fieldset className="include-steps" aria-label={t('Steps of “{title}”', { title: source.title })}>
+            {all.length > 1 && <b>{checkbox(t('All steps'), all)}</b>}
+            {all.map((step, i) => {
+              const section = source.sections[i] ?? ''
+              return (
+                <div key={step.id}>
+                  {section !== '' && section !== source.sections[i - 1] && (
+                    <b>
+                      {checkbox(
+                        section,
+                        all.filter((_, j) => source.sections[j] === section),
+                      )}
+                    </b>
+                  )}
+                  {checkbox(getStepLabel(step), [step])}
+                </div>
+              )
+            })}
+          </fieldset>
+        )}
+      </div>
+    </DialogFrame>
+  )
+}

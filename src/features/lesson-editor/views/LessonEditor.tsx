@@ -1,0 +1,185 @@
+import { ChevronLeft, Redo2, Undo2, X } from 'lucide-react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { t } from '#core/i18n/translate.ts'
+import { DEFAULT_SCENARIO, MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { describeLessonLength } from '#services/lessons/duration.ts'
+import type { LessonText } from '#services/lessons/lesson-links.ts'
+import { peekLessonTitle, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
+import { sanitizeNameInput } from '#services/persistence/names.ts'
+import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { useUiState } from '#services/ui-state/ui-store.ts'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
+import { Button } from '#ui/components/Button.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { usePageTitle } from '#ui/hooks/browser.ts'
+import { RunContext } from '#ui/hooks/run-context.ts'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
+import { EditorSession } from '../editor-session.ts'
+import { connectLiveCluster } from '../live-cluster.ts'
+import { EditorContext, useEditor, useEditorState } from './editor-context.ts'
+import { IncludeDialog } from './IncludeDialog.tsx'
+import { ShareLessonDialog } from './ShareLessonDialog.tsx'
+import { SlidePane } from './SlidePane.tsx'
+import { StepForm } from './StepForm.tsx'
+import { StepList } from './StepList.tsx'
+import { useEditorCommands } from './use-editor-commands.ts'
+import '#ui/components/field.css'
+import './lesson-editor.css'
+
+const MarkdownView = lazyComponent(() => import('./MarkdownView.tsx').then((module) => module.MarkdownView))
+
+/** The lesson editor: thumbnails, the selected slide with its live cluster, and its fields. Or else the Markdown. */
+export function LessonEditor({ initial }: { readonly initial: LessonText }) {
+  const [session] = useState(() => new EditorSession(initial))
+  const [run, setRun] = useState<Run | null>(null)
+  useEffect(watchSavedLessons, [])
+  useEffect(() => session.connect(), [session])
+  useLayoutEffect(() => {
+    const liveRun = new Run(DEFAULT_SCENARIO)
+    pausePlayback(liveRun)
+    const disconnect = connectLiveCluster(session, liveRun)
+    liveRun.player.start()
+    liveRun.start()
+    setRun(liveRun)
+    return () => {
+      disconnect()
+      liveRun.close()
+    }
+  }, [session])
+  return (
+    run && (
+      <EditorContext value={session}>
+        <RunContext value={run}>
+          <WithServerNames>
+            <EditorPage />
+          </WithServerNames>
+        </RunContext>
+      </EditorContext>
+    )
+  )
+}
+
+function EditorPage() {
+  const isMarkdown = useEditorState(({ view }) => view === 'markdown')
+  const hasDraft = useEditorState(({ draft }) => draft !== null)
+  const hasMistake = useEditorState(({ mistake }) => mistake !== null)
+  const dialog = useUiState((state) => state.dialog)
+  const cursorLine = useRef<number>(undefined)
+  useEditorCommands(cursorLine)
+  useFocusRecovery()
+  return (
+    <div className="editor">
+      <EditorHeader />
+      <main className="editor-main">
+        <Notices />
+        {isMarkdown ? (
+          <MarkdownView cursorLine={cursorLine} />
+        ) : (
+          hasDraft && (
+            <div className="editor-slides" inert={hasMistake}>
+              <StepList />
+              <SlidePane />
+              <StepForm />
+            </div>
+          )
+        )}
+      </main>
+      {dialog === 'includeSteps' && <IncludeDialog />}
+      {dialog === 'shareLesson' && <ShareLessonDialog />}
+      <DialogAndFileDropOverlays />
+    </div>
+  )
+}
+
+function EditorHeader() {
+  const session = useEditor()
+  const id = useEditorState((state) => state.id)
+  const isMarkdown = useEditorState(({ view }) => view === 'markdown')
+  const lesson = useEditorState(({ draft, view, mistake }) =>
+    view === 'slides' && mistake === null ? draft?.lesson : undefined,
+  )
+  const title = useEditorState(({ text }) => peekLessonTitle(text))
+  const saved = useStore(savedLessonStore, ({ all }) => all?.find((other) => other.id === id))
+  const isSaving = useStore(savedLessonStore, ({ unsaved }) => id !== null && unsaved.includes(id))
+  const status = [
+    id !== null && (isSaving ? t('Saving…') : t('Saved')),
+    lesson && describeLessonLength(lesson),
+  ]
+  usePageTitle(title)
+  return (
+    <header className="editor-header">
+      <a className="button quiet" href={TEACH_URL_FRAGMENT}>
+        <ChevronLeft aria-hidden="true" /> {t('Teach')}
+      </a>
+      <h1 className="visually-hidden">{title}</h1>
+      <input
+        className="editor-title"
+        aria-label={t('Title of the lesson')}
+        placeholder={t('Untitled lesson')}
+        autoComplete="off"
+        maxLength={MAX_SCENARIO_NAME_LENGTH}
+        readOnly={lesson === undefined}
+        value={lesson?.title ?? title}
+        onChange={({ target }) =>
+          session.edit(
+            (draft) => ({ ...draft, lesson: { ...draft.lesson, title: sanitizeNameInput(target.value) } }),
+            'lesson',
+          )
+        }
+      />
+      <p className="editor-status">{status.map((text, i) => text && <span key={i}>{text}</span>)}</p>
+      <ToastRegion />
+      <div className="editor-tools">
+        <CommandButton command="page.undo" variant="quiet" iconOnly disabled={!saved?.undo.length}>
+          <Undo2 aria-hidden="true" />
+        </CommandButton>
+        <CommandButton command="page.redo" variant="quiet" iconOnly disabled={!saved?.redo.length}>
+          <Redo2 aria-hidden="true" />
+        </CommandButton>
+        <CommandButton command="editor.markdown" aria-pressed={isMarkdown}>
+          {t('Markdown')}
+        </CommandButton>
+        <CommandButton command="editor.assign">{t('Assign')}</CommandButton>
+        <CommandButton command="dialog.shareLesson">{t('Share')}</CommandButton>
+        <CommandButton command="presentation.toggle" variant="primary" hideShortcut>
+          {t('Present')}
+        </CommandButton>
+      </div>
+    </header>
+  )
+}
+
+/** What an update has changed, and in the slides view, why the Markdown cannot be read. */
+function Notices() {
+  const session = useEditor()
+  const notice = useEditorState((state) => state.notice)
+  const mistake = useEditorState(({ mistake, view }) => (view === 'slides' ? mistake : null))
+  return (
+    <div>
+      {mistake !== null && (
+        <div className="editor-notice" role="alert">
+          <p>
+            <b>{t('The slides can be edited again once the Markdown is corrected.')}</b>{' '}
+            {describeLessonMistake(mistake)}
+          </p>
+          <Button onClick={() => session.showView('markdown')}>{t('Go to the line')}</Button>
+        </div>
+      )}
+      {notice !== '' && (
+        <div className="editor-notice" role="status">
+          <p>{notice}</p>
+          <Button variant="quiet" label={t('Dismiss')} onClick={() => session.dismissNotice()}>
+            <X aria-hidden="true" />
+          </Button>
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,226 @@
+import { Plus, X } from 'lucide-react'
+import { useId, useState } from 'react'
+import type { LessonStep } from '#content/lessons/lesson.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type DecisionQuestion, MAX_QUESTION_OPTIONS, type Question } from '#core/scenario/step.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { type DecisionChoice, listDecisionChoices } from '../model/decisions.ts'
+import { updateStep } from '../model/edits.ts'
+import { useEditor } from './editor-context.ts'
+import { TextField } from './TextField.tsx'
+
+type ChoiceQuestion = Question & { kind: 'choice' }
+
+const KIND_LABELS = {
+  none: t('No question'),
+  choice: t('Multiple choice'),
+  winners: t('Who can win?'),
+  decide: t('Be the server'),
+}
+const BLANK_OPTION = { text: '', reply: '' }
+const MIN_OPTIONS = 2
+
+/** The kind of the step's question, and its wording. Other kinds, such as goals, are set up in the Markdown. */
+export function QuestionFields({ step }: { readonly step: LessonStep }) {
+  const session = useEditor()
+  const id = useId()
+  const { question, scene } = step
+  // Choosing a decision moves the step to it, so the earlier ones could not be found again.
+  const [found, setFound] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
+  const update = (change: Partial<LessonStep>, field?: string) =>
+    session.edit((draft) => updateStep(draft, change), field)
+  const findChoices = () => {
+    if (found?.scene === scene) return found.choices
+    const choices = scene === null ? [] : listDecisionChoices(scene, step)
+    setFound({ scene, choices })
+    return choices
+  }
+  function setKind(kind: string): void {
+    if (kind === 'none') update({ question: null })
+    else if (kind === 'choice')
+      update({ question: { kind, text: '', options: [BLANK_OPTION, BLANK_OPTION], right: 0 } })
+    else if (kind === 'winners')
+      update({ question: { kind, text: t('Who can win an election now?'), reply: '' } })
+    else if (kind === 'decide') {
+      const [first] = findChoices()
+      if (first !== undefined) update(first)
+      else
+        showToast(
+          t(
+            'No server has a decision to make soon after this step. Choose a moment before an election or a command.',
+          ),
+        )
+    }
+  }
+  const kind = question?.kind ?? 'none'
+  const kinds = Object.entries(KIND_LABELS).slice(0, scene === null ? 2 : undefined)
+  return (
+    <>
+      <div className="editor-field">
+        <label htmlFor={id}>{t('Question')}</label>
+        <select id={id} className="field" value={kind} onChange={({ target }) => setKind(target.value)}>
+          {!(kind in KIND_LABELS) && <option value={kind}>{t('As written in the Markdown')}</option>}
+          {kinds.map(([value, label]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </div>
+      {question !== null && (
+        <div className="editor-question">
+          {question.kind === 'decide' && (
+            <DecisionField
+              question={question}
+              choices={found?.scene === scene ? found.choices : []}
+              onOpen={findChoices}
+              onChoose={update}
+            />
+          )}
+          <TextField
+            label={t('What you ask')}
+            hidesLabel
+            placeholder={t('What you ask')}
+            isLine
+            rows={2}
+            value={question.text}
+            onChange={(text) => update({ question: { ...question, text } }, 'question')}
+          />
+          {question.kind === 'choice' && (
+            <OptionFields question={question} onChange={(question, field) => update({ question }, field)} />
+          )}
+          {'reply' in question && (
+            <TextField
+              label={t('Explanation')}
+              hidesLabel
+              placeholder={t('An explanation to show with the answer')}
+              rows={2}
+              value={question.reply}
+              onChange={(reply) => update({ question: { ...question, reply } }, 'reply')}
+            />
+          )}
+          {(kind === 'decide' || kind === 'winners') && (
+            <p className="editor-hint">{t('The answer comes from the simulation.')}</p>
+          )}
+        </div>
+      )}
+    </>
+  )
+}
+
+interface DecisionFieldProps {
+  readonly question: DecisionQuestion
+  readonly choices: readonly DecisionChoice[]
+  /** Asks for `choices`, which take a simulation each. */
+  readonly onOpen: () => void
+  readonly onChoose: (choice: DecisionChoice) => void
+}
+
+function DecisionField({ question, choices, onOpen, onChoose }: DecisionFieldProps) {
+  const chosen = describeDecision(question)
+  const labels = new Set([...choices.map((choice) => describeDecision(choice.question)), chosen])
+  const choose = (label: string) => {
+    const choice = choices.find((choice) => describeDecision(choice.question) === label)
+    if (choice) onChoose({ ...choice, question: { ...choice.question, reply: question.reply } })
+  }
+  return (
+    <select
+      className="field"
+      aria-label={t('Decision')}
+      value={chosen}
+      onFocus={onOpen}
+      onChange={({ target }) => choose(target.value)}
+    >
+      {[...labels].map((label) => (
+        <option key={label}>{label}</option>
+      ))}
+    </select>
+  )
+}
+
+function describeDecision({ server, sender, decision }: DecisionQuestion): string {
+  const names = { server: formatNodeName(server), sender: formatNodeName(sender) }
+  if (decision === 'vote') return t('{server} is asked to vote for {sender}', names)
+  if (decision === 'append') return t('{server} gets an AppendEntries from {sender}', names)
+  return decision === 'commit'
+    ? t('{server} may commit after hearing from {sender}', names)
+    : t('{server} hears from {sender}', names)
+}
+
+interface OptionFieldsProps {
+  readonly question: ChoiceQuestion
+  readonly onChange: (question: ChoiceQuestion, field?: string) => void
+}
+
+function OptionFields({ question, onChange }: OptionFieldsProps) {
+  const name = useId()
+  const { options, right } = question
+  const type = (i: number, field: 'text' | 'reply') => (value: string) =>
+    onChange(
+      {
+        ...question,
+        options: options.map((option, j) => (i === j ? { ...option, [field]: value } : option)),
+      },
+      `${field} ${i}`,
+    )
+  const remove = (i: number) =>
+    onChange({
+      ...question,
+      options: options.toSpliced(i, 1),
+      right: right === null || right === i ? null : right - Number(right > i),
+    })
+  return (
+    <>
+      {options.map(({ text, reply }, i) => (
+        <div key={i} className="editor-option">
+          <input
+            type="radio"
+            name={name}
+            aria-label={t('Option {number} is correct', { number: i + 1 })}
+            title={t('Option {number} is correct', { number: i + 1 })}
+            checked={right === i}
+            onChange={() => onChange({ ...question, right: i })}
+          />
+          <TextField
+            label={t('Option {number}', { number: i + 1 })}
+            hidesLabel
+            placeholder={right === i ? t('The correct answer') : t('A wrong answer')}
+            isLine
+            value={text}
+            onChange={type(i, 'text')}
+          />
+          {options.length > MIN_OPTIONS && (
+            <Button
+              small
+              variant="quiet"
+              singleClick
+              label={t('Remove option {number}', { number: i + 1 })}
+              onClick={() => remove(i)}
+            >
+              <X aria-hidden="true" />
+            </Button>
+          )}
+          <TextField
+            label={t('Feedback on option {number}', { number: i + 1 })}
+            hidesLabel
+            placeholder={t('Feedback (optional)')}
+            isLine
+            value={reply}
+            onChange={type(i, 'reply')}
+          />
+        </div>
+      ))}
+      {options.length < MAX_QUESTION_OPTIONS && (
+        <Button
+          small
+          variant="quiet"
+          onClick={() => onChange({ ...question, options: [...options, BLANK_OPTION] })}
+        >
+          <Plus aria-hidden="true" /> {t('Add an option')}
+        </Button>
+      )}
+    </>
+  )
+}

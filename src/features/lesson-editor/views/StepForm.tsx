@@ -1,0 +1,206 @@
+import { X } from 'lucide-react'
+import { type FocusEvent, type KeyboardEvent, useDeferredValue, useId } from 'react'
+import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
+import type { NodeId } from '#core/base/ids.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { type HighlightTarget, MAX_STEP_NOTES_LENGTH, type PictureId } from '#core/scenario/step.ts'
+import { findCloseUp } from '#ui/close-up/use-close-up.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { getSelected, toggleHighlight, updateStep } from '../model/edits.ts'
+import { checkStep, REVIEW_MESSAGE } from '../problems.ts'
+import { useEditor, useEditorState } from './editor-context.ts'
+import { QuestionFields } from './QuestionFields.tsx'
+import { TextField } from './TextField.tsx'
+
+const TITLE_FIELD_NAME = 'step-title'
+const EMPTY_LIST = '- '
+const MAX_TITLE_LENGTH = 200
+
+/** Moves the focus to the title of the selected step, once that has been rendered. */
+export const focusStepTitle = (): void =>
+  void requestAnimationFrame(() => document.getElementsByName(TITLE_FIELD_NAME)[0]?.focus())
+
+/** The fields of the selected step. Whatever else the Markdown says about the step is kept. */
+export function StepForm() {
+  const session = useEditor()
+  const step = useEditorState(({ draft }) => draft && getSelected(draft))
+  if (step === null) return null
+  const type = (name: 'title' | 'text' | 'notes') => (value: string) =>
+    session.edit((draft) => updateStep(draft, { [name]: value }), name)
+  const isText = isTextStep(step)
+  // As on a slide elsewhere, a text step starts as a list.
+  const startList = ({ currentTarget: field }: FocusEvent<HTMLTextAreaElement>) => {
+    if (isText && field.value === '') type('text')(EMPTY_LIST)
+  }
+  const dropEmptyList = () => isText && step.text === EMPTY_LIST && type('text')('')
+  return (
+    <section className="editor-form" aria-label={t('Selected step')} key={step.id}>
+      <Warnings step={step} />
+      <TextField
+        label={t('Title')}
+        name={TITLE_FIELD_NAME}
+        isLine
+        rows={2}
+        maxLength={MAX_TITLE_LENGTH}
+        value={step.title}
+        onChange={type('title')}
+      />
+      {step.experiment === undefined && (
+        <>
+          <TextField
+            label={t('Text')}
+            rows={isText ? 8 : 3}
+            placeholder={isText ? t('Type a point, and press Enter for the next.') : undefined}
+            value={step.text}
+            onChange={type('text')}
+            onFocus={startList}
+            onBlur={dropEmptyList}
+            onKeyDown={isText ? continueList : undefined}
+          />
+          {!isText && <PictureField step={step} />}
+          {!isText && <SubjectField step={step} />}
+          <QuestionFields step={step} />
+        </>
+      )}
+      <TextField
+        label={t('Speaker notes')}
+        rows={3}
+        maxLength={MAX_STEP_NOTES_LENGTH}
+        value={step.notes}
+        onChange={type('notes')}
+      />
+      {step.origin && (
+        <p className="editor-hint">
+          {t(
+            'This step is included from “{title}”. Changing anything but the notes makes it your own copy.',
+            { title: step.origin.title },
+          )}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** At the end of a list item, Enter starts the next one. In an empty item, it ends the list. */
+function continueList(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const field = event.currentTarget
+  const { value, selectionStart: cursor } = field
+  const lineStart = value.lastIndexOf('\n', cursor - 1) + 1
+  const [, indent, number, text] = /^( *)(?:[-*]|(\d+)\.) (.*)$/.exec(value.slice(lineStart, cursor)) ?? []
+  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing || text === undefined) return
+  event.preventDefault()
+  const marker = number === undefined ? '-' : `${Number(number) + 1}.`
+  if (text === '') field.setRangeText('\n', lineStart, field.selectionEnd, 'end')
+  else field.setRangeText(`\n${indent}${marker} `, cursor, field.selectionEnd, 'end')
+  field.dispatchEvent(new Event('input', { bubbles: true }))
+}
+
+function Warnings({ step }: { readonly step: LessonStep }) {
+  const session = useEditor()
+  return (
+    <>
+      {step.needsReview && (
+        <div className="editor-notice">
+          <p>{REVIEW_MESSAGE}</p>
+          <Button small onClick={() => session.edit((draft) => updateStep(draft, { needsReview: false }))}>
+            {t('It fits')}
+          </Button>
+        </div>
+      )}
+      {checkStep(useDeferredValue(step)).map(({ sentence }) => (
+        <div key={sentence} className="editor-notice">
+          <p>{sentence}</p>
+          <Button small onClick={() => session.showView('markdown')}>
+            {t('Go to the line')}
+          </Button>
+        </div>
+      ))}
+    </>
+  )
+}
+
+const PICTURES: readonly { readonly label: string; readonly shows: readonly PictureId[] }[] = [
+  { label: t('The cluster'), shows: [] },
+  { label: t('The cluster and the logs'), shows: ['ring', 'logs'] },
+  { label: t('Mainly the logs'), shows: ['logs'] },
+  { label: t('The logs with their variables'), shows: ['variables'] },
+  { label: t('A message, field by field'), shows: ['message'] },
+  { label: t('Disk and memory'), shows: ['storage'] },
+  { label: t('The clients’ commands'), shows: ['history'] },
+]
+
+function PictureField({ step: { shows, question } }: { readonly step: LessonStep }) {
+  const session = useEditor()
+  const id = useId()
+  const chosen = PICTURES.findIndex((picture) => picture.shows.join() === shows.join())
+  // A decision has a picture of its own.
+  if (question?.kind === 'decide') return null
+  return (
+    <div className="editor-field">
+      <label htmlFor={id}>{t('Picture')}</label>
+      <select
+        id={id}
+        className="field"
+        value={chosen}
+        onChange={({ target }) =>
+          session.edit((draft) =>
+            updateStep(draft, { shows: PICTURES[Number(target.value)]?.shows ?? shows }),
+          )
+        }
+      >
+        {chosen === -1 && <option value={-1}>{t('As written in the Markdown')}</option>}
+        {PICTURES.map(({ label }, i) => (
+          <option key={label} value={i}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}
+
+function SubjectField({ step }: { readonly step: LessonStep }) {
+  const session = useEditor()
+  // The others, such as a close-up's variables, can only be written.
+  const targets = step.targets.filter((target) => !('name' in target))
+  const isClickable = findCloseUp(step) === undefined
+  return (
+    <fieldset className="editor-field">
+      <legend>
+        {t('Subject')} {isClickable && <span>{t('Click it in the picture.')}</span>}
+      </legend>
+      <div className="editor-subject">
+        {targets.length === 0 && <span>{t('The whole picture')}</span>}
+        {targets.map((target) => (
+          <Button
+            key={JSON.stringify(target)}
+            small
+            singleClick
+            aria-label={t('Remove “{title}”', { title: describeTarget(target) })}
+            onClick={() => session.edit((draft) => toggleHighlight(draft, target))}
+          >
+            {describeTarget(target)} <X aria-hidden="true" />
+          </Button>
+        ))}
+      </div>
+    </fieldset>
+  )
+}
+
+function describeTarget(target: HighlightTarget): string {
+  switch (target.kind) {
+    case 'server':
+      return formatNodeName(target.server)
+    case 'entry':
+      return target.server === null
+        ? t('entry {index}', { index: target.index })
+        : t('entry {index} on {server}', { index: target.index, server: formatNodeName(target.server) })
+    case 'link':
+      return `${formatNodeName(target.from)} – ${formatNodeName(target.to)}`
+    case 'message':
+      return `${formatNodeName(target.message.from as NodeId)} → ${formatNodeName(target.message.to as NodeId)}`
+    default:
+      return target.name
+  }
+}

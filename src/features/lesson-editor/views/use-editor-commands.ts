@@ -1,0 +1,92 @@
+import type { RefObject } from 'react'
+import { BLANK_STEP } from '#content/lessons/lesson.ts'
+import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
+import { currentRoute, navigate } from '#services/routing/navigation.ts'
+import { homeworkUrlFragment, lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
+import { isPresenting, openDialog, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
+import { controlOwnsKey, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import type { EditorSession } from '../editor-session.ts'
+import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
+import { captureMoment } from '../moments.ts'
+import { useEditor, useEditorState } from './editor-context.ts'
+import { focusStepTitle } from './StepForm.tsx'
+
+/** The commands for playback and for acting on the cluster, apart from those that need the debugger. */
+const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
+  (id) =>
+    /^(time|tool|cluster)\.|^page\.cancel/.test(id) &&
+    !['time.why', 'time.goTo', 'time.clearBreakpoints'].includes(id),
+)
+
+/** Undo and Redo apply to the whole lesson, also in a text field. */
+const focusOwnsKey = (event: KeyboardEvent): boolean =>
+  !((event.ctrlKey || event.metaKey) && /^[zy]$/i.test(event.key)) && controlOwnsKey(event)
+
+/**
+ * Gives the editor's buttons, its shortcuts and the command palette their commands.
+ * @param cursorLine Holds the 1-based line of the cursor in the Markdown view.
+ */
+export function useEditorCommands(cursorLine: RefObject<number | undefined>): void {
+  const session = useEditor()
+  const isMarkdown = useEditorState(({ view }) => view === 'markdown')
+  const isEditable = useEditorState(({ mistake }) => mistake === null) && !isMarkdown
+  const hasCluster =
+    useEditorState(({ draft }) => draft !== null && getSelected(draft).scene !== null) && isEditable
+  const ifValid = (action: () => void) => () => {
+    const mistake = session.read()
+    if (mistake === null) action()
+    else showToast(joinSentences(t('Correct the mistake first.'), describeLessonMistake(mistake)), 'bad')
+  }
+  useKeyboardCommands({
+    only: hasCluster ? CLUSTER_COMMANDS : [],
+    focusOwnsKey,
+    bindings: [
+      { id: 'page.undo', run: () => session.undoOrRedo('undo') },
+      { id: 'page.redo', run: () => session.undoOrRedo('redo') },
+      { id: 'editor.addMoment', enabled: () => hasCluster, run: (run) => addMoment(session, run) },
+      { id: 'editor.addText', enabled: () => isEditable, run: () => addText(session) },
+      { id: 'dialog.includeSteps', enabled: () => isEditable, run: () => openDialog('includeSteps') },
+      {
+        id: 'editor.markdown',
+        run: () =>
+          isMarkdown ? session.showView('slides', cursorLine.current) : session.showView('markdown'),
+      },
+      { id: 'editor.assign', run: ifValid(() => navigate(homeworkUrlFragment(session.save()))) },
+      { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') },
+      // A stray key press must not leave the editor.
+      { id: 'presentation.toggle', keys: [], run: ifValid(() => present(session)) },
+    ],
+  })
+}
+
+function addMoment(session: EditorSession, run: Run): void {
+  pausePlayback(run)
+  run.withSettledFrame(() =>
+    session.edit((draft) => {
+      const { scene } = getSelected(draft)
+      return scene === null ? draft : insertMoment(draft, captureMoment(run, scene))
+    }),
+  )
+}
+
+function addText(session: EditorSession): void {
+  session.edit((draft) => insertSteps(draft, [BLANK_STEP]))
+  focusStepTitle()
+}
+
+/** Presents the lesson from the selected step. Leaving present mode returns to the editor. */
+function present(session: EditorSession): void {
+  const id = session.save()
+  startPresenting()
+  navigate(lessonUrlFragment(id, (session.state.getState().draft?.index ?? 0) + 1))
+  const stop = uiStore.subscribe((state) => {
+    if (isPresenting(state)) return
+    stop()
+    if (currentRoute().kind === 'lesson') navigate(lessonEditorUrlFragment(id), { replace: true })
+  })
+}
