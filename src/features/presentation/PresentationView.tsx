@@ -20,13 +20,14 @@ import {
   useLessonState,
   useShowsStep,
 } from '#ui/hooks/use-lesson-state.ts'
+import { useShrinkTextToFit } from '#ui/hooks/use-shrink-text-to-fit.ts'
 import { ExperimentStep } from '#ui/lesson/ExperimentStep.tsx'
 import { LessonSources } from '#ui/lesson/LessonSources.tsx'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import { StepContent } from '#ui/lesson/StepContent.tsx'
 import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
-import { useIsPointerIdle, usePresentationZoom, useShrinkTextToFit } from '#ui/presentation/hooks.ts'
+import { useIsPointerIdle, usePresentationZoom } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
 import { PresentationMain } from '#ui/presentation/PresentationMain.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'

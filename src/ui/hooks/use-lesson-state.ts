@@ -53,10 +53,6 @@ export function useStepIndex(): number {
   return useRunState(() => getReachedStepIndex(run, state))
 }
 
-/** Returns the ID or encoding of the experiment that the current step shows, if it shows one. */
-export const useStepExperiment = (): string | undefined =>
-  useLessonState((state) => getCurrentStep(state)?.experiment)
-
 const NO_RULES: readonly RuleId[] = []
 
 /** Returns the rules that the current lesson step teaches, even if they would give away the answer to its question. */

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
-import { useShrinkTextToFit } from '../presentation/hooks.ts'
+import { useShrinkTextToFit } from '../hooks/use-shrink-text-to-fit.ts'
 import { MarkupText } from './MarkupText.tsx'
 import './text-slide.css'
 
