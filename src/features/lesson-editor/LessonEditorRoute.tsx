@@ -9,7 +9,7 @@ import { type LessonText, loadLessonText } from '#services/lessons/lesson-links.
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
 import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
-import { createClusterStep } from './moments.ts'
+import { createClusterStep } from './state/moments.ts'
 import { LessonEditor } from './views/LessonEditor.tsx'
 
 /**

@@ -13,7 +13,7 @@ export const lessonEditorFeatureModule: FeatureModule = {
       enabled: isStandaloneSimulator,
       run: (run) =>
         void trackWork(
-          import('./moments.ts').then(
+          import('./state/moments.ts').then(
             ({ makeLessonFromRun }) => makeLessonFromRun(run),
             notifyChunkLoadError,
           ),

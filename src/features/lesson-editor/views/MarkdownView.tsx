@@ -11,7 +11,7 @@ import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { diffText } from '#services/lessons/lesson-repository.ts'
 import { CODE_EDITOR_SETUP } from '#ui/components/code-editor.ts'
-import { listProblems } from '../problems.ts'
+import { listProblems } from '../state/problems.ts'
 import { useEditor } from './editor-context.ts'
 import { FormatReference } from './FormatReference.tsx'
 

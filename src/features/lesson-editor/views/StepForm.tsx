@@ -8,7 +8,7 @@ import { type HighlightTarget, MAX_STEP_NOTES_LENGTH, type PictureId } from '#co
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { getSelected, toggleHighlight, updateStep } from '../model/edits.ts'
-import { checkStep, REVIEW_MESSAGE } from '../problems.ts'
+import { checkStep, REVIEW_MESSAGE } from '../state/problems.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { QuestionFields } from './QuestionFields.tsx'
 import { TextField } from './TextField.tsx'

@@ -1,7 +1,7 @@
 import { createContext, use } from 'react'
 import { useStore } from 'zustand'
 import { assert } from '#core/base/assert.ts'
-import type { EditorSession, EditorState } from '../editor-session.ts'
+import type { EditorSession, EditorState } from '../state/editor-session.ts'
 
 /** Provides the lesson that is being edited. */
 export const EditorContext = createContext<EditorSession | null>(null)

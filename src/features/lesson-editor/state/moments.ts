@@ -20,7 +20,7 @@ import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { getCaptionStore, loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
-import type { Moment } from './model/edits.ts'
+import type { Moment } from '../model/edits.ts'
 
 /** Returns a scenario as the scene of a step, without what only the simulator needs. */
 export const toScene = (scenario: Scenario): Scenario => ({

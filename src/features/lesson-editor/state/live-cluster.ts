@@ -7,8 +7,8 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep, getStepPosition } from '#services/lesson-player/lesson-state.ts'
 import { resetStageTool, setSelection } from '#services/selection/selection.ts'
+import { changeRun, getSelected } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
-import { changeRun, getSelected } from './model/edits.ts'
 import { toScene } from './moments.ts'
 
 /**

@@ -24,8 +24,7 @@ import {
   updateLesson,
 } from '#services/lessons/saved-lessons.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { EditorSession } from './editor-session.ts'
-import { listDecisionChoices } from './model/decisions.ts'
+import { listDecisionChoices } from '../model/decisions.ts'
 import {
   changeRun,
   type Draft,
@@ -37,9 +36,10 @@ import {
   moveStep,
   toggleHighlight,
   updateStep,
-} from './model/edits.ts'
+} from '../model/edits.ts'
+import { SAMPLE_LESSON } from '../testing/sample-lesson.ts'
+import { EditorSession } from './editor-session.ts'
 import { createClusterStep } from './moments.ts'
-import { SAMPLE_LESSON } from './testing/sample-lesson.ts'
 
 let disconnect = () => {}
 
@@ -99,7 +99,7 @@ function touchAll(session: EditorSession): void {
 }
 
 const FILES = import.meta.glob<string>(
-  ['../../content/{lessons/course,challenges}/**/*.md', '!**/*.zh-CN.md'],
+  ['../../../content/{lessons/course,challenges}/**/*.md', '!**/*.zh-CN.md'],
   {
     query: '?raw',
     import: 'default',

@@ -21,7 +21,7 @@ import {
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { type Draft, getSelected } from './model/edits.ts'
+import { type Draft, getSelected } from '../model/edits.ts'
 
 /** What the editor shows. */
 export interface EditorState {
