@@ -16,10 +16,6 @@ export const includeSteps = (
     origin: step.origin ?? { kind, id, title, ...(sources && { sources }), step, stepNumber: i + 1 },
   }))
 
-/** Whether two steps are included from the same lesson, or are both the lesson's own. */
-export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonStep): boolean =>
-  a?.kind === b?.kind && a?.id === b?.id
-
 /** Returns the `#` heading that a step is written under. An included step that has none shows its origin's title. */
 export const getWrittenSection = ({ section, origin }: LessonStep): string =>
   section === origin?.title ? '' : section
@@ -28,4 +24,13 @@ export const getWrittenSection = ({ section, origin }: LessonStep): string =>
 export function moveToSection(step: LessonStep, section: string): LessonStep {
   const shown = section || (step.origin?.title ?? '')
   return shown === step.section ? step : { ...step, section: shown }
+}
+
+/** Returns `id`, with a number after it if one of `steps` has it already. */
+export function makeUniqueStepId(id: string, steps: readonly Pick<LessonStep, 'id'>[]): string {
+  const taken = new Set(steps.map((step) => step.id))
+  const stem = id.replace(/-\d+$/, '').slice(0, 55)
+  let unique = id
+  for (let number = 2; taken.has(unique); number++) unique = `${stem}-${number}`
+  return unique
 }

@@ -181,14 +181,9 @@ export const listScenes = ({ steps }: Pick<Lesson, 'steps'>): Scenario[] => [
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
   scene === null && experiment === undefined
 
-/** Returns `id`, with a number after it if one of `steps` has it already. */
-export function makeUniqueStepId(id: string, steps: readonly Pick<LessonStep, 'id'>[]): string {
-  const taken = new Set(steps.map((step) => step.id))
-  const stem = id.replace(/-\d+$/, '').slice(0, 55)
-  let unique = id
-  for (let number = 2; taken.has(unique); number++) unique = `${stem}-${number}`
-  return unique
-}
+/** Whether two steps are included from the same lesson, or are both the lesson's own. */
+export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonStep): boolean =>
+  a?.kind === b?.kind && a?.id === b?.id
 
 /** Whether a lesson's address works in other browsers. That of a saved lesson that is too long for a link does not. */
 export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId

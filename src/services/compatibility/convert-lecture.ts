@@ -2,14 +2,8 @@
 
 import { findIncludable } from '#content/built-in/find-includable.ts'
 import { EXPERIMENT_SUMMARIES, isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
-import { includeSteps } from '#content/lessons/include.ts'
-import {
-  BLANK_LESSON,
-  BLANK_STEP,
-  type Lesson,
-  type LessonStep,
-  makeUniqueStepId,
-} from '#content/lessons/lesson.ts'
+import { includeSteps, makeUniqueStepId } from '#content/lessons/include.ts'
+import { BLANK_LESSON, BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatNotes } from '#content/lessons/markdown/document.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'

@@ -1,7 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { haveSameOrigin } from '#content/lessons/include.ts'
-import { BLANK_LESSON, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, haveSameOrigin, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

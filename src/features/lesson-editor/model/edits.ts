@@ -2,8 +2,8 @@
 
 import { dequal } from 'dequal'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'
-import { getWrittenSection, moveToSection } from '#content/lessons/include.ts'
-import { type Lesson, type LessonStep, makeUniqueStepId } from '#content/lessons/lesson.ts'
+import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type Step } from '#core/scenario/step.ts'
 
