@@ -97,7 +97,7 @@ export interface BuiltInId {
 }
 
 /** Where an included step comes from. */
-export interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources'> {
+interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources'> {
   /** The step as it is there, and its 1-based number. */
   readonly step: LessonStep
   readonly stepNumber: number

@@ -25,7 +25,7 @@ export function toLesson(scene: Scenario): Lesson {
 export const explainsScenario = ({ id }: Lesson): boolean => id === ''
 
 /** Whether nothing in a scenario gives the logs anything to show. If that is wrong, the ring still has their ends. */
-export const hasOnlyElections = ({ initial, settings, script }: Scenario): boolean =>
+const hasOnlyElections = ({ initial, settings, script }: Scenario): boolean =>
   initial === null &&
   settings.clientRate === 0 &&
   !settings.noOp &&

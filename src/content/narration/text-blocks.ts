@@ -13,7 +13,7 @@ export interface ListItem {
 }
 
 /** Matches the start of a list item. */
-export const LIST_MARKER = /^(?:[-*]|\d{1,9}\.) +(?=\S)/
+const LIST_MARKER = /^(?:[-*]|\d{1,9}\.) +(?=\S)/
 /** Matches the line below a table's header. */
 export const TABLE_DELIMITER_ROW = /^(?=.*\|)(?=.*-)[ |:-]+$/
 

@@ -36,7 +36,7 @@ export interface IncludeBlock {
 }
 
 /** A stretch of a file as it is written, from its 1-based line up to the next piece. */
-export interface Piece {
+interface Piece {
   readonly kind: 'frontMatter' | 'group' | 'section' | 'scenario' | 'include'
   readonly line: number
   readonly text: string

@@ -1,7 +1,7 @@
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 
 /** The longest fragment that `decodeUrlFragment` accepts, in characters. */
-export const MAX_FRAGMENT_LENGTH = 16_384
+const MAX_FRAGMENT_LENGTH = 16_384
 const MAX_PAYLOAD_BYTES = 65_536
 const PLAIN = 0
 const DEFLATED = 1
