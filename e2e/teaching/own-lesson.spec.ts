@@ -156,7 +156,8 @@ test('acting on the cluster marks the later steps, keeps their episodes, and can
 
   await reloadApp(page)
   await field(page, 'Title').focus()
-  for (let i = 0; i < 4; i++) await press(page, 'ControlOrMeta+z')
+  await press(page, 'ControlOrMeta+z', 'ControlOrMeta+z')
+  for (const name of ['Undo', 'Redo', 'Undo', 'Undo']) await click(button(page, name))
   expect(await downloadLesson(page)).toBe(SAMPLE_LESSON)
 })
 

@@ -16,6 +16,7 @@ import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
@@ -137,12 +138,24 @@ function EditorHeader() {
       <p className="editor-status">{status.map((text, i) => text && <span key={i}>{text}</span>)}</p>
       <ToastRegion />
       <div className="editor-tools">
-        <CommandButton command="page.undo" variant="quiet" iconOnly disabled={!saved?.undo.length}>
+        <Button
+          variant="quiet"
+          label={t('Undo')}
+          hotkey={getShortcutHint('page.undo')}
+          disabled={!saved?.undo.length}
+          onClick={() => session.undoOrRedo('undo')}
+        >
           <Undo2 aria-hidden="true" />
-        </CommandButton>
-        <CommandButton command="page.redo" variant="quiet" iconOnly disabled={!saved?.redo.length}>
+        </Button>
+        <Button
+          variant="quiet"
+          label={t('Redo')}
+          hotkey={getShortcutHint('page.redo')}
+          disabled={!saved?.redo.length}
+          onClick={() => session.undoOrRedo('redo')}
+        >
           <Redo2 aria-hidden="true" />
-        </CommandButton>
+        </Button>
         <CommandButton command="editor.markdown" aria-pressed={isMarkdown}>
           {t('Markdown')}
         </CommandButton>

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { type FocusEvent, type KeyboardEvent, useDeferredValue, useId } from 'react'
+import { type KeyboardEvent, useDeferredValue, useId, useState } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import type { NodeId } from '#core/base/ids.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -14,7 +14,6 @@ import { QuestionFields } from './QuestionFields.tsx'
 import { TextField } from './TextField.tsx'
 
 const TITLE_FIELD_NAME = 'step-title'
-const EMPTY_LIST = '- '
 const MAX_TITLE_LENGTH = 200
 
 /** Moves the focus to the title of the selected step, once that has been rendered. */
@@ -29,11 +28,6 @@ export function StepForm() {
   const type = (name: 'title' | 'text' | 'notes') => (value: string) =>
     session.edit((draft) => updateStep(draft, { [name]: value }), name)
   const isText = isTextStep(step)
-  // As on a slide elsewhere, a text step starts as a list.
-  const startList = ({ currentTarget: field }: FocusEvent<HTMLTextAreaElement>) => {
-    if (isText && field.value === '') type('text')(EMPTY_LIST)
-  }
-  const dropEmptyList = () => isText && step.text === EMPTY_LIST && type('text')('')
   return (
     <section className="editor-form" aria-label={t('Selected step')} key={step.id}>
       <Warnings step={step} />
@@ -48,16 +42,11 @@ export function StepForm() {
       />
       {step.experiment === undefined && (
         <>
-          <TextField
-            label={t('Text')}
-            rows={isText ? 8 : 3}
-            placeholder={isText ? t('Type a point, and press Enter for the next.') : undefined}
-            value={step.text}
-            onChange={type('text')}
-            onFocus={startList}
-            onBlur={dropEmptyList}
-            onKeyDown={isText ? continueList : undefined}
-          />
+          {isText ? (
+            <ListField value={step.text} onChange={type('text')} />
+          ) : (
+            <TextField label={t('Text')} rows={3} value={step.text} onChange={type('text')} />
+          )}
           {!isText && <PictureField step={step} />}
           {!isText && <SubjectField step={step} />}
           <QuestionFields step={step} />
@@ -79,6 +68,32 @@ export function StepForm() {
         </p>
       )}
     </section>
+  )
+}
+
+/** The text of a text step. As on a slide elsewhere, it starts as a list. */
+function ListField({
+  value,
+  onChange,
+}: {
+  readonly value: string
+  readonly onChange: (text: string) => void
+}) {
+  const [offersBullet, setOffersBullet] = useState(false)
+  return (
+    <TextField
+      label={t('Text')}
+      rows={8}
+      placeholder={t('Type a point, and press Enter for the next.')}
+      value={value === '' && offersBullet ? '- ' : value}
+      onChange={(text) => {
+        setOffersBullet(false)
+        onChange(text)
+      }}
+      onFocus={() => setOffersBullet(true)}
+      onBlur={() => setOffersBullet(false)}
+      onKeyDown={continueList}
+    />
   )
 }
 
