@@ -66,7 +66,9 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it @
   await expect(thumbnails(page).first()).toHaveAccessibleName('1. S3 wins the election for term 1')
   await expect(field(page, 'Text')).toHaveValue(/S3 is now the leader/)
   const episodes = await readTitles(page)
-  expect(episodes).toContain('A client sends x←1')
+  expect(episodes).toEqual(
+    expect.arrayContaining(['The network splits', 'A client sends x←1', 'The network heals']),
+  )
   await use(field(page, 'Title of the lesson'))
   await page.keyboard.type('Week 6')
 
@@ -159,6 +161,24 @@ test('acting on the cluster marks the later steps, keeps their episodes, and can
   await press(page, 'ControlOrMeta+z', 'ControlOrMeta+z')
   for (const name of ['Undo', 'Redo', 'Undo', 'Undo']) await click(button(page, name))
   expect(await downloadLesson(page)).toBe(SAMPLE_LESSON)
+})
+
+test('the simulation supplies the answers to its questions, and a click still picks the subject', async ({
+  page,
+}) => {
+  await openApp(page, '#/write')
+  const form = page.getByRole('region', { name: 'Selected step' })
+  const kind = form.getByRole('combobox', { name: 'Question' })
+  await kind.selectOption('Multiple choice')
+  await field(page, 'Option 1').fill('Mine')
+  await kind.selectOption('Who can win?')
+  await expect(form).toContainText(/S1, S2, S3, S4,? and S5|All|Any/)
+  await click(serverButton(page, 4))
+  await expect(form.getByRole('button', { name: 'Remove “S4”' })).toBeVisible()
+  await kind.selectOption('Be the server')
+  await expect(form).toContainText('Correct answer: Grant')
+  await kind.selectOption('Multiple choice')
+  await expect(field(page, 'Option 1')).toHaveValue('Mine')
 })
 
 test('steps are reordered, duplicated and deleted by keyboard and by dragging', async ({ page }) => {

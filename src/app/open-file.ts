@@ -5,7 +5,7 @@ import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/i
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { isLectureFile } from '#services/compatibility/earlier-work.ts'
-import { addLesson } from '#services/lessons/saved-lessons.ts'
+import { addLesson, loadSavedLessons, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
 import {
@@ -47,7 +47,10 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   const text = await file.text().catch(() => null)
   if (text !== null && isLesson) {
     // The editor shows any mistake with its line.
-    navigate(lessonEditorUrlFragment(addLesson(text.replace(/\r\n?/g, '\n'))))
+    const markdown = text.replace(/\r\n?/g, '\n')
+    await loadSavedLessons()
+    const same = savedLessonStore.getState().all?.find((saved) => saved.text === markdown)
+    navigate(lessonEditorUrlFragment(same?.id ?? addLesson(markdown)))
     return true
   }
   if (text !== null && isLectureFile(text)) return openAsLesson(text)

@@ -43,13 +43,16 @@ function listDefaultPoints(lesson: Lesson): readonly LessonPoint[] {
   return questions.length > 0 ? questions : [getCompletionPoint(lesson)]
 }
 
-/** Adds a lesson's Markdown to a draft, in place of any with the same title. A draft without a title takes the lesson's. */
+/** Adds a lesson's Markdown to a draft, in place of any with the same title, if it has one. A draft without a title takes the lesson's. */
 export function addOwnLesson(draft: AssignmentDefinition, text: string): AssignmentDefinition {
   const title = peekLessonTitle(text)
-  const others = (draft.ownLessons ?? []).filter((other) => peekLessonTitle(other) !== title)
+  const shared = removeSpeakerNotes(text)
+  const others = (draft.ownLessons ?? []).filter(
+    (other) => other !== shared && (title === peekLessonTitle('') || peekLessonTitle(other) !== title),
+  )
   return changeDraft(draft, {
     title: draft.title || title.slice(0, MAX_NAME_LENGTH),
-    ownLessons: [...others, removeSpeakerNotes(text)],
+    ownLessons: [...others, shared],
   })
 }
 

@@ -27,7 +27,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** Loads the modules anew, as another tab or a reload does. */
+/** Loads the modules again, as another tab or a reload does. */
 async function openTab() {
   vi.resetModules()
   const tab = await import('./saved-lessons.ts')

@@ -97,9 +97,15 @@ function Step({ isAway }: { isAway: boolean }) {
   const hasGoal = useLessonState(isLiveGoalStep)
   const sources = useLessonState(getStepSources)
   const section = useLessonState((state) => getCurrentStep(state)?.section)
+  const title = useLessonState((state) => {
+    const step = getCurrentStep(state)
+    // A built-in step's title is only for outlines, and may give away its answer.
+    return state.lesson.isUserWritten && step?.scene && step.origin === undefined ? step.title : ''
+  })
   return (
     <>
       {section && <h2 className="step-section">{section}</h2>}
+      {title && <h2 className="step-title">{title}</h2>}
       {isAway && (
         <p className="step-away">
           {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}

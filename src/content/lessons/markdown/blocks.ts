@@ -31,6 +31,7 @@ export function listBlocks(text: string, firstLine: number): Block[] {
       line += countLines(token.raw)
       if (token.type === 'space' || token.type === 'hr') return []
       rejectUnsupportedContent(block)
+      rejectUnclosedCode(block)
       return [block]
     })
 }
@@ -92,5 +93,25 @@ function rejectUnsupportedContent({ type, raw, line }: Block): void {
     throw errorAt(
       field.index,
       t(/* id: fieldOutsideQuote */ 'Start this line with “> ”, and put it right below the step’s title.'),
+    )
+}
+
+/** Such a block would take in whatever is written after it. */
+function rejectUnclosedCode({ type, raw, line }: Block): void {
+  const [fence] = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.slice(1) ?? []
+  const code = raw.trimEnd()
+  if (
+    type === 'code' &&
+    fence !== undefined &&
+    !code
+      .slice(code.lastIndexOf('\n') + 1 || code.length)
+      .trim()
+      .startsWith(fence)
+  )
+    throw new MarkdownError(
+      line,
+      t(/* id: unclosedCode */ 'This block has no end. Close it with a line that has only “{fence}”.', {
+        fence,
+      }),
     )
 }

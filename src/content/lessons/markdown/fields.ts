@@ -53,7 +53,10 @@ const sourceSyntax = objectSyntax<LessonSource>(
 /** What a lesson's front matter can say. */
 export type FrontMatterFields = Pick<Lesson, 'title'> &
   Partial<
-    Omit<Lesson, 'steps' | 'recap' | 'chapter' | 'savedId' | 'attemptName' | 'countedIds' | 'notice'>
+    Omit<
+      Lesson,
+      'steps' | 'recap' | 'chapter' | 'savedId' | 'isUserWritten' | 'attemptName' | 'countedIds' | 'notice'
+    >
   > & {
     readonly chapter?: NonNullable<Lesson['chapter']>
   }

@@ -24,13 +24,11 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
   for (const steps of groupIncludedSteps(lesson.steps, original)) {
     const [step] = steps
     const written = original.steps.get(step.id)
-    const startsSection = getWrittenSection(step) !== section
+    const heading = formatHeading(step, section, original)
     section = getWrittenSection(step)
-    const heading = startsSection
-      ? (original.sections.get(section) ?? `# ${escapeOneLine(section)}`.trimEnd())
-      : ''
     const scene = scenes.get(step) ?? ''
     pieces.push(...(written?.hasHeadingLast ? [scene, heading] : [heading, scene]))
+    pieces.push(...original.leftovers.flatMap(({ stepId, text }) => (stepId === step.id ? text : [])))
     if (step.origin !== undefined) {
       const isUnchanged =
         written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
@@ -44,7 +42,11 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
     pieces.push(isUnchanged ? written.text : carryComments(written?.text, formatStep(step)))
     if (step.scene !== null) previous = step
   }
-  pieces.push(original.recap ?? formatRecap(lesson))
+  const isPlaced = (stepId: string | undefined) => lesson.steps.some(({ id }) => id === stepId)
+  pieces.push(
+    original.recap ?? formatRecap(lesson),
+    ...original.leftovers.flatMap(({ stepId, text }) => (isPlaced(stepId) ? [] : text)),
+  )
   return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
 }
 
@@ -60,6 +62,15 @@ function formatHead(lesson: Lesson, { head }: OriginalText): string {
     head?.text,
     formatFrontMatter(frontMatterSyntax.write({ ...fields, title }), ['sources']),
   )
+}
+
+/** Returns the `#` heading above a step, or an empty string if it needs none after the section `previous`. */
+function formatHeading(step: LessonStep, previous: string, { headings }: OriginalText): string {
+  const section = getWrittenSection(step)
+  const written = headings.filter((heading) => heading.section === section)
+  const own = written.find(({ stepId }) => stepId === step.id)
+  if (section === previous) return own?.text ?? ''
+  return (own ?? written[0])?.text ?? `# ${escapeOneLine(section)}`.trimEnd()
 }
 
 const formatRecap = ({ recap }: Lesson): string =>

@@ -152,7 +152,11 @@ export const interventionSyntax: Syntax<Intervention> = {
   write(intervention) {
     if (intervention.kind === 'Command') {
       const { command, server, once } = intervention
-      return `${commandSyntax.write(command)}${server === null ? '' : ` to S${server}`}${once ? ' once' : ''}`
+      const words = commandSyntax.write(command)
+      // A key or a value can look like a suffix, as in `put x once`.
+      if (COMMAND_PATTERN.exec(`${words}`)?.[1] !== words)
+        return { command: createFieldsSyntax('Command').write({ ...intervention }) }
+      return `${words}${server === null ? '' : ` to S${server}`}${once ? ' once' : ''}`
     }
     const name = formatInterventionKind(intervention.kind)
     const fields = createFieldsSyntax(intervention.kind).write({ ...intervention })

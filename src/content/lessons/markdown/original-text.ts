@@ -11,8 +11,10 @@ import { readMap } from './syntax.ts'
 /** How each piece of a lesson was written. */
 export interface OriginalText {
   readonly head?: { readonly text: string; readonly fields: FrontMatterFields }
-  /** The `#` headings, by their title. */
-  readonly sections: ReadonlyMap<string, string>
+  /** The `#` headings, with the ID of the step below each. */
+  readonly headings: readonly { readonly section: string; readonly stepId: string; readonly text: string }[]
+  /** The pieces that yield no step, such as an `include` of nothing that exists, with the ID of the next step if any. */
+  readonly leftovers: readonly { readonly stepId: string | undefined; readonly text: string }[]
   /** The steps by their ID, and the `include` blocks by that of their first step. */
   readonly steps: ReadonlyMap<string, WrittenSteps>
   readonly recap?: string
@@ -40,31 +42,35 @@ interface WrittenScene {
 }
 
 /** Stands for the original of a lesson that has never been a file. */
-export const NO_ORIGINAL: OriginalText = { sections: new Map(), steps: new Map() }
+export const NO_ORIGINAL: OriginalText = { headings: [], leftovers: [], steps: new Map() }
 
 /** Sorts the text of a parsed lesson. */
 export function readOriginalText({ lesson, document, lines }: ParsedLesson): OriginalText {
   const [first, ...pieces] = document.pieces
   const head = { text: first?.text ?? '', fields: frontMatterSyntax.read(document.frontMatter) }
-  const sections = new Map<string, string>()
+  const headings: OriginalText['headings'][number][] = []
+  const leftovers: OriginalText['leftovers'][number][] = []
   const written = new Map<string, WrittenSteps>()
   const definers = new Map<unknown, WrittenScene>()
   let recap = ''
-  let headings: string[] = []
+  let titles: string[] = []
   let blocks: string[] = []
   let references: { id: unknown; from: unknown }[] = []
   let scene: WrittenScene | undefined
   let previous: LessonStep | undefined
   for (const [i, { kind, line, text }] of pieces.entries()) {
-    if (kind === 'group') headings.push(text)
+    if (kind === 'group') titles.push(text)
     if (kind === 'scenario') blocks.push(text)
     const section = document.sections.find((other) => other.line === line)
-    if (section?.id === RECAP_ID) recap = [...headings, text].join('\n\n')
+    if (section?.id === RECAP_ID) recap = [...titles.splice(0), text].join('\n\n')
     const steps = lesson.steps.filter((_, j) => lines[j] === line)
     const [step] = steps
+    if (kind === 'include' && step === undefined)
+      leftovers.push({ stepId: lesson.steps[lines.findIndex((other) => other > line)]?.id, text })
     if (step === undefined) continue
-    if (headings.length > 0) sections.set(getWrittenSection(step), headings.join('\n\n'))
-    headings = []
+    if (titles.length > 0)
+      headings.push({ section: getWrittenSection(step), stepId: step.id, text: titles.join('\n\n') })
+    titles = []
     for (const fields of section?.scenarios.map(readMap) ?? [])
       references.push({ id: fields.get('id')?.value, from: fields.get('from')?.value })
     if (section === undefined || step.scene === null) {
@@ -88,13 +94,14 @@ export function readOriginalText({ lesson, document, lines }: ParsedLesson): Ori
     })
     previous = step
   }
-  return { head, sections, steps: written, recap }
+  leftovers.push(...titles.map((text) => ({ stepId: undefined, text })))
+  return { head, headings, leftovers, steps: written, recap }
 }
 
 /** Matches the YAML at the start of a piece, and captures what precedes it, the YAML, and what follows it. */
 const YAML_IN_PIECE = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)|^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
-/** A `#` in a message's name follows no space, and one in quotes is followed by the closing quote. */
-const YAML_COMMENT = /^(.*?)(?:^|[ >])(#(?:[^"']*|(?<=^[ >]*#).*))$/
+/** Captures a line's code and its comment. A `#` in a message's name follows no space, and one in quotes is text. */
+const YAML_COMMENT = /^((?:"[^"]*"|[^"])*?)(?:^|[ >])(#.*)$/
 
 /**
  * Copies the comments of a piece's former text into its new text. A YAML comment goes above the line that it was

@@ -107,7 +107,7 @@ function covers(a: HighlightTarget, b: HighlightTarget): boolean {
 export function changeRun(draft: Draft, scene: Scenario, edit: Moment): Draft {
   const former = getSelected(draft).scene
   const steps = draft.lesson.steps.map((step, i) => {
-    if (step.scene !== former || (step.origin !== undefined && i !== draft.index)) return step
+    if (!isSameRun(step.scene, former) || (step.origin !== undefined && i !== draft.index)) return step
     const changed = { ...copy(step), scene }
     const { at, skip } = step.question?.kind === 'decide' ? step.question.until : step
     const isLater = at > edit.at || (at === edit.at && (skip ?? 0) > (edit.skip ?? 0))
@@ -117,6 +117,10 @@ export function changeRun(draft: Draft, scene: Scenario, edit: Moment): Draft {
   })
   return withSteps(draft, steps, draft.index)
 }
+
+/** A run that another one interrupts is written twice, and read back as two equal scenes. New clusters are equal too. */
+const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
+  a === b || (a !== null && a.script.length > 0 && dequal(a, b))
 
 function findDecisionAgain(step: LessonStep, scene: Scenario): LessonStep | null {
   if (step.question?.kind !== 'decide') return step

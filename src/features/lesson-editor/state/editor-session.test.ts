@@ -1,5 +1,9 @@
 // @vitest-environment jsdom
+
+import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
@@ -69,7 +73,7 @@ const normalize = (text: string): string =>
   parseTextBlocks(text)
     .map((block) => formatTextBlock(block))
     .join('\n\n')
-    .replaceAll('```scenario', '```yaml')
+    .replaceAll('```scenario', '```text')
     .replace(/\s+/g, ' ')
 
 /** Returns all that the reader of a step gets. */
@@ -161,6 +165,59 @@ test('renaming the lesson keeps the rest of the front matter', () => {
   expect(getText()).toBe(SAMPLE_LESSON.replace('Week 1', '"Week 2: votes"'))
 })
 
+test.for([
+  [
+    'an include of nothing that exists',
+    '## Without the command',
+    '```include\nlesson: figure8\n```\n\n<!-- Mine -->\n\n',
+  ],
+  ['a heading that repeats', '## A question', '# Elections\n\n<!-- Again -->\n\n'],
+  ['a heading at the end', /$/, '\n# Next week\n\n<!-- To write -->\n'],
+] as const)('an edit keeps %s', ([, place, piece]) => {
+  const text = SAMPLE_LESSON.replace(place, `${piece}$&`)
+  const { session, getText } = open(text)
+  session.edit((draft) => ({ ...draft }))
+  expect(getText()).toBe(text)
+})
+
+test('an edit keeps a comment that has quotes', () => {
+  const { session, getText } = open(SAMPLE_LESSON.replace('the winner', 'don\'t "move" #1'))
+  touchAll(session)
+  expect(getText()).toContain('> # don\'t "move" #1\n')
+})
+
+test('an edit that would make the lesson unreadable is refused', () => {
+  const { session, getText, select } = open(SAMPLE_LESSON)
+  select('leader')
+  session.edit((draft) => updateStep(draft, { targets: highlightServers(9) }))
+  expect(getText()).toBe(SAMPLE_LESSON)
+  expect(uiStore.getState().toast?.text).toContain(sourceText('editRefused'))
+})
+
+test('commands that end like a suffix survive', () => {
+  const step = createClusterStep(3)
+  const script = [
+    ['x', 'once'],
+    ['to', 'S1'],
+  ].map(([key = '', value = '']) => ({
+    at: millis(1),
+    skip: 0,
+    act: { kind: 'Command', server: null, command: { kind: 'Put', key, value } } as const,
+  }))
+  const steps = [{ ...step, id: 'a', scene: step.scene && { ...step.scene, script } }]
+  expect(parse(formatLesson({ ...BLANK_LESSON, steps })).steps[0]?.scene?.script).toEqual(script)
+})
+
+test('a block of code without an end is a mistake', () =>
+  expect(parseLessonFile(`${SAMPLE_LESSON}\n\`\`\`js\nlet a\n`)).toMatchObject({
+    sentence: sourceText('unclosedCode', { fence: '```' }),
+  }))
+
+test('a link keeps a comment in code, and no note', () =>
+  expect(removeSpeakerNotes('<!-- a\n``` -->\n```html\n<!-- b -->\n```\n```c``` d\n<!-- e -->\n<!-- f')).toBe(
+    '\n```html\n<!-- b -->\n```\n```c``` d\n\n',
+  ))
+
 const crash = (draft: Draft, at: number): Draft => {
   const { scene } = getSelected(draft)
   if (scene === null) return draft
@@ -182,6 +239,16 @@ test('changing a run marks its later steps, and no others', () => {
   expect(getText()).toContain(
     '  # S1 is the first to time out.\n  - 10 ms: time-out S1\n  # the first command\n',
   )
+})
+
+test('a run that another interrupts is still one run after a reload', () => {
+  const first = open(SAMPLE_LESSON)
+  first.select('leader')
+  first.session.edit((draft) => insertSteps(draft, [createClusterStep(3)]))
+  const { session, getDraft, select } = open(first.getText())
+  select('leader')
+  session.edit((draft) => crash(draft, millis(150)))
+  expect(getDraft().lesson.steps.filter((step) => step.needsReview)).toHaveLength(3)
 })
 
 test('dropping an included step keeps the others by reference, and editing one copies it', () => {

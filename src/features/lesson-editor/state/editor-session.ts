@@ -95,6 +95,16 @@ export class EditorSession {
     const text = formatLesson(draft.lesson, this.original)
     if (text.length > MAX_LESSON_FILE_LENGTH || draft.lesson.steps.length > MAX_LESSON_STEPS)
       return showToast(t('This lesson cannot get any longer. Split it into two.'), 'bad')
+    // Typed text is always escaped. Any other edit can make a lesson that is too costly to read, for example.
+    const reread = field === undefined ? parseLessonFile(text) : null
+    if (reread?.ok === false)
+      return showToast(
+        joinSentences(
+          t(/* id: editRefused */ 'This change was not made, because the lesson could not be opened again.'),
+          reread.sentence,
+        ),
+        'bad',
+      )
     const id = this.save()
     this.readText = text
     this.state.setState({ text, draft })

@@ -1,12 +1,14 @@
 import { dequal } from 'dequal'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep, getStepPosition } from '#services/lesson-player/lesson-state.ts'
 import { resetStageTool, setSelection } from '#services/selection/selection.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
 import { changeRun, getSelected } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
 import { toScene } from './moments.ts'
@@ -62,7 +64,19 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     const scene = toScene(scenario)
     openScene = scene
     isActing = true
+    const marked = countMarkedSteps(session)
     session.edit((draft) => changeRun(draft, scene, edit.before))
+    if (countMarkedSteps(session) > marked)
+      showToast(
+        t(
+          /* id: laterStepsAffected */ 'This changes the run for the later steps too. They are marked for you to check.',
+        ),
+        'plain',
+        {
+          label: t('Undo'),
+          run: () => session.undoOrRedo('undo'),
+        },
+      )
     isActing = false
     // If the edit was refused, this brings back the former run.
     show(session.state.getState())
@@ -73,3 +87,6 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     stopRecording()
   }
 }
+
+const countMarkedSteps = ({ state }: EditorSession): number =>
+  state.getState().draft?.lesson.steps.filter(({ needsReview }) => needsReview).length ?? 0

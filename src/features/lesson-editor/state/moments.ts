@@ -12,7 +12,10 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { Run } from '#engine/client/run/run.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
@@ -57,7 +60,7 @@ export function captureMoment(run: Run, scene: Scenario): LessonStep {
     ...getMoment(run),
     scene,
     text: joinSentences(text?.headline ?? '', text?.detail ?? ''),
-    targets: isRecent ? findHighlightTargetsForFact(record.fact) : [],
+    targets: isRecent ? findHighlightTargetsForFact(record.fact).slice(0, MAX_HIGHLIGHT_TARGETS) : [],
     shows: run.state.getState().frame?.servers.every(({ entries }) => entries.length === 0)
       ? []
       : ['ring', 'logs'],
@@ -65,11 +68,11 @@ export function captureMoment(run: Run, scene: Scenario): LessonStep {
 }
 
 /** Under load, a run has thousands of episodes. */
-const MAX_EPISODES = 40
+const MAX_KEY_MOMENTS = 40
 
 /**
  * Saves a lesson about the simulator's run, and opens it in the editor. It has the steps that explain the scenario or,
- * if there are none, one for the end of each episode so far.
+ * if there are none, one for each episode, partition and crash so far.
  */
 export async function makeLessonFromRun(run: Run): Promise<void> {
   const { scenario } = run.state.getState()
@@ -78,7 +81,7 @@ export async function makeLessonFromRun(run: Run): Promise<void> {
   const steps =
     explained.steps.length > 0
       ? explained.steps.map((step) => ({ ...step, scene }))
-      : await captureEpisodes(run, scene)
+      : await captureKeyMoments(run, scene)
   const lesson: Lesson = {
     ...BLANK_LESSON,
     title: scenario.name === FRESH_SCENARIO.name ? '' : explained.title,
@@ -88,12 +91,39 @@ export async function makeLessonFromRun(run: Run): Promise<void> {
   navigate(lessonEditorUrlFragment(addLesson(formatLesson(lesson))))
 }
 
-async function captureEpisodes(run: Run, scene: Scenario): Promise<LessonStep[]> {
-  const all = listEpisodes(run).toSorted((a, b) => a.end.event - b.end.event)
-  if (all.length > MAX_EPISODES)
+/** The titles of the interventions that get a step, because the episodes after them would make no sense without it. */
+function formatFaultTitle(act: Intervention): string | null {
+  if (act.kind === 'Partition') return t('The network splits')
+  if (act.kind === 'Heal') return t('The network heals')
+  if (act.kind === 'Crash') return t('{server} crashes', { server: formatNodeName(act.server) })
+  return act.kind === 'Restart' ? t('{server} restarts', { server: formatNodeName(act.server) }) : null
+}
+
+/** Lists the ends of a run's episodes and its faults, as far as it has been simulated, in order. */
+function listKeyMoments(run: Run, { script }: Scenario) {
+  const ends = listEpisodes(run).map((episode) => {
+    const position: Position = { kind: 'events', events: episode.end.event + 1 }
+    return { at: episode.end.at, order: episode.end.event, title: formatEpisodeTitle(episode), position }
+  })
+  const faults = script.flatMap(({ at, act }, i) => {
+    const title = formatFaultTitle(act)
+    const isLastOfSeveral = !script.some(
+      (other, j) => j > i && other.at === at && formatFaultTitle(other.act) !== null,
+    )
+    const position: Position = { kind: 'time', at, skip: null }
+    return title !== null && isLastOfSeveral && at <= run.records.knownTo
+      ? [{ at, order: Infinity, title, position }]
+      : []
+  })
+  return [...ends, ...faults].sort((a, b) => a.at - b.at || a.order - b.order)
+}
+
+async function captureKeyMoments(run: Run, scene: Scenario): Promise<LessonStep[]> {
+  const all = listKeyMoments(run, scene)
+  if (all.length > MAX_KEY_MOMENTS)
     showToast(
       t('The lesson has the first {limit} of this run’s {count} episodes.', {
-        limit: MAX_EPISODES,
+        limit: MAX_KEY_MOMENTS,
         count: all.length,
       }),
     )
@@ -107,9 +137,9 @@ async function captureEpisodes(run: Run, scene: Scenario): Promise<LessonStep[]>
   replay.start()
   try {
     const steps: LessonStep[] = []
-    for (const episode of all.slice(0, MAX_EPISODES)) {
-      await replay.player.seek({ kind: 'events', events: episode.end.event + 1 })
-      steps.push({ ...captureMoment(replay, scene), title: formatEpisodeTitle(episode) })
+    for (const { position, title } of all.slice(0, MAX_KEY_MOMENTS)) {
+      await replay.player.seek(position)
+      steps.push({ ...captureMoment(replay, scene), title })
     }
     return steps
   } finally {

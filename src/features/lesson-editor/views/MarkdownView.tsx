@@ -1,7 +1,7 @@
 import { defaultKeymap } from '@codemirror/commands'
 import { defineLanguageFacet, HighlightStyle, Language, syntaxHighlighting } from '@codemirror/language'
 import { linter, lintGutter } from '@codemirror/lint'
-import type { Text } from '@codemirror/state'
+import { EditorState, type Text } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { parser } from '@lezer/markdown'
@@ -60,6 +60,8 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
     }
     const extensions = [
       CODE_EDITOR_SETUP,
+      // Otherwise, a carriage return would be dropped, and positions would differ from those in the saved text.
+      EditorState.lineSeparator.of('\n'),
       lineNumbers(),
       MARKDOWN,
       syntaxHighlighting(COLORS),

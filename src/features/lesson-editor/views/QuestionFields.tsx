@@ -1,11 +1,14 @@
 import { Plus, X } from 'lucide-react'
-import { useId, useState } from 'react'
+import { useEffect, useId, useRef, useState } from 'react'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
+import { describeElectionWinners } from '#content/narration/futures/election-forecasts.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type DecisionQuestion, MAX_QUESTION_OPTIONS, type Question } from '#core/scenario/step.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { type DecisionChoice, listDecisionChoices } from '../model/decisions.ts'
 import { updateStep } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
@@ -20,6 +23,12 @@ const KIND_LABELS = {
   decide: t('Be the server'),
 }
 const BLANK_OPTION = { text: '', reply: '' }
+const BLANK_CHOICE: ChoiceQuestion = {
+  kind: 'choice',
+  text: '',
+  options: [BLANK_OPTION, BLANK_OPTION],
+  right: 0,
+}
 const MIN_OPTIONS = 2
 
 /** The kind of the step's question, and its wording. Other kinds, such as goals, are set up in the Markdown. */
@@ -37,10 +46,12 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
     setFound({ scene, choices })
     return choices
   }
+  // Trying another kind of question must not cost the options.
+  const lastChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
   function setKind(kind: string): void {
+    if (question?.kind === 'choice') lastChoice.current = question
     if (kind === 'none') update({ question: null })
-    else if (kind === 'choice')
-      update({ question: { kind, text: '', options: [BLANK_OPTION, BLANK_OPTION], right: 0 } })
+    else if (kind === 'choice') update({ question: lastChoice.current })
     else if (kind === 'winners')
       update({ question: { kind, text: t('Who can win an election now?'), reply: '' } })
     else if (kind === 'decide') {
@@ -61,7 +72,7 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
       <div className="editor-field">
         <label htmlFor={id}>{t('Question')}</label>
         <select id={id} className="field" value={kind} onChange={({ target }) => setKind(target.value)}>
-          {!(kind in KIND_LABELS) && <option value={kind}>{t('As written in the Markdown')}</option>}
+          {!(kind in KIND_LABELS) && <option value={kind}>{t('Another kind')}</option>}
           {kinds.map(([value, label]) => (
             <option key={value} value={value}>
               {label}
@@ -101,13 +112,32 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
               onChange={(reply) => update({ question: { ...question, reply } }, 'reply')}
             />
           )}
-          {(kind === 'decide' || kind === 'winners') && (
-            <p className="editor-hint">{t('The answer comes from the simulation.')}</p>
+          {question.kind === 'decide' && (
+            <p className="editor-hint">
+              {t('Correct answer: {answer}', {
+                answer: formatDecisionAnswer(question.decision, question.right),
+              })}
+            </p>
           )}
+          {question.kind === 'winners' && <Winners step={step} />}
         </div>
       )}
     </>
   )
+}
+
+/** The answer to "Who can win?", which the live run simulates. */
+function Winners({ step: { at, skip } }: { readonly step: LessonStep }) {
+  const run = useRun()
+  const scenario = useRunState((state) => state.scenario)
+  const [answer, setAnswer] = useState('')
+  useEffect(() => {
+    void run.request({ kind: 'winners', position: { kind: 'time', at, skip } }).then((found) => {
+      if (found && run.state.getState().scenario === scenario)
+        setAnswer(describeElectionWinners(found.electionForecasts))
+    })
+  }, [run, scenario, at, skip])
+  return <p className="editor-hint">{answer}</p>
 }
 
 interface DecisionFieldProps {
@@ -123,7 +153,10 @@ function DecisionField({ question, choices, onOpen, onChoose }: DecisionFieldPro
   const labels = new Set([...choices.map((choice) => describeDecision(choice.question)), chosen])
   const choose = (label: string) => {
     const choice = choices.find((choice) => describeDecision(choice.question) === label)
-    if (choice) onChoose({ ...choice, question: { ...choice.question, reply: question.reply } })
+    if (choice === undefined) return
+    const isSuggested = choices.some((other) => other.question.text === question.text)
+    const { text } = isSuggested ? choice.question : question
+    onChoose({ ...choice, question: { ...choice.question, text, reply: question.reply } })
   }
   return (
     <select

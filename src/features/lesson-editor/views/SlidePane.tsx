@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react'
-import { Suspense, useEffect, useRef } from 'react'
+import { type PointerEvent, Suspense, useEffect, useRef } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -22,6 +22,7 @@ import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getMoment } from '../state/moments.ts'
 import { useEditor } from './editor-context.ts'
+import { focusStepField } from './StepForm.tsx'
 import '#ui/lesson/step-content.css'
 import '#ui/presentation/presentation-caption.css'
 
@@ -44,14 +45,25 @@ export function SlidePane() {
       <div className="editor-slide-room">
         <div
           className="editor-slide"
+          onPointerUp={editClickedText}
           data-subject={subject}
           data-kind={isTextStep(step) ? 'text' : undefined}
         >
           {isTextStep(step) ? (
-            <TextSlide step={step} />
+            <TextSlide
+              step={
+                step.title === '' && step.text === ''
+                  ? { ...step, title: t('Add a title'), text: `- ${t('Add your points')}` }
+                  : step
+              }
+            />
           ) : (
             <>
-              {isAtStep ? <h2 className="editor-slide-title">{step.title}</h2> : <AwayBar step={step} />}
+              {isAtStep ? (
+                <h2 className="editor-slide-title">{step.question === null && step.title}</h2>
+              ) : (
+                <AwayBar step={step} />
+              )}
               {step.experiment === undefined ? (
                 <StepPicture isLesson={false} />
               ) : (
@@ -80,6 +92,13 @@ export function SlidePane() {
       )}
     </section>
   )
+}
+
+/** A click on the slide's title or text leads to its field. The caption is inert, so its clicks reach the slide itself. */
+function editClickedText({ target, currentTarget }: PointerEvent): void {
+  if (!(target instanceof Element)) return
+  if (target.closest('h2') !== null) focusStepField('title')
+  else if (target === currentTarget || target.closest('.text-slide') !== null) focusStepField('text')
 }
 
 /** These questions are tied to their moment. */

@@ -13,12 +13,11 @@ import { useEditor, useEditorState } from './editor-context.ts'
 import { QuestionFields } from './QuestionFields.tsx'
 import { TextField } from './TextField.tsx'
 
-const TITLE_FIELD_NAME = 'step-title'
 const MAX_TITLE_LENGTH = 200
 
-/** Moves the focus to the title of the selected step, once that has been rendered. */
-export const focusStepTitle = (): void =>
-  void requestAnimationFrame(() => document.getElementsByName(TITLE_FIELD_NAME)[0]?.focus())
+/** Moves the focus to a field of the selected step, once that has been rendered. */
+export const focusStepField = (name: 'title' | 'text'): void =>
+  void requestAnimationFrame(() => document.getElementsByName(`step-${name}`)[0]?.focus())
 
 /** The fields of the selected step. Whatever else the Markdown says about the step is kept. */
 export function StepForm() {
@@ -33,19 +32,28 @@ export function StepForm() {
       <Warnings step={step} />
       <TextField
         label={t('Title')}
-        name={TITLE_FIELD_NAME}
+        name="step-title"
         isLine
         rows={2}
         maxLength={MAX_TITLE_LENGTH}
         value={step.title}
         onChange={type('title')}
       />
+      {step.question !== null && !isText && step.title !== '' && (
+        <p className="editor-hint">{t('On the slide, the question takes the title’s place.')}</p>
+      )}
       {step.experiment === undefined && (
         <>
           {isText ? (
             <ListField value={step.text} onChange={type('text')} />
           ) : (
-            <TextField label={t('Text')} rows={3} value={step.text} onChange={type('text')} />
+            <TextField
+              label={t('Text')}
+              name="step-text"
+              rows={3}
+              value={step.text}
+              onChange={type('text')}
+            />
           )}
           {!isText && <PictureField step={step} />}
           {!isText && <SubjectField step={step} />}
@@ -83,6 +91,7 @@ function ListField({
   return (
     <TextField
       label={t('Text')}
+      name="step-text"
       rows={8}
       placeholder={t('Type a point, and press Enter for the next.')}
       value={value === '' && offersBullet ? '- ' : value}
@@ -164,7 +173,7 @@ function PictureField({ step: { shows, question } }: { readonly step: LessonStep
           )
         }
       >
-        {chosen === -1 && <option value={-1}>{t('As written in the Markdown')}</option>}
+        {chosen === -1 && <option value={-1}>{t('A special picture')}</option>}
         {PICTURES.map(({ label }, i) => (
           <option key={label} value={i}>
             {label}
@@ -183,7 +192,7 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
   return (
     <fieldset className="editor-field">
       <legend>
-        {t('Subject')} {isClickable && <span>{t('Click it in the picture.')}</span>}
+        {t('Subject')} {isClickable && <span>{t('Click the picture to highlight it.')}</span>}
       </legend>
       <div className="editor-subject">
         {targets.length === 0 && <span>{t('The whole picture')}</span>}

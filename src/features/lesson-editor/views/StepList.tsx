@@ -25,21 +25,21 @@ interface StepAction {
 const STEP_ACTIONS: readonly StepAction[] = [
   {
     label: t('Move up'),
-    hint: formatShortcut('Shift+ArrowUp'),
+    hint: 'Shift+↑',
     matches: ({ key, shiftKey, altKey, ctrlKey, metaKey }) =>
       key === 'ArrowUp' && (shiftKey || altKey || ctrlKey || metaKey),
     apply: (draft) => moveStep(draft, draft.index - 1),
   },
   {
     label: t('Move down'),
-    hint: formatShortcut('Shift+ArrowDown'),
+    hint: 'Shift+↓',
     matches: ({ key, shiftKey, altKey, ctrlKey, metaKey }) =>
       key === 'ArrowDown' && (shiftKey || altKey || ctrlKey || metaKey),
     apply: (draft) => moveStep(draft, draft.index + 1),
   },
   {
     label: t('Duplicate'),
-    hint: formatShortcut('Mod+D'),
+    hint: formatShortcut('Control+d'),
     matches: ({ key, ctrlKey, metaKey }) => key === 'd' && (ctrlKey || metaKey),
     apply: duplicateStep,
   },

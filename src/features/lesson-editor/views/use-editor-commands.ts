@@ -14,7 +14,7 @@ import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { captureMoment } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
-import { focusStepTitle } from './StepForm.tsx'
+import { focusStepField } from './StepForm.tsx'
 
 /** The commands for playback and for acting on the cluster, apart from those that need the debugger. */
 const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
@@ -76,7 +76,7 @@ function addMoment(session: EditorSession, run: Run): void {
 
 function addText(session: EditorSession): void {
   session.edit((draft) => insertSteps(draft, [BLANK_STEP]))
-  focusStepTitle()
+  focusStepField('title')
 }
 
 /** Presents the lesson from the selected step. Leaving present mode returns to the editor. */

@@ -10,7 +10,11 @@ import {
   isServerChoiceQuestion,
   pickServerAsAnswer,
 } from '#services/lesson-player/questions.ts'
-import { applyStageToolToServer, applyStageToolToSite } from '#services/selection/selection.ts'
+import {
+  applyStageToolToServer,
+  applyStageToolToSite,
+  isPickingHighlights,
+} from '#services/selection/selection.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
@@ -134,7 +138,8 @@ function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: b
       })),
       selectedSite,
       onPickServer: (id) =>
-        (isLesson && getOpenGoal(getLessonStore(run).getState()) === null) || isAwaitingServerAnswer(run)
+        (isLesson && getOpenGoal(getLessonStore(run).getState()) === null) ||
+        (isAwaitingServerAnswer(run) && !isPickingHighlights(run))
           ? pickServerAsAnswer(run, id)
           : applyStageToolToServer(run, id),
       onPickClient: () => openAndScrollToStateTab('clients'),
