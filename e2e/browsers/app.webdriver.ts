@@ -218,6 +218,19 @@ test('simulates every step of a lesson', async () => {
   }
 })
 
+test('edits a lesson in both views, and keeps it after a reload', async () => {
+  await open(`${site}#/write`)
+  await expectShown('.thumbnail .server')
+  await find('[name=step-title]').click()
+  await press(Key.END, '!', Key.TAB, 'Hello')
+  await expect.poll(() => find('.editor-slide').getText()).toMatch(/leader!.*Hello/s)
+  await find('.editor-tools [aria-pressed]').click()
+  await expectShown('.editor-markdown .editor-hint')
+  await press(Key.ARROW_RIGHT, Key.ARROW_RIGHT, Key.ARROW_RIGHT, 'Now ')
+  await driver.navigate().refresh()
+  await expect.poll(() => read('.step-thumbnail')).toEqual(['1. Now 5 servers start without a leader!'])
+})
+
 test('presents a lesson, and Escape closes the QR code before it leaves present mode', async () => {
   await open(`${site}#/learn/two-leaders/1`)
   await expectShown(SERVERS)

@@ -9,7 +9,7 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { describeLessonLength } from '#services/lessons/duration.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
 import { peekLessonTitle, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
-import { sanitizeNameInput } from '#services/persistence/names.ts'
+import { sanitizeMultilineInput } from '#services/persistence/names.ts'
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { useUiState } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
@@ -130,7 +130,13 @@ function EditorHeader() {
         value={lesson?.title ?? title}
         onChange={({ target }) =>
           session.edit(
-            (draft) => ({ ...draft, lesson: { ...draft.lesson, title: sanitizeNameInput(target.value) } }),
+            (draft) => ({
+              ...draft,
+              lesson: {
+                ...draft.lesson,
+                title: sanitizeMultilineInput(target.value, MAX_SCENARIO_NAME_LENGTH),
+              },
+            }),
             'lesson',
           )
         }

@@ -60,7 +60,7 @@ export function SlidePane() {
           ) : (
             <>
               {isAtStep ? (
-                <h2 className="editor-slide-title">{step.question === null && step.title}</h2>
+                <p className="editor-slide-title">{step.question === null && step.title}</p>
               ) : (
                 <AwayBar step={step} />
               )}
@@ -97,7 +97,7 @@ export function SlidePane() {
 /** A click on the slide's title or text leads to its field. The caption is inert, so its clicks reach the slide itself. */
 function editClickedText({ target, currentTarget }: PointerEvent): void {
   if (!(target instanceof Element)) return
-  if (target.closest('h2') !== null) focusStepField('title')
+  if (target.closest('h2, .editor-slide-title') !== null) focusStepField('title')
   else if (target === currentTarget || target.closest('.text-slide') !== null) focusStepField('text')
 }
 
