@@ -22,6 +22,7 @@ export const LONG_TEST_PARTS = {
   mutants: 'src/features/trace/model/mutants.',
   snippets: 'src/features/trace/model/snippets.',
   build: 'src/features/build/',
+  editor: 'src/features/lesson-editor/',
   content: 'src/content/',
   logs: 'src/ui/cluster/logs/',
   variables: 'src/ui/cluster/variables/',
