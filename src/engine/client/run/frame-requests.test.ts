@@ -95,3 +95,12 @@ test('a restart abandons the waiting calls, and the new worker serves later ones
   expect((await finish(run.frameAt(at(700), WINDOW)))?.time).toBe(millis(700))
   expect(run.state.getState()).toMatchObject({ status: { kind: 'ready' }, frame: { epoch: 2 } })
 })
+
+test('a seek resolves when the run is closed, before or during it', async () => {
+  const { run, finish } = await open()
+  const during = run.player.seek(at(40_000))
+  run.close()
+  await finish(during)
+  await finish(run.player.seek(at(50_000)))
+  expect(run.player.now).toBe(0)
+})

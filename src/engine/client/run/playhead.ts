@@ -142,9 +142,10 @@ export class Playhead {
     this.notifySettled()
   }
 
-  /** Resolves when no seek is pending, or the worker has failed. */
+  /** Resolves when no seek is pending, or the worker has failed or was stopped. */
   settled(): Promise<void> {
-    if (this.pending === null || this.state.getState().status.kind === 'failed') return Promise.resolve()
+    const hasFailed = this.state.getState().status.kind === 'failed'
+    if (this.pending === null || hasFailed || this.client?.isStopped()) return Promise.resolve()
     return new Promise((resolve) => this.settleCallbacks.push(resolve))
   }
 

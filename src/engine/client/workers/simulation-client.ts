@@ -115,6 +115,11 @@ export class SimulationWorkerClient {
     this.port.terminate()
     this.rejectPending(this.failure)
   }
+
+  /** Whether the worker has failed or was stopped, so that every request is rejected. */
+  isStopped(): boolean {
+    return this.failure !== null
+  }
 }
 
 /** A connection to a worker that serves a simulation or a recorded trace. Its responses are decoded. */
