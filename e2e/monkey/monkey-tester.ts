@@ -171,6 +171,8 @@ export class MonkeyTester {
   }
 
   private async resize(): Promise<void> {
+    // A window in full screen cannot be resized.
+    if (await this.page.evaluate(() => document.fullscreenElement !== null)) return
     const size = this.page.viewportSize() ?? { width: 800, height: 600 }
     const others = [
       { width: size.height, height: size.width },

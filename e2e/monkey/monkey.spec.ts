@@ -34,6 +34,7 @@ test('random input causes no errors, freezes or data loss', async ({ newIsolated
     await scenarioLinkAt(far, 1e9),
     '#/learn',
     '#/teach',
+    '#/write/raft-in-15-minutes',
     '#nonsense',
     '',
   ]
