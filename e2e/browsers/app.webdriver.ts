@@ -220,7 +220,7 @@ test('simulates every step of a lesson', async () => {
 
 test('edits a lesson in both views, and keeps it after a reload', async () => {
   await open(`${site}#/write`)
-  await expectShown('.thumbnail .server')
+  await expectShown('.thumbnail-frame .server')
   await find('[name=step-title]').click()
   await press(Key.END, '!', Key.TAB, 'Hello')
   await expect.poll(() => find('.editor-slide').getText()).toMatch(/leader!.*Hello/s)

@@ -71,7 +71,8 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   const { text, saved } = found
   const parsed = parseLessonFile(text)
   if (!parsed.ok) return joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed))
-  const { formerIds: _, ...lesson } = parsed.lesson
+  const { formerIds: _, ...written } = parsed.lesson
+  const lesson = { ...written, title: written.title || t('Untitled lesson') }
   if (saved === undefined) return { ...lesson, id: idOrLink, ...(found.notice && { notice: found.notice }) }
   const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
   const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))

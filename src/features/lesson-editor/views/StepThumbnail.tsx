@@ -57,7 +57,7 @@ export function StepThumbnail({ step, label }: { readonly step: LessonStep; read
   }, [])
   const { id, scene, at, skip, targets, shows, question } = step
   return (
-    <div className="thumbnail" ref={box} inert aria-hidden="true">
+    <div className="thumbnail-frame" ref={box} inert aria-hidden="true">
       {isVisible && (
         <div className="thumbnail-slide">
           {isTextStep(step) ? <TextSlide step={step} /> : <b>{label}</b>}

@@ -8,7 +8,14 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { currentRoute, navigate } from '#services/routing/navigation.ts'
 import { homeworkUrlFragment, lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
-import { isPresenting, openDialog, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
+import {
+  isPresenting,
+  openDialog,
+  setToast,
+  showToast,
+  startPresenting,
+  uiStore,
+} from '#services/ui-state/ui-store.ts'
 import { controlOwnsKey, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
@@ -82,6 +89,7 @@ function addText(session: EditorSession): void {
 /** Presents the lesson from the selected step. Leaving present mode returns to the editor. */
 function present(session: EditorSession): void {
   const id = session.save()
+  setToast(null)
   startPresenting()
   navigate(lessonUrlFragment(id, (session.state.getState().draft?.index ?? 0) + 1))
   const stop = uiStore.subscribe((state) => {
