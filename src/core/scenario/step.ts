@@ -29,8 +29,21 @@ export type HighlightTarget =
   /** The letter under which the `stages` close-up shows this step's logs. */
   | { readonly kind: 'stage'; readonly name: string }
 
+/** The close-ups that draw Figures 1, 4, 5 and 11 of the paper. They can show any moment of any run. */
+export const FIGURE_IDS = ['state-machines', 'roles', 'terms', 'joint-consensus'] as const
+/** One of `FIGURE_IDS`. */
+export type FigureId = (typeof FIGURE_IDS)[number]
+
 /** The pictures that a step can show in place of the ring, or beside it if the step also shows `ring`. */
-export const CLOSE_UP_IDS = ['message', 'variables', 'storage', 'snapshot', 'history', 'stages'] as const
+export const CLOSE_UP_IDS = [
+  'message',
+  'variables',
+  'storage',
+  'snapshot',
+  'history',
+  'stages',
+  ...FIGURE_IDS,
+] as const
 /** One of `CLOSE_UP_IDS`. */
 export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
 

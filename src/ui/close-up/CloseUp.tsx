@@ -94,6 +94,10 @@ function buildScene(
   options: CloseUpOptions,
 ): CloseUpScene {
   switch (id) {
+    case 'state-machines':
+    case 'roles':
+    case 'terms':
+    case 'joint-consensus':
     case 'variables':
       return buildVariablesScene(options)
     case 'storage':

@@ -152,6 +152,11 @@ const PICTURES: readonly { readonly label: string; readonly shows: readonly Pict
   { label: t('A message, field by field'), shows: ['message'] },
   { label: t('Disk and memory'), shows: ['storage'] },
   { label: t('The clients’ commands'), shows: ['history'] },
+  { label: t('Logs and state machines (Figure 1)'), shows: ['state-machines'] },
+  { label: t('Roles (Figure 4)'), shows: ['roles'] },
+  { label: t('Terms (Figure 5)'), shows: ['terms'] },
+  { label: t('Roles and terms'), shows: ['roles', 'terms'] },
+  { label: t('Joint consensus (Figure 11)'), shows: ['joint-consensus'] },
 ]
 
 function PictureField({ step: { shows, question } }: { readonly step: LessonStep }) {
