@@ -107,9 +107,19 @@ interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources'> {
 
 /**
  * The details that a step can leave out of the picture. `commitment` is what the logs say about it, `names` are the
- * names from Figure 2, and `warnings` are those about broken rules and violations.
+ * names from Figure 2, and `warnings` are those about broken rules and violations. Without the `ring`, the logs or
+ * the board of a decision fill the picture. `stateMachines` are those beside the logs.
  */
-export const OMITTABLE_DETAILS = ['crown', 'terms', 'timers', 'commitment', 'names', 'warnings'] as const
+export const OMITTABLE_DETAILS = [
+  'crown',
+  'terms',
+  'timers',
+  'commitment',
+  'names',
+  'warnings',
+  'ring',
+  'stateMachines',
+] as const
 export type OmittableDetail = (typeof OMITTABLE_DETAILS)[number]
 
 /** What Markdown can say about a step, and a scenario's link cannot. */
@@ -127,7 +137,7 @@ export interface StepDetails {
   readonly teaches: readonly string[]
   /** Whether the step's question comes before its answer has been taught, so that it is not graded. */
   readonly isPrediction: boolean
-  /** What the picture leaves out, because the lesson has not explained it yet. */
+  /** What the picture leaves out, because the lesson has not explained it yet or the step is not about it. */
   readonly omits?: readonly OmittableDetail[]
   /** Once these conditions have held, no further move reaches the step's goal. */
   readonly deadEnd?: ClusterConditions

@@ -19,6 +19,8 @@ interface CloseUpPlacement {
   readonly logs?: CloseUpId
   /** Whether the pane of the logs is needed even if the step does not show them. */
   readonly needsLogsPane: boolean
+  /** Whether that pane fills the picture, because the step omits the ring. */
+  readonly isRingOmitted: boolean
 }
 
 /** Places the current step's close-up. Away from the step, it gives way to the ring and the logs. */
@@ -27,11 +29,17 @@ export function useCloseUp(): CloseUpPlacement {
   const state = useLessonState((state) => state)
   const step = getCurrentStep(state)
   const id = step && findCloseUp(step)
+  const omitsRing = step?.omits?.includes('ring') === true
   const isShown = useRunState(
-    ({ frame }) =>
-      id !== undefined &&
+    ({ frame, tool }) =>
+      (id !== undefined || omitsRing) &&
+      // The other tools are applied to the ring.
+      tool === 'select' &&
       (frame === null || state.isAnimating || state.isSeeking || isAtOrSeekingStep(run, state)),
   )
-  if (id === undefined || !isShown) return { needsLogsPane: id !== undefined }
-  return step?.shows.includes('ring') ? { logs: id, needsLogsPane: true } : { ring: id, needsLogsPane: false }
+  if (!isShown) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
+  if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
+  return step?.shows.includes('ring')
+    ? { logs: id, needsLogsPane: true, isRingOmitted: false }
+    : { ring: id, needsLogsPane: false, isRingOmitted: false }
 }

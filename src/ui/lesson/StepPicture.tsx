@@ -9,9 +9,10 @@ import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
 /** Returns which of the ring and the logs the current step gives the space to. */
-export function usePictureSubject(): 'ring' | 'logs' | 'both' {
-  const { needsLogsPane } = useCloseUp()
+export function usePictureSubject(): 'ring' | 'logs' | 'both' | 'only-logs' {
+  const { needsLogsPane, isRingOmitted } = useCloseUp()
   const shows = useCurrentStep()?.shows ?? []
+  if (isRingOmitted) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
@@ -27,15 +28,17 @@ export function StepPicture({ isLesson }: { readonly isLesson: boolean }) {
   const subject = usePictureSubject()
   return (
     <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
-      <div className="lesson-stage">
-        {step?.scene === null ? (
-          <TextSlide key={step.id} step={step} />
-        ) : closeUp.ring ? (
-          <LazyCloseUp id={closeUp.ring} />
-        ) : (
-          <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
-        )}
-      </div>
+      {subject !== 'only-logs' && (
+        <div className="lesson-stage">
+          {step?.scene === null ? (
+            <TextSlide key={step.id} step={step} />
+          ) : closeUp.ring ? (
+            <LazyCloseUp id={closeUp.ring} />
+          ) : (
+            <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+          )}
+        </div>
+      )}
       {subject !== 'ring' && (
         <div className="lesson-logs">
           <PanelErrorBoundary name={t('The log view')}>

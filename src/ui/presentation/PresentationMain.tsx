@@ -37,7 +37,7 @@ export function PresentationMain({ hasLogs, children }: Props) {
   const closeUp = useCloseUp()
   // A close-up needs the width more than the rules do.
   const hasRules = useAllStepRules().length > 0 && closeUp.ring === undefined
-  const hasLogsPane = hasLogs || closeUp.needsLogsPane
+  const hasLogsPane = (hasLogs || closeUp.needsLogsPane) && !closeUp.isRingOmitted
   const hasGoal = useLessonState(isLiveGoalStep)
   const omits = useOmittedDetailsAttribute()
   const logsBox = useRef<HTMLDivElement>(null)
@@ -52,7 +52,13 @@ export function PresentationMain({ hasLogs, children }: Props) {
       data-pane={hasDebugger ? 'debugger' : hasLogsPane ? 'logs' : hasRules ? 'rules' : 'none'}
     >
       <div className="presentation-stage">
-        {closeUp.ring ? <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} /> : <ClusterStage />}
+        {closeUp.ring ? (
+          <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
+        ) : closeUp.isRingOmitted ? (
+          <LogsOrDecision minFontSize={minFontSize} hasAudience />
+        ) : (
+          <ClusterStage />
+        )}
       </div>
       <div className="presentation-pane" data-side-dialog-container>
         <div className="presentation-logs" ref={logsBox}>
@@ -60,7 +66,7 @@ export function PresentationMain({ hasLogs, children }: Props) {
             {closeUp.logs ? (
               <LazyCloseUp id={closeUp.logs} minFontSize={minFontSize} />
             ) : (
-              <LogsOrDecision minFontSize={minFontSize} hasAudience />
+              !closeUp.isRingOmitted && <LogsOrDecision minFontSize={minFontSize} hasAudience />
             )}
           </PanelErrorBoundary>
         </div>

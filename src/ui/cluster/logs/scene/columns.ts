@@ -6,7 +6,7 @@ import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
 import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
-import type { LogsSceneOptions } from './options.ts'
+import { type LogsSceneOptions, omits } from './options.ts'
 import type { Repair } from './repairs.ts'
 import { clamp } from './shapes.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
@@ -140,7 +140,10 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
     Math.min(BESIDE_MACHINES.commands, options.plannedLength ?? Infinity) * PITCH_EM.commands,
     BESIDE_MACHINES.initialPitchEm * (initialLength + 1),
   )
-  const hasMachines = hasStateMachines && unused >= minLogs + MACHINE_GAP_EM.min + minMachine
+  const hasMachines =
+    hasStateMachines &&
+    !omits(options, 'stateMachines') &&
+    unused >= minLogs + MACHINE_GAP_EM.min + minMachine
   let [gap, machine] = hasMachines ? [take(MACHINE_GAP_EM.min), take(minMachine)] : [0, 0]
   const logs = take(length * PITCH_EM.max)
   if (hasMachines) {
