@@ -53,11 +53,14 @@ export function listNamedServers({ servers, targets }: CloseUpOptions): readonly
   return named.length > 0 ? named : servers
 }
 
+/** Text grows no larger than a page's heading, or in present mode than a slide's title. */
+const MAX_FONT_SIZE = { px: 28, ofMin: 2 } as const
+
 /** Returns the largest font size at which a picture of the given size fits, but at least the minimum. */
 export function fitFontSize(options: CloseUpOptions, widthEm: number, heightEm: number): number {
   const { width, height, minFontSize } = options
   const fitting = Math.min(width / (widthEm + 2 * MARGIN_EM), height / (heightEm + 2 * MARGIN_EM))
-  return clamp(fitting, minFontSize, Math.max(22, 1.3 * minFontSize))
+  return clamp(fitting, minFontSize, Math.max(MAX_FONT_SIZE.px, MAX_FONT_SIZE.ofMin * minFontSize))
 }
 
 /** Builds a rounded rectangle. */
