@@ -24,13 +24,9 @@ interface Props {
 }
 
 /** The legend of the two majorities that the user picks on the ring. Its buttons pick servers too. */
-export function MajorityPicker({ question: { subject }, onFollow }: Props) {
+export function MajorityPicker({ question, onFollow }: Props) {
   const run = useRun()
-  const count = useRunState(({ scenario }) => scenario.servers)
-  const picks = useLessonState((state) => state.chosenAnswers)
-  const isComplete = useLessonState((state) => state.isAnswerRevealed)
-  const { size, first, second, shared } = splitPicks(picks, count)
-  const current = first.length < size ? first : second
+  const { count, isComplete, first, second, shared, current } = useMajorityPicks()
   const follow = () => {
     const scenario = buildSharedVoterScenario({ servers: count, holders: first, voters: second })
     if (onFollow) onFollow(scenario)
@@ -38,24 +34,7 @@ export function MajorityPicker({ question: { subject }, onFollow }: Props) {
   }
   return (
     <>
-      <ul className="majority-legend">
-        {[first, second].map((group, i) => (
-          <li key={i} aria-current={!isComplete && group === current}>
-            <b>{GROUP_NAMES[subject][i]}</b>
-            <span>{group.map(formatServerName).join(' ')}</span>
-            {!isComplete && group === current && (
-              <em>
-                {t('Pick {count, plural, one {# server} other {# servers}}', { count: size - group.length })}
-              </em>
-            )}
-          </li>
-        ))}
-        {isComplete && (
-          <li className="visually-hidden">
-            {t('In both: {servers}', { servers: formatList(shared.map(formatServerName)) })}
-          </li>
-        )}
-      </ul>
+      <MajorityLegend question={question} />
       <div className="question-options">
         {!isComplete &&
           Array.from({ length: count }, (_, i) => (
@@ -69,7 +48,7 @@ export function MajorityPicker({ question: { subject }, onFollow }: Props) {
               {formatServerName(i + 1)}
             </button>
           ))}
-        {isComplete && subject === 'entry' && count >= 3 && (
+        {isComplete && question.subject === 'entry' && count >= 3 && (
           <button type="button" className="question-option" onClick={follow}>
             <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
           </button>
@@ -82,4 +61,38 @@ export function MajorityPicker({ question: { subject }, onFollow }: Props) {
       </div>
     </>
   )
+}
+
+/** Names the two majorities on the ring, and lists their servers. */
+export function MajorityLegend({ question: { subject } }: Pick<Props, 'question'>) {
+  const { isComplete, size, first, second, shared, current } = useMajorityPicks()
+  return (
+    <ul className="majority-legend">
+      {[first, second].map((group, i) => (
+        <li key={i} aria-current={!isComplete && group === current}>
+          <b>{GROUP_NAMES[subject][i]}</b>
+          <span>{group.map(formatServerName).join(' ')}</span>
+          {!isComplete && group === current && (
+            <em>
+              {t('Pick {count, plural, one {# server} other {# servers}}', { count: size - group.length })}
+            </em>
+          )}
+        </li>
+      ))}
+      {isComplete && (
+        <li className="visually-hidden">
+          {t('In both: {servers}', { servers: formatList(shared.map(formatServerName)) })}
+        </li>
+      )}
+    </ul>
+  )
+}
+
+function useMajorityPicks() {
+  const count = useRunState(({ scenario }) => scenario.servers)
+  const picks = useLessonState((state) => state.chosenAnswers)
+  const isComplete = useLessonState((state) => state.isAnswerRevealed)
+  const { size, first, second, shared } = splitPicks(picks, count)
+  const current = first.length < size ? first : second
+  return { count, isComplete, size, first, second, shared, current }
 }

@@ -8,21 +8,27 @@ import { useOmittedDetailsAttribute } from './omitted-details.ts'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
-/** Returns which of the ring and the logs the current step gives the space to. */
+/** Returns which of the ring and the logs the current step gives the space to. Without a step, both get it. */
 export function usePictureSubject(): 'ring' | 'logs' | 'both' | 'only-logs' {
   const { needsLogsPane, isRingOmitted } = useCloseUp()
-  const shows = useCurrentStep()?.shows ?? []
+  const shows = useCurrentStep()?.shows ?? ['ring', 'logs']
   if (isRingOmitted) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
 }
 
-/**
- * The picture of the current step: the ring and perhaps the logs, a close-up, or a text step's text.
- * @param props.isLesson Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator.
- */
-export function StepPicture({ isLesson }: { readonly isLesson: boolean }) {
+interface Props {
+  /** Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator. */
+  readonly isLesson: boolean
+  /** The smallest font size in CSS pixels, for a slide. */
+  readonly minFontSize?: number
+  /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
+  readonly hasAudience?: boolean
+}
+
+/** The picture of the current step: the ring and perhaps the logs, a close-up, or a text step's text. */
+export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Props) {
   const step = useCurrentStep()
   const closeUp = useCloseUp()
   const subject = usePictureSubject()
@@ -33,16 +39,20 @@ export function StepPicture({ isLesson }: { readonly isLesson: boolean }) {
           {step?.scene === null ? (
             <TextSlide key={step.id} step={step} />
           ) : closeUp.ring ? (
-            <LazyCloseUp id={closeUp.ring} />
+            <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
           ) : (
-            <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} />
+            <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} minFontSize={minFontSize} />
           )}
         </div>
       )}
       {subject !== 'ring' && (
         <div className="lesson-logs">
           <PanelErrorBoundary name={t('The log view')}>
-            {closeUp.logs ? <LazyCloseUp id={closeUp.logs} /> : <LogsOrDecision />}
+            {closeUp.logs ? (
+              <LazyCloseUp id={closeUp.logs} minFontSize={minFontSize} />
+            ) : (
+              <LogsOrDecision minFontSize={minFontSize} hasAudience={hasAudience} />
+            )}
           </PanelErrorBoundary>
         </div>
       )}

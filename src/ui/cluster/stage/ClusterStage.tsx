@@ -32,6 +32,8 @@ interface Props {
   readonly sideBySide?: SideBySideStageOptions | null
   /** Replaces the chip that counts the safety properties. */
   readonly safetyChip?: ReactNode
+  /** The smallest font size in CSS pixels. By default, it suits the window and whether it is presented. */
+  readonly minFontSize?: number | undefined
 }
 
 /**
@@ -50,7 +52,8 @@ export function ClusterStage(props: Props) {
   )
 }
 
-function StageContent({ isLesson = false, showsLogs = false, sideBySide = null, safetyChip = null }: Props) {
+function StageContent(props: Props) {
+  const { isLesson = false, showsLogs = false, sideBySide = null, safetyChip = null } = props
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
@@ -58,7 +61,7 @@ function StageContent({ isLesson = false, showsLogs = false, sideBySide = null, 
   const chips = useElementSize(chipsBox, {})
   const isFull = useRunState(({ scenario }) => scenario.servers > 5)
   const presenting = useUiState(isPresenting)
-  const minFontSize = presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX
+  const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
   const scene = useRef<RingScene | null>(null)
   const goalAllowsCuts = useLessonState(
     (state) => state.attempt && getOpenGoal(state)?.allow.includes('cut-link') === true,

@@ -52,12 +52,16 @@ export interface SiteRegion extends Site {
   readonly label: StageLabel
 }
 
+/** Returns the smallest font size on a slide of this size, in CSS pixels: 20 at 1280×720. */
+export const getSlideFontSize = ({ width, height }: { width: number; height: number }): number =>
+  Math.min(width, (16 / 9) * height) / 64
+
 /**
  * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
  * presentation stylesheet.
  */
 export const presentationMinFontSize = (): number =>
-  Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
+  Math.max(14, getSlideFontSize({ width: window.innerWidth, height: window.innerHeight }))
 
 /** How large things are for up to so many servers, as shares of the pane. Fewer servers are drawn larger. */
 const PROPORTIONS = [

@@ -1,0 +1,189 @@
+import { Check, X } from 'lucide-react'
+import { type CSSProperties, type ReactNode, Suspense, useMemo, useRef } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { getStepSources, isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
+import { chooseAnswer, hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { useCloseUp } from '../close-up/use-close-up.ts'
+import { getSlideFontSize } from '../cluster/stage/layout/stage-layout.ts'
+import { FeatureSlot } from '../extensions/registry.ts'
+import { useElementSize } from '../hooks/browser.ts'
+import { useRun } from '../hooks/run-context.ts'
+import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
+import { useShrinkTextToFit } from '../hooks/use-shrink-text-to-fit.ts'
+import { LessonSources } from '../lesson/LessonSources.tsx'
+import { MajorityLegend } from '../lesson/MajorityPicker.tsx'
+import { MarkupText } from '../lesson/MarkupText.tsx'
+import { StepPicture, usePictureSubject } from '../lesson/StepPicture.tsx'
+import { StepRules } from '../lesson/StepRules.tsx'
+import { TextSlide } from '../lesson/TextSlide.tsx'
+import { getSlideText, type SlideOption, type SlideText } from './slide-text.ts'
+import './slide.css'
+
+interface Props {
+  /** The size in CSS pixels below which text does not go, however small the slide is. */
+  readonly minFontSize?: number
+  /** Takes the place of the step's words without moving the picture, such as while that shows another moment. */
+  readonly replacement?: { readonly title: ReactNode; readonly text: ReactNode } | undefined
+  /** Takes the place of the step's picture, such as a live experiment in place of a still one. */
+  readonly picture?: ReactNode
+  /** Further parts of the picture, such as the debugger. */
+  readonly children?: ReactNode
+}
+
+/** The title shrinks no further, so that it stays the largest text. */
+const MIN_TITLE_SCALE = 0.7
+
+/**
+ * The current step of the run, which may be frozen, as a slide: a title, one picture and a line of text. It fills its
+ * container, which must give it a size, and scales with it. The picture is the element `.slide-picture`.
+ */
+export function Slide({ minFontSize = 0, replacement, picture, children }: Props) {
+  const box = useRef<HTMLDivElement>(null)
+  const fontSize = Math.max(minFontSize, getSlideFontSize(useElementSize(box, { width: 1280, height: 720 })))
+  const titleBox = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(titleBox, MIN_TITLE_SCALE)
+  const step = useCurrentStep()
+  const { shown, stages } = useSlideText()
+  const isAsking = useLessonState(hasUnrevealedAnswer)
+  return (
+    <div
+      className="slide"
+      ref={box}
+      style={{ '--presentation-font-size': `${fontSize}px` } as CSSProperties}
+      data-has-step={step !== undefined || undefined}
+      data-asking={isAsking || undefined}
+      data-title-only={
+        (step && isTextStep(step) && shown.body + (step.question?.text ?? '') === '') || undefined
+      }
+    >
+      <div className="slide-layout">
+        {/* While the words are replaced, `ScreenReaderAnnouncer` reads out the events. */}
+        <div className="slide-heading" ref={titleBox} aria-live={replacement ? 'off' : 'polite'}>
+          {replacement?.title ??
+            (shown.title !== '' && (
+              <h2>
+                <MarkupText text={shown.title} />
+              </h2>
+            ))}
+        </div>
+        <div className="slide-picture" data-subject={usePictureSubject()}>
+          {picture ?? <Picture fontSize={fontSize} />}
+          {children}
+        </div>
+        <section
+          className="slide-bottom"
+          aria-label={step === undefined ? t('What happened') : t('Current step')}
+          aria-live={replacement ? 'off' : 'polite'}
+        >
+          {replacement ? <div className="slide-replacement">{replacement.text}</div> : <Caption {...shown} />}
+          {/* These keep room for the longest words, so that the picture never moves within a step. */}
+          {stages.map((text, i) => (
+            <div key={i} className="slide-spacer" aria-hidden="true">
+              <Caption {...text} />
+            </div>
+          ))}
+        </section>
+        <p className="slide-position">{shown.position}</p>
+      </div>
+    </div>
+  )
+}
+
+/** Returns the words to show, and those of the step's question before and after its answer. */
+function useSlideText(): { shown: SlideText; stages: readonly SlideText[] } {
+  const { lesson, index, chosenAnswers, electionForecasts, isAnimating, isSettled } = useLessonState(
+    useShallow(
+      ({ lesson, index, chosenAnswers, electionForecasts, isAnimating, isAnswerRevealed, attempt }) => ({
+        ...{ lesson, index, chosenAnswers, electionForecasts, isAnimating },
+        // A goal's explanation waits until its solution has played.
+        isSettled: isAnswerRevealed && (attempt === null || ['reached', 'shown'].includes(attempt.phase)),
+      }),
+    ),
+  )
+  const [open, answered] = useMemo(() => {
+    const state = { lesson, index, chosenAnswers, electionForecasts }
+    return [getSlideText(state), getSlideText({ ...state, isAnswerRevealed: true })]
+  }, [lesson, index, chosenAnswers, electionForecasts])
+  if (!getCurrentStep({ lesson, index })?.question) return { shown: open, stages: [open] }
+  // The question is about the moment at which playback will stop, and the step's title may give away its answer.
+  const shown = isAnimating ? { ...open, title: '', options: [] } : isSettled ? answered : open
+  return { shown, stages: [open, answered] }
+}
+
+function Picture({ fontSize }: { readonly fontSize: number }) {
+  const step = useCurrentStep()
+  const { isRecorded } = useRun()
+  // A close-up needs the width more than the rules do.
+  const hasRules = useCloseUp().ring === undefined
+  if (step?.experiment !== undefined)
+    return (
+      <Suspense fallback={<div aria-busy="true" />}>
+        <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
+      </Suspense>
+    )
+  if (step?.scene === null) return <TextSlide key={step.id} step={{ title: '', text: step.text }} />
+  return (
+    <>
+      <StepPicture isLesson={isRecorded} minFontSize={fontSize} hasAudience />
+      {hasRules && <StepRules reservesRoom />}
+    </>
+  )
+}
+
+/** A line with more characters than this gets a smaller font, in which it may take two lines. */
+const MAX_SHORT_TEXT_LENGTH = 84
+
+function Caption({ text, options }: SlideText) {
+  const question = useCurrentStep()?.question
+  const sources = useLessonState((state) =>
+    (getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1) === 1 ? getStepSources(state) : undefined,
+  )
+  const length = text.length + options.reduce((sum, option) => sum + option.text.length, 0)
+  return (
+    <div className="slide-caption" data-long={length > MAX_SHORT_TEXT_LENGTH || undefined}>
+      {text !== '' && (
+        <p className="slide-text">
+          <MarkupText text={text} />
+        </p>
+      )}
+      {options.length > 0 && (
+        <div className="slide-options">
+          {options.map((option) => (
+            <Option key={option.answer} {...option} />
+          ))}
+        </div>
+      )}
+      {question?.kind === 'majorities' && <MajorityLegend question={question} />}
+      <LessonSources sources={sources} isBrief />
+    </div>
+  )
+}
+
+function Option({ text, isCorrect, answer }: SlideOption) {
+  const run = useRun()
+  const isChosen = useLessonState(({ chosenAnswers }) => chosenAnswers.includes(answer))
+  const isRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const canBeWrong = useLessonState((state) => {
+    const question = getCurrentStep(state)?.question
+    return !isPredictionStep(state) && (question?.kind !== 'choice' || question.right !== null)
+  })
+  const isWrong = isRevealed && isChosen && !isCorrect && canBeWrong
+  return (
+    <button
+      type="button"
+      className="slide-option"
+      aria-pressed={isChosen}
+      data-correct={isCorrect || undefined}
+      data-wrong={isWrong || undefined}
+      disabled={isRevealed}
+      onClick={() => chooseAnswer(run, answer)}
+    >
+      {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
+      {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
+      {text}
+    </button>
+  )
+}

@@ -1,0 +1,117 @@
+import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import { findNextDecision } from '#analysis/decisions/next-decision.ts'
+import { explainDecision } from '#content/decisions/explanation.ts'
+import { isTextStep, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { splitFirstSentence } from '#content/narration/first-sentence.ts'
+import {
+  describeElectionForecast,
+  describeElectionWinners,
+} from '#content/narration/futures/election-forecasts.ts'
+import { formatNodeName, serverId } from '#core/base/ids.ts'
+import { tInContext } from '#core/i18n/translate.ts'
+import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
+import {
+  getCurrentStep,
+  type LessonPosition,
+  type LessonState,
+} from '#services/lesson-player/lesson-state.ts'
+import { findCorrectAnswer } from '#services/lessons/grading.ts'
+import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { formatSolution } from '../lesson/goal/goal-actions.ts'
+
+/** The words on a slide. All but `position` can have the markup that `MarkupText` renders, and any can be empty. */
+export interface SlideText {
+  /** The step's title, its open question or, after the answer, the first sentence of the explanation. */
+  readonly title: string
+  /** What a text step shows in place of a picture. */
+  readonly body: string
+  /** The line below the picture. */
+  readonly text: string
+  /** The options of an open question. After the answer, those that are correct or were chosen. */
+  readonly options: readonly SlideOption[]
+  /** The note in the corner, such as `Elections · 8`. */
+  readonly position: string
+}
+
+/** An answer that a slide offers or reveals. */
+export interface SlideOption {
+  readonly text: string
+  /** False until the question is answered. */
+  readonly isCorrect: boolean
+  /** What `chooseAnswer` takes to choose it. */
+  readonly answer: number
+}
+
+/** A step, and how far its question has got. The answer to "who can win?" needs `electionForecasts`. */
+export type SlideState = LessonPosition &
+  Partial<Pick<LessonState, 'isAnswerRevealed' | 'chosenAnswers' | 'electionForecasts'>>
+
+const NO_TEXT: SlideText = { title: '', body: '', text: '', options: [], position: '' }
+
+/** Returns the words on the slide of a step, which are the same on screen, on paper and in an exported file. */
+export function getSlideText(state: SlideState): SlideText {
+  const step = getCurrentStep(state)
+  if (step === undefined) return NO_TEXT
+  const { lesson, index, isAnswerRevealed = false, chosenAnswers = [] } = state
+  const { question } = step
+  const [body, text] = isTextStep(step) ? [step.text, ''] : ['', step.text]
+  const position = [step.section || lesson.title, `${index + 1}`].filter((part) => part !== '').join(' · ')
+  if (question === null) {
+    const [title, rest] = step.title === '' ? splitFirstSentence(text) : [step.title, text]
+    return { title, body, text: rest, options: [], position }
+  }
+  const options = listOptions(question, step, lesson)
+  if (!isAnswerRevealed) return { title: question.text, body, text, options, position }
+  const [insight, rest] = splitFirstSentence(explain(question, step, state))
+  const winners = state.electionForecasts?.filter(({ wins }) => wins).map(({ server }) => server)
+  const correct = findCorrectAnswer(question, winners)
+  const marked = options
+    .map((option) => ({ ...option, isCorrect: correct?.includes(option.answer) === true }))
+    .filter(({ isCorrect, answer }) => correct === null || isCorrect || chosenAnswers.includes(answer))
+  return {
+    title: insight || step.title || question.text,
+    body,
+    text: rest,
+    options: [...marked, ...listUnofferedAnswers(question)],
+    position,
+  }
+}
+
+/** Lists the options of an open question. Those of a decision are on its board, in the picture. */
+function listOptions(question: Question, { scene }: LessonStep, lesson: Lesson): SlideOption[] {
+  const toOption = (answer: number, text = ''): SlideOption => ({ text, isCorrect: false, answer })
+  if (question.kind === 'choice')
+    return getOptionOrder(question, lesson).map((i) => toOption(i, question.options[i]?.text))
+  if (question.kind !== 'servers' && question.kind !== 'winners') return []
+  const servers = Array.from({ length: scene?.servers ?? 0 }, (_, i) =>
+    toOption(i + 1, formatNodeName(serverId(i + 1))),
+  )
+  const isSingle = question.kind === 'servers' && question.right.length === 1
+  return isSingle ? servers : [...servers, toOption(NO_SERVER_ANSWER, tInContext('no server', 'None'))]
+}
+
+/** Returns the correct answer to a question that has no options: the number, or the moves that reach the goal. */
+function listUnofferedAnswers(question: Question): SlideOption[] {
+  if (question.kind === 'number')
+    return [{ text: `${question.right}`, isCorrect: true, answer: question.right }]
+  const text = question.kind === 'goal' ? formatSolution(question) : ''
+  return text === '' ? [] : [{ text, isCorrect: true, answer: 0 }]
+}
+
+/** Returns the author's explanation of the answer or, failing that, one from the run. It can be empty. */
+function explain(question: Question, step: LessonStep, state: SlideState): string {
+  if (question.kind === 'choice')
+    return question.options[question.right ?? state.chosenAnswers?.[0] ?? 0]?.reply ?? ''
+  if (question.reply !== '') return question.reply
+  if (question.kind === 'winners' && state.electionForecasts) return explainElections(state.electionForecasts)
+  const decision = question.kind === 'decide' && step.scene && findNextDecision(step.scene, step, question)
+  return decision ? explainDecision(decision) : ''
+}
+
+/** Says who can win, and why each running server that cannot loses. */
+function explainElections(electionForecasts: readonly ElectionForecast[]): string {
+  const reasons = electionForecasts
+    .filter(({ wins, noElectionReason }) => !wins && noElectionReason !== 'down')
+    .map((forecast) => `**${formatNodeName(forecast.server)}** ${describeElectionForecast(forecast)}`)
+  return `${describeElectionWinners(electionForecasts)}\n\n${reasons.join(' · ')}`
+}
