@@ -5,6 +5,9 @@
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]
 /** From `#compiled/challenges`: the challenges, in order. */
 export const challenges: readonly import('./lessons/lesson.ts').Lesson[]
+/** From `#compiled/lectures`: the longest lecture, and the others, which share its steps. */
+export const fullLecture: import('./lessons/lesson.ts').Lesson
+export const shortLectures: readonly import('./lessons/lesson.ts').Lesson[]
 /** From `#compiled/library`: the scenarios, in order. */
 export const entries: readonly import('./library/entry.ts').ScenarioLibraryEntry[]
 /** From `#compiled/faq`. */

@@ -70,11 +70,11 @@ test('every scenario of the library can be included, even if a lesson has its ID
     expect(readSteps(include(`scenario: ${id}`)).map(({ origin }) => origin?.step)).toEqual(steps)
 })
 
-test('the steps of a ready lecture refer to the lessons that they come from', () => {
+test('a ready lecture can be included as a whole', () => {
   for (const { id, steps } of READY_LECTURES) {
     const parsed = read(include(`lesson: ${id}`))
     assert(parsed.ok)
-    expect(parsed.lesson.steps.map(({ origin }) => origin)).toEqual(steps.map(({ origin }) => origin))
+    expect(parsed.lesson.steps.map(({ origin }) => origin?.step)).toEqual(steps)
   }
 })
 

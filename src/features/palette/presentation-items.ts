@@ -15,7 +15,10 @@ export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): Palet
       return {
         category: 'In this presentation',
         label,
-        ...(i > 0 && { detail: t('Step {step}, in “{title}”', { step, title }) }),
+        ...(i > 0 && {
+          detail: t('Step {step}, in “{title}”', { step, title }),
+          description: steps[i - 1]?.text ?? '',
+        }),
         run: () => goToStep(step),
       }
     }),

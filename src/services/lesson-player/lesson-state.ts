@@ -270,7 +270,7 @@ export function goToAdjacentStep(run: Run, by: 1 | -1): boolean {
 function leadsTo(run: Run, from: LessonStep | undefined, to: LessonStep): boolean {
   if (to.scene === null) return false
   if (isSceneOpen(run, to)) return to.at >= Math.floor(run.player.now)
-  return from !== undefined && from.scene !== null && haveSameOrigin(from, to)
+  return from !== undefined && haveSameOrigin(from, to)
 }
 
 /** Seeks to step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */

@@ -6,9 +6,10 @@ export interface OutlineSection {
   readonly title: string
   /** The 1-based number of the section's first step. */
   readonly firstStep: number
-  /** Each step's title, and the built-in lesson or scenario and the 1-based step at which a search finds it. */
+  /** Each step's title and text, and the built-in lesson or scenario and the 1-based step at which a search finds it. */
   readonly steps: readonly {
     readonly title: string
+    readonly text: string
     readonly address: BuiltInId & { readonly step: number }
   }[]
 }
@@ -23,6 +24,7 @@ export function buildOutline({ id, title, steps }: Lesson): OutlineSection[] {
       const { origin = { kind: 'lesson', id, stepNumber: start + j + 1 } as const } = step
       return {
         title: getStepLabel(step),
+        text: step.text,
         address: { kind: origin.kind, id: origin.id, step: origin.stepNumber },
       }
     }),

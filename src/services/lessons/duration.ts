@@ -20,8 +20,8 @@ const MAX_PLAYBACK_SECONDS = 15
 const MINUTES_PER_EXPERIMENT = 3
 
 /**
- * Estimates how many whole minutes it takes to present a lesson to an audience: to play each step, say its text,
- * and let the audience answer its question. Questions from the audience are not included.
+ * Estimates how many whole minutes it takes to present a lesson to an audience: to play each step, say its text
+ * and its notes, and let the audience answer its question. Questions from the audience are not included.
  */
 export const estimatePresentationMinutes = ({ steps }: Pick<Lesson, 'steps'>): number =>
   Math.ceil(steps.reduce((sum, step, i) => sum + estimateStepSeconds(step, steps[i - 1]), 0) / 60)
@@ -37,13 +37,13 @@ export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>
   )
 
 function estimateStepSeconds(
-  { at, text, question, experiment }: LessonStep,
+  { at, text, question, notes, experiment }: LessonStep,
   previous: LessonStep | undefined,
 ): number {
   if (experiment !== undefined) return 60 * MINUTES_PER_EXPERIMENT
   const simulatedMs = Math.max(0, at - (previous?.at ?? at)) / 1000
   const playback = Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
-  const words = countWords([text, ...listSpokenTexts(question)].join(' '))
+  const words = countWords([text, notes, ...listSpokenTexts(question)].join(' '))
   const thinking = question === null ? 0 : (SECONDS_BY_KIND[question.kind] ?? SECONDS_PER_QUESTION)
   return SECONDS_PER_STEP + playback + (60 * words) / WORDS_PER_MINUTE + thinking
 }

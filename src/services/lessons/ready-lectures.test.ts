@@ -1,39 +1,113 @@
 import { describe, expect, test } from 'vitest'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
+import { isTextStep, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { findStepProblems } from '#content/lessons/markdown/check-lesson.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
+import { estimatePresentationMinutes } from './duration.ts'
 
-const importModules = async () => ({
-  ...(await import('#content/lectures/ready-lectures.ts')),
-  ...(await import('./duration.ts')),
-})
-const english = await importModules()
-const chinese = await importInChinese(importModules)
+const chinese = await importInChinese(() => import('#content/lectures/ready-lectures.ts'))
+
+const SLIDES = [...new Set(READY_LECTURES.flatMap(({ steps }) => steps))]
 
 /** How far an estimate may be from the duration in a lecture's name, as a share of that duration. */
-const TOLERANCE = 0.1
+const DURATION_TOLERANCE = 0.1
+const MAX_MINUTES_BETWEEN_QUESTIONS = 7
+const MAX_WORDS_BESIDE_PICTURE = 25
+const MAX_WORDS_ON_TEXT_SLIDE = 50
 
-describe.each([
-  ['English', english],
-  ['Chinese', chinese],
-] as const)('in %s', (_, { READY_LECTURES, estimatePresentationMinutes }) => {
-  test.for(READY_LECTURES)('$id takes as long as it says', (lecture) => {
-    const { minutes } = lecture
+const countWords = (text: string): number => text.split(/\s+/).filter((word) => /\w/.test(word)).length
+
+function getExplanation({ question }: LessonStep): string {
+  if (question?.kind === 'choice') return question.options[question.right ?? 0]?.reply ?? ''
+  return question !== null && 'reply' in question ? question.reply : ''
+}
+
+const listOptions = ({ question }: LessonStep): string[] =>
+  question?.kind === 'choice' ? question.options.map(({ text }) => text) : []
+
+/** Returns all that the audience reads on a slide, before and after the answer. */
+const getShownText = (step: LessonStep): string =>
+  [step.title, step.text, step.question?.text, ...listOptions(step), getExplanation(step)].join('\n')
+
+test('the lectures keep their addresses, and include only slides that exist', () => {
+  expect(READY_LECTURES.map(({ id, notice }) => [id, notice])).toEqual([
+    ['raft-in-15-minutes', undefined],
+    ['raft-in-45-minutes', undefined],
+    ['raft-in-90-minutes', undefined],
+  ])
+})
+
+describe.each([...READY_LECTURES, ...chinese.READY_LECTURES])('$title', (lecture) => {
+  const { steps, minutes } = lecture
+
+  test('takes as long as it says', () => {
     const estimate = estimatePresentationMinutes(lecture)
     expect(Math.abs(estimate - minutes), `estimated ${estimate}`).toBeLessThanOrEqual(
-      Math.ceil(TOLERANCE * minutes),
+      Math.ceil(DURATION_TOLERANCE * minutes),
+    )
+  })
+
+  test('an answer begins with the point that the title makes', () => {
+    const asking = steps.filter(({ question }) => question !== null)
+    expect(asking.filter((step) => !getExplanation(step).startsWith(step.title)).map(({ id }) => id)).toEqual(
+      [],
     )
   })
 })
 
-test('the 45-minute lecture has finished Figure 8 by minute 38', () => {
-  const { steps } = english.READY_LECTURES.find(({ minutes }) => minutes === 45) ?? expect.fail()
-  const index = steps.findLastIndex(({ origin }) => origin?.id === 'is-a-majority-enough')
-  expect(index).not.toBe(-1)
-  expect(english.estimatePresentationMinutes({ steps: steps.slice(0, index + 1) })).toBeLessThanOrEqual(38)
+describe.each(READY_LECTURES)('$id', ({ steps }) => {
+  test('goes from the problem to a summary, through each section once', () => {
+    const sections = steps.flatMap(({ section }, i) => (section === steps[i - 1]?.section ? [] : section))
+    expect(sections.slice(0, 5)).toEqual([
+      'Why consensus',
+      'Elections',
+      'Replication',
+      'Leader changes',
+      'Safety',
+    ])
+    expect(sections.at(-1)).toBe('Summary')
+    expect(new Set(sections).size).toBe(sections.length)
+  })
+
+  test('asks the room something every few minutes', () => {
+    const times = steps.flatMap(({ question }, i) =>
+      question === null ? [] : estimatePresentationMinutes({ steps: steps.slice(0, i + 1) }),
+    )
+    const gaps = times.map((time, i) => time - (times[i - 1] ?? 0))
+    expect(gaps.length).toBeGreaterThan(2)
+    expect(Math.max(...gaps)).toBeLessThanOrEqual(MAX_MINUTES_BETWEEN_QUESTIONS)
+  })
+
+  test('shows no term before the slide that teaches it', () => {
+    const early = SLIDES.flatMap(({ teaches }) => teaches).flatMap((term) => {
+      const stem = term.replace(/y$/, '(?:y|ie)')
+      const pattern = new RegExp(`\\b${stem}(?:s|d|ted|ting)?\\b`, 'i')
+      const first = steps.find((step) => step.teaches.includes(term) || pattern.test(getShownText(step)))
+      return first === undefined || first.teaches.includes(term) ? [] : `${term} on ${first.id}`
+    })
+    expect(early).toEqual([])
+  })
 })
 
-test('every lesson that a lecture names exists', () => {
-  const counts = english.READY_LECTURES.map(
-    ({ steps }) => new Set(steps.map(({ origin }) => origin?.id)).size,
-  )
-  expect(counts).toEqual([3, 4, 10])
+describe.each(SLIDES)('$id', (step) => {
+  test('has a point for a title, few words, and notes to speak from', () => {
+    expect(step.title).toMatch(/^.{20,62}(?<![?.])$/)
+    const limit = isTextStep(step) ? MAX_WORDS_ON_TEXT_SLIDE : MAX_WORDS_BESIDE_PICTURE
+    expect(countWords([step.text, ...listOptions(step)].join(' '))).toBeLessThanOrEqual(limit)
+    expect(countWords(getExplanation(step).slice(step.title.length))).toBeLessThanOrEqual(limit)
+    expect(countWords(step.notes)).toBeGreaterThan(15)
+  })
+
+  // Picking majorities involves no run.
+  test.runIf(step.scene !== null && step.question?.kind !== 'majorities')('its run bears it out', () => {
+    expect(step.claims).not.toEqual({})
+    expect(findStepProblems(step)).toEqual([])
+  })
+})
+
+test('the Chinese lectures differ only in their text', () => {
+  const textFields = ['title', 'description', 'section', 'text', 'reply', 'notes']
+  const withoutText = (lectures: readonly Lesson[]) =>
+    JSON.stringify(lectures, (key, value) => (textFields.includes(key) ? undefined : value))
+  expect(withoutText(chinese.READY_LECTURES)).toBe(withoutText(READY_LECTURES))
 })

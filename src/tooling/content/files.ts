@@ -10,6 +10,7 @@ const CONTENT_FOLDER = fileURLToPath(new URL('../../content', import.meta.url))
 export const CONTENT_PATHS = {
   course: 'lessons/course',
   challenges: 'challenges',
+  lectures: 'lectures',
   library: 'library',
   faq: 'lessons/faq.md',
   glossary: 'narration/glossary.md',

@@ -38,7 +38,7 @@ type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Text
 export function listContentMessages(locale: string): ContentMessage[] {
   const translated = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
   const files: (readonly [string, ListTexts])[] = [
-    ...[CONTENT_PATHS.course, CONTENT_PATHS.challenges]
+    ...[CONTENT_PATHS.course, CONTENT_PATHS.challenges, CONTENT_PATHS.lectures]
       .flatMap((folder) => listContentFiles(folder))
       .map((path) => [path, listLessonTexts] as const),
     ...listContentFiles(CONTENT_PATHS.library).map((path) => [path, listLibraryTexts] as const),
