@@ -9,9 +9,9 @@ import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { handleTimeSliderKey, updateSliderAriaTime } from '../timeline/playhead.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { fitSeekBarSpan } from './seek-bar-layout.ts'
+import { handleTimeSliderKey, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
 
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */

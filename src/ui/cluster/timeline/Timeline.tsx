@@ -13,10 +13,10 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { ServerFilterButton } from '../panels/ServerFilter.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
+import { handleTimeSliderKey } from '../playback/time-slider.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
-import { handleTimeSliderKey } from './playhead.ts'
 import { TimelineController } from './timeline-controller.ts'
 import { useTimelineMarkerPositions } from './use-marker-positions.ts'
 import './Timeline.css'
@@ -118,7 +118,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
         aria-label={t('Simulated time')}
         aria-valuemin={0}
         aria-valuenow={0}
-        onKeyDown={(event) => handleTimeSliderKey(run, event)}
+        onKeyDown={(event) => handleTimeSliderKey(run, event) && timelineCamera.follow(true)}
       />
       <div className="timeline-tip" ref={tooltip} hidden aria-hidden="true" />
     </div>

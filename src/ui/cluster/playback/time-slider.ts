@@ -1,0 +1,58 @@
+// What the seek bar and the timeline share as sliders for simulated time.
+
+import type { KeyboardEvent } from 'react'
+import type { Run } from '#engine/client/run/run.ts'
+import {
+  seekToAdjacentEventOfKind,
+  seekToEnd,
+  seekToStart,
+  stepPlaybackByEvent,
+  stepPlaybackByTime,
+} from '#services/actions/playback.ts'
+
+const PAGE_STEP_MICROS = 100_000
+
+/** Sets a slider's ARIA values to simulated time `now` (µs). Returns false if it already showed that time. */
+export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number): boolean {
+  const tenths = (micros: number) => (Math.floor(micros / 100) / 10).toFixed(1)
+  const text = `${tenths(now)} ms`
+  if (slider.ariaValueText === text) return false
+  slider.ariaValueText = text
+  slider.ariaValueNow = tenths(now)
+  slider.ariaValueMax = tenths(Math.max(now, run.records.knownTo))
+  return true
+}
+
+/** Handles the arrow, Page, Home and End keys of a slider for simulated time. Returns whether the key was one of them. */
+export function handleTimeSliderKey(run: Run, event: KeyboardEvent): boolean {
+  const move =
+    event.altKey || event.ctrlKey || event.metaKey ? undefined : actionForKey(run, event.key, event.shiftKey)
+  if (move === undefined) return false
+  event.preventDefault()
+  event.stopPropagation()
+  move()
+  return true
+}
+
+function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
+  switch (key) {
+    case 'ArrowLeft':
+    case 'ArrowDown':
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepPlaybackByEvent(run, -1)
+    case 'ArrowRight':
+    case 'ArrowUp':
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepPlaybackByEvent(run, 1)
+    case 'PageUp':
+      return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
+    case 'PageDown':
+      return () => stepPlaybackByTime(run, -PAGE_STEP_MICROS)
+    case 'Home':
+      return () => seekToStart(run)
+    case 'End':
+      return () => seekToEnd(run, run.records.knownTo)
+    default:
+      return undefined
+  }
+}
