@@ -5,30 +5,40 @@ import type { NameShape } from './scene/shapes.ts'
 type Props = Omit<NameShape, 'kind' | 'opacity'>
 
 /** Draws the name at the start of a log, with its top left corner at the origin. */
-export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize, style }: Props) {
+export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize, style, disc }: Props) {
   const { width, height } = box
   const lineHeight = NOTE_LINE_HEIGHT_EM * noteFontSize
-  const middle = (height - notes.length * lineHeight) / 2
-  const crownScale = fontSize / 22
+  const middle = (height - (disc ? 0 : notes.length * lineHeight)) / 2
+  const radius = width / 2
+  const crown = disc
+    ? { x: 0.58 * radius, y: middle - 1.6 * radius, scale: radius / 31 }
+    : { x: width + 0.3 * fontSize, y: middle - 0.39 * fontSize, scale: fontSize / 22 }
+  const firstNote = disc
+    ? {
+        x: width + DISC_GAP_EM * noteFontSize,
+        y: middle + 0.36 * noteFontSize - ((notes.length - 1) * lineHeight) / 2,
+      }
+    : { x: 0, y: middle + 0.36 * fontSize + lineHeight }
+  const term = disc?.term ?? leaderTerm
   return (
     <g
       className={style === undefined ? 'logs-name-glyph' : `logs-name-glyph ${style}`}
-      style={leaderTerm === null ? undefined : { color: termColor(leaderTerm) }}
+      data-disc={disc?.role}
+      style={term === null ? undefined : { color: termColor(term) }}
     >
-      <text y={middle + 0.36 * fontSize} fontSize={fontSize}>
+      {disc && <circle cx={radius} cy={middle} r={0.95 * radius} strokeWidth={0.1 * radius} />}
+      <text x={disc && radius} y={middle + 0.36 * fontSize} fontSize={fontSize}>
         {text}
       </text>
       {leaderTerm !== null && (
-        <path
-          d={CROWN_SVG_PATH}
-          transform={`translate(${width + 0.3 * fontSize} ${middle - 8.5 * crownScale}) scale(${crownScale})`}
-        />
+        <path d={CROWN_SVG_PATH} transform={`translate(${crown.x} ${crown.y}) scale(${crown.scale})`} />
       )}
       {notes.map((note, i) => (
         <text
           key={note}
           className="logs-tag"
-          y={middle + 0.36 * fontSize + (i + 1) * lineHeight}
+          x={firstNote.x}
+          y={firstNote.y + i * lineHeight}
           fontSize={noteFontSize}
         >
           {note}
@@ -42,3 +52,7 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
 export const NOTE_LINE_HEIGHT_EM = 1.15
 /** The width of a crown and of the gap before it, in ems of the name. */
 export const CROWN_WIDTH_EM = 1.5
+/** The space between a disc and its notes, in ems of the notes. */
+export const DISC_GAP_EM = 0.45
+/** The font size of a name, as a fraction of its disc's width. */
+export const DISC_TEXT_RATIO = 0.44

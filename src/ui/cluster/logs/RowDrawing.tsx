@@ -1,15 +1,17 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatServerName } from '../../components/format.ts'
 import { EntryGlyph } from '../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { ROLE_NAMES } from '../selectors/roles.ts'
 import { logCellElementId } from './cell-position.ts'
 import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
-import { NameGlyph } from './NameGlyph.tsx'
+import { DISC_TEXT_RATIO, NameGlyph } from './NameGlyph.tsx'
 import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
-import { clamp, formatEntryLabel, inflate } from './scene/shapes.ts'
+import { clamp, discOf, formatEntryLabel, inflate } from './scene/shapes.ts'
 import type { StateMachineBox } from './scene/state-machines.ts'
 
 interface Props {
@@ -67,10 +69,10 @@ function findTag({ server, membership }: LogRow): string | null {
   return membership === 'outside' ? tInContext('not a cluster member', 'outside') : null
 }
 
-function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
+/** A name with its tag below it, as far as there is room. */
+function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
   const { server, nameBox, isLeader } = row
   const { width, height } = nameBox
-  const label = describeLog(row)
   const tag = findTag(row)
   const size = Math.max(minFontSize, Math.min(1.15 * fontSize, 0.8 * height))
   const hasTag =
@@ -78,6 +80,36 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
   const name = truncateLabel(formatServerName(server.id), size, nameWidth)
   // Where there is no room for the word, a server without a vote is in parentheses, as in a configuration entry.
   const isBracketed = !hasTag && tag !== null && server.state === 'up' && !isLeader
+  return {
+    text: isBracketed ? `(${name})` : name,
+    notes: hasTag ? [tag] : [],
+    box: { ...nameBox, width: nameWidth },
+    fontSize: size,
+  }
+}
+
+/** A disc, followed by the server's tag or role and by its term. A low row keeps the first of these. */
+function fitDiscName({ row, minFontSize, nameWidth }: Props) {
+  const { server, nameBox, disc } = row
+  const role = disc?.hasRole && server.role !== 'follower' ? ROLE_NAMES[server.role] : null
+  const term = disc?.hasTerm ? t('term {term}', { term: displayTerm(server.currentTerm) }) : null
+  const notes = [findTag(row) ?? role, term].filter((note) => note !== null)
+  const width = Math.min(nameWidth, Math.max(0.86 * nameBox.height, 1.6 * minFontSize))
+  const size = Math.max(minFontSize, DISC_TEXT_RATIO * width)
+  return {
+    text: truncateLabel(formatServerName(server.id), size, width),
+    notes: notes.slice(0, nameBox.height >= 1.8 * minFontSize ? 2 : 1),
+    box: { ...nameBox, width },
+    fontSize: size,
+    disc: discOf(server),
+  }
+}
+
+function RowName(props: Props) {
+  const { row, minFontSize } = props
+  const { server, nameBox, isLeader } = row
+  const { width, height } = nameBox
+  const label = describeLog(row)
   return (
     <g role="rowheader">
       <g
@@ -92,11 +124,8 @@ function RowName({ row, fontSize, minFontSize, nameWidth }: Props) {
         <title>{label}</title>
         <rect x={-4} y={-1} width={width + 4} height={height + 2} rx={6} />
         <NameGlyph
-          text={isBracketed ? `(${name})` : name}
+          {...(row.disc === null ? fitPlainName(props) : fitDiscName(props))}
           leaderTerm={isLeader ? server.currentTerm : null}
-          notes={hasTag ? [tag] : []}
-          box={{ ...nameBox, width: nameWidth }}
-          fontSize={size}
           noteFontSize={minFontSize}
           style={row.isInViolation ? 'violation' : server.state === 'up' ? undefined : 'down'}
         />

@@ -14,13 +14,16 @@ export function describeLog({
   server,
   isLeader,
   peer,
-}: Pick<LogRow, 'server' | 'isLeader' | 'peer'>): string {
+  disc,
+}: Pick<LogRow, 'server' | 'isLeader' | 'peer'> & Partial<Pick<LogRow, 'disc'>>): string {
   const { id, state, lastIndex, commitIndex, snapshot, unknown = [] } = server
   const name = joinPhrases(
     formatServerName(id),
     state === 'down' && t('crashed'),
     state === 'paused' && t('paused'),
     isLeader && t('leader'),
+    disc?.hasRole === true && state !== 'down' && server.role === 'candidate' && t('candidate'),
+    disc?.hasTerm === true && t('term {term}', { term: displayTerm(server.currentTerm) }),
   )
   const first = (snapshot?.lastCompactedIndex ?? 0) + 1
   const contents =

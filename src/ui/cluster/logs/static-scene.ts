@@ -3,9 +3,9 @@
 import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
-import { CROWN_WIDTH_EM, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
+import { CROWN_WIDTH_EM, DISC_GAP_EM, DISC_TEXT_RATIO, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
 import type { CellOutline } from './scene/rows.ts'
-import { clamp, type NameShape, type TextShape, textShape } from './scene/shapes.ts'
+import { clamp, type NameDisc, type NameShape, type TextShape, textShape } from './scene/shapes.ts'
 
 /** An entry of a log, or a place for one. */
 export interface StaticEntry {
@@ -34,6 +34,8 @@ export interface StaticLog {
   readonly isInViolation?: boolean
   /** Short lines below the name, such as `term 3`. */
   readonly notes?: readonly string[]
+  /** Draws the name as a disc like those on the ring. The notes are then beside it. */
+  readonly disc?: NameDisc
 }
 
 /** Returns the entries with the given terms. They start after `offset`, and are solid up to `commitIndex`. */
@@ -109,12 +111,16 @@ export function buildStaticLogsScene(
   const nameFontSize = NAME_EM.fontSize * fontSize
   const noteFontSize = Math.max(minFontSize, 0.75 * fontSize)
   const names = logs.map(({ name }) => truncateLabel(name, nameFontSize, MAX_NAME_SHARE * width))
+  const discWidth = fontSize / DISC_TEXT_RATIO
   const nameWidth = Math.max(
     NAME_EM.minWidth * fontSize,
-    ...logs.flatMap(({ leaderTerm, notes = [] }, i) => [
+    ...logs.flatMap(({ leaderTerm, notes = [], disc }, i) => [
       (estimateLabelWidth(names[i] ?? '', 1) + (leaderTerm === undefined ? 0 : CROWN_WIDTH_EM)) *
         nameFontSize,
-      ...notes.map((note) => estimateLabelWidth(note, noteFontSize)),
+      ...notes.map(
+        (note) =>
+          estimateLabelWidth(note, noteFontSize) + (disc ? discWidth + DISC_GAP_EM * noteFontSize : 0),
+      ),
     ]),
   )
   const left = MARGIN_PX + nameWidth + NAME_EM.gap * fontSize
@@ -137,7 +143,8 @@ export function buildStaticLogsScene(
   const cellWidth = pitch - gap
   const columnX = (index: number) => left + (index - (indexes[0] ?? 1)) * pitch
 
-  const top = indexes.length === 0 ? MARGIN_PX : HEADER_HEIGHT_EM * fontSize
+  // A disc's crown needs the room of the indexes too.
+  const top = indexes.length === 0 && !logs[0]?.disc ? MARGIN_PX : HEADER_HEIGHT_EM * fontSize
   const rowGap = ROW_GAP_EM * fontSize
   // A command is written below its term.
   const minHeight = Math.max(minCellSize, hasLabels ? 2 * minFontSize + 11 : 1.5 * minFontSize)
@@ -145,21 +152,24 @@ export function buildStaticLogsScene(
   const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_PX.height * scale)
   let y = top
   const rows = logs.map((log, i): StaticRow => {
-    const textHeight = nameFontSize + (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize
+    const textHeight =
+      (log.disc ? 0 : nameFontSize) + (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize
     const height = Math.max(cellHeight, textHeight)
     const nameBox = { x: MARGIN_PX, y, width: nameWidth, height }
     const band = { y: y + (height - cellHeight) / 2, width: cellWidth, height: cellHeight }
     y += height + rowGap
     const cells = log.entries.map((entry) => ({ entry, box: { x: columnX(entry.index), ...band } }))
     const text = names[i] ?? ''
+    const diameter = Math.min(discWidth, height)
     const name: NameShape = {
       kind: 'name',
       text,
       leaderTerm: log.leaderTerm ?? null,
       notes: log.notes ?? [],
       style: log.isInViolation ? 'violation' : log.isDown ? 'down' : undefined,
-      box: { ...nameBox, width: estimateLabelWidth(text, nameFontSize) },
-      fontSize: nameFontSize,
+      box: { ...nameBox, width: log.disc ? diameter : estimateLabelWidth(text, nameFontSize) },
+      fontSize: log.disc ? Math.max(minFontSize, DISC_TEXT_RATIO * diameter) : nameFontSize,
+      disc: log.disc,
       noteFontSize,
       opacity: 1,
     }
@@ -178,6 +188,19 @@ export function buildStaticLogsScene(
     }),
     rows,
   }
+}
+
+/** Returns the largest `minFontSize` in a range at which logs fit a size, or else the range's lower end. */
+export function fitStaticFontSize(
+  logs: readonly StaticLog[],
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  { min, max }: { readonly min: number; readonly max: number },
+): number {
+  for (let minFontSize = max; minFontSize > min; minFontSize--) {
+    const scene = buildStaticLogsScene(logs, { width, maxHeight: height, minFontSize })
+    if (scene.width <= width && scene.height <= Math.ceil(height)) return minFontSize
+  }
+  return min
 }
 
 /** Lists the indexes from the first to the last that any log has. */

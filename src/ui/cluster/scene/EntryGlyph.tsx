@@ -85,7 +85,7 @@ function EntryText(props: Props) {
     isStacked ? MIN_LABEL_WIDTH_EM.below : MIN_LABEL_WIDTH_EM.beside,
   )
   const hasRoom = room >= needed * minFontSize && height >= minFontSize + 3
-  if (label === '' || !hasRoom) return <CenteredText {...props} text={termText} />
+  if (label === '' || !hasRoom) return <CenteredText {...props} text={termText} share={0.56} />
   const fitted = truncateLabel(label, minFontSize, room)
   const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height
   const size = Math.max(minFontSize, Math.min(largest, (0.92 * room) / estimateLabelWidth(fitted, 1)))
@@ -112,12 +112,14 @@ function EntryText(props: Props) {
   )
 }
 
-/** Draws one line of text in the middle of an entry, or an ellipsis if it is too wide to be read. */
-function CenteredText(props: Props & { readonly text: string; readonly margin?: number }) {
-  const { width, height, minFontSize, margin = 2 } = props
+/** Draws one line of text in the middle of an entry, or an ellipsis if it is too wide to be read. `share` is its share of the height. */
+function CenteredText(
+  props: Props & { readonly text: string; readonly margin?: number; readonly share?: number },
+) {
+  const { width, height, minFontSize, margin = 2, share = 0.42 } = props
   const fittingSize = (text: string) => (width - 2 * margin) / estimateLabelWidth(text, 1)
   const text = fittingSize(props.text) >= minFontSize ? props.text : '…'
-  const size = Math.min(Math.max(minFontSize, 0.42 * height), fittingSize(text))
+  const size = Math.min(Math.max(minFontSize, share * height), fittingSize(text))
   if (size < minFontSize || 0.9 * size > height) return null
   return (
     <text className="entry-only" x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>

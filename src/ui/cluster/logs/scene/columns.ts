@@ -6,13 +6,13 @@ import { formatServerName } from '../../../components/format.ts'
 import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
 import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
-import { type LogsSceneOptions, omits } from './options.ts'
+import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import type { Repair } from './repairs.ts'
 import { clamp } from './shapes.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
 
-/** The distance between columns, in ems: at most, at least for commands, and at least for terms alone. */
-const PITCH_EM = { max: 6, commands: 3.8, terms: 1.75 } as const
+/** The distance between columns, in ems: at most, and at least for commands and for terms alone. */
+const PITCH_EM = { max: 6, maxOnSlide: 4.6, commands: 3.8, terms: 1.75, termsOnSlide: 2.4 } as const
 /** Cells that are narrower than this, in ems, show only their term. */
 const MIN_LABELED_WIDTH_EM = 3.1
 /** The space between two cells of a row: as a fraction of a column, and at least. */
@@ -27,6 +27,10 @@ const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.
 const MAX_NARROW_PANE_EM = 40
 /** The font size of a name, its usual width and its greatest, in ems. */
 const NAME_EM = { fontSize: 1.15, usual: 1.4, max: 6 } as const
+/** Without the ring, the names are discs, and are followed by their roles and terms. These are the widths in ems. */
+const DISC_EM = { name: 2.5, afterName: 5 } as const
+/** A slide shows the commands of logs up to this length, and only the terms of longer ones. */
+const MAX_LABELED_LENGTH = 9
 /** The width of the state machines: as a fraction of the pane, and in ems at least, at most and beside short logs. */
 const MACHINE_WIDTH = { ratio: 0.19, minEm: 4.8, maxEm: 11.5, plannedEm: 7.5 } as const
 /** The space between the logs and the state machines, in ems: at least, and beside short logs, for the apply arrow. */
@@ -77,8 +81,9 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const panes = divideWidth(inputs, planned ?? Infinity)
   const width = panes.right - panes.left
   const fitting = (pitchEm: number) => Math.max(2, Math.floor(width / (pitchEm * fontSize)))
-  const initialColumns = initialLength < fitting(PITCH_EM.terms) ? initialLength + 1 : 0
-  const capacity = Math.max(fitting(PITCH_EM.commands), initialColumns)
+  const wholeLength = isSlide(options) ? Math.max(initialLength, (planned ?? 0) - 1) : initialLength
+  const fittingLength = [wholeLength, initialLength].find((length) => length < fitting(PITCH_EM.terms)) ?? -1
+  const capacity = Math.max(fitting(PITCH_EM.commands), fittingLength + 1)
   // Without a plan, empty columns at the end leave room for the next entries.
   const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
   const needed = planned === undefined ? longest + spare : longest
@@ -110,6 +115,16 @@ export function measurePlannedWidthEm(length: number): number {
   return 2 * (margin + 1) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
 }
 
+/** Returns the width that a slide needs to show its logs whole, in ems. */
+export function measureSlideWidthEm(options: LogsSceneOptions): number {
+  const { plannedLength: length = MAX_LABELED_LENGTH } = options
+  const { margin, afterName } = SPACING_EM.narrow
+  const name = omits(options, 'ring') ? DISC_EM.name + DISC_EM.afterName : NAME_EM.usual + afterName
+  const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.plannedEm
+  const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.termsOnSlide
+  return 2 * (margin + 0.3) + name + length * pitch + machine
+}
+
 /** Whether the column of a log index is at least partly visible. */
 export const isInView = ({ first, last }: LogColumns, index: number): boolean =>
   index >= first && index <= last
@@ -126,9 +141,12 @@ export const columnOpacity = ({ offset, visible }: LogColumns, index: number): n
 function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   const { initialLength = 0, hasStateMachines = true } = options
   const paneEm = options.width / fontSize
-  const { margin, afterName } = paneEm < MAX_NARROW_PANE_EM ? SPACING_EM.narrow : SPACING_EM.wide
+  const spacing = paneEm < MAX_NARROW_PANE_EM || isSlide(options) ? SPACING_EM.narrow : SPACING_EM.wide
+  const { margin } = spacing
   const names = frame.servers.map(({ id }) => estimateLabelWidth(formatServerName(id), NAME_EM.fontSize))
-  const name = Math.min(NAME_EM.max, Math.max(...names))
+  const { name, afterName } = omits(options, 'ring')
+    ? DISC_EM
+    : { ...spacing, name: Math.min(NAME_EM.max, Math.max(...names)) }
   let unused = paneEm - 2 * margin - name - afterName
   const take = (wanted: number) => {
     const taken = clamp(wanted, 0, unused)
@@ -145,7 +163,7 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
     !omits(options, 'stateMachines') &&
     unused >= minLogs + MACHINE_GAP_EM.min + minMachine
   let [gap, machine] = hasMachines ? [take(MACHINE_GAP_EM.min), take(minMachine)] : [0, 0]
-  const logs = take(length * PITCH_EM.max)
+  const logs = take(length * (isSlide(options) ? PITCH_EM.maxOnSlide : PITCH_EM.max))
   if (hasMachines) {
     machine += take(MACHINE_WIDTH.plannedEm - machine)
     gap += take(MACHINE_GAP_EM.planned - gap)

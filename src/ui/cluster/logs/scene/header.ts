@@ -74,7 +74,10 @@ function buildHeadings(layout: LogsLayout): TextShape[] {
     )
   const index = textShape(
     t('index'),
-    { x: start, y, align: 'left' },
+    // A crown above the first disc would be in its way.
+    omits(layout.options, 'ring')
+      ? { x: left - fontSize / 2, y, align: 'right' }
+      : { x: start, y, align: 'left' },
     { fontSize: minFontSize, style: 'note' },
   )
   const logHeading = hasNumbers(layout.options)

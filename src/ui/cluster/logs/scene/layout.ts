@@ -10,10 +10,16 @@
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Box } from '../../scene/geometry.ts'
-import { columnX, type LogColumns, layOutColumns, measurePlannedWidthEm } from './columns.ts'
+import {
+  columnX,
+  type LogColumns,
+  layOutColumns,
+  measurePlannedWidthEm,
+  measureSlideWidthEm,
+} from './columns.ts'
 import { type Erasure, listErasures } from './erasures.ts'
 import { type Gutters, measureGutters } from './gutters.ts'
-import type { LogsSceneOptions } from './options.ts'
+import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { listRepairs, type Repair } from './repairs.ts'
 import { clamp } from './shapes.ts'
 import type { SceneTiming } from './timing.ts'
@@ -68,6 +74,8 @@ const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
 const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
 /** The title needs a pane with room for this many rows, so that it does not go when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
+/** On a slide: the height that the text leaves each row in ems, the gap after it in row heights, and the greatest font size. */
+const SLIDE = { rowEm: 2.2, gap: 0.12, maxFontSize: { px: 28, ofMin: 1.6 } } as const
 /** The space between two cells of a column that are as close as they get: as a fraction of a row, and its limits. */
 const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
 /** What a cell needs besides its two lines of text, to write a command below its term. */
@@ -87,10 +95,11 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   }))
   const count = sum(requests.map(({ scale }) => scale))
   const { fontSize, minFontSize } = chooseFontSizes(options, count)
+  const gaps = isSlide(options) ? SLIDE.gap * count : measureGaps(count)
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
-  const lines = chooseLines(options.height / fontSize, frame.servers.length)
+  const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
-  const height = Math.min(options.height, measureFullHeightEm(lines, count) * fontSize)
+  const height = Math.min(options.height, measureHeightEm(lines, (count + gaps) * ROW_EM.max) * fontSize)
   const top = (options.height - height) / 2
   const headingTop = top + lines.title * fontSize
   const rowsTop = headingTop + lines.heading * fontSize
@@ -109,7 +118,7 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     minFontSize,
     columns,
     markedLeader: findMarkedLeader(frame, options),
-    rows: stackRows(requests, { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }, rowHeights),
+    rows: stackRows(requests, { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }, rowHeights, gaps),
     titleY: lines.title > 0 ? (top + headingTop) / 2 : null,
     headingY: (headingTop + rowsTop) / 2,
     tallyY: lines.tally > 0 ? (tallyTop + top + height) / 2 : null,
@@ -152,29 +161,36 @@ function chooseFontSizes(options: LogsSceneOptions, rowCount: number) {
     options.minFontSize ?? FONT_SIZE_PX.min,
     FONT_SIZE_PX.max,
   )
-  const filling =
-    plannedLength === undefined
-      ? ordinary
-      : Math.min(
-          width / measurePlannedWidthEm(plannedLength),
-          height / measureFullHeightEm(FULL_LINES, rowCount),
-        )
-  const fontSize = clamp(filling, ordinary, FONT_SIZE_PX.maxEnlarged)
+  const fill = (widthEm: number, heightEm: number, max: number) =>
+    clamp(Math.min(width / widthEm, height / heightEm), ordinary, max)
+  const fontSize = isSlide(options)
+    ? fill(
+        measureSlideWidthEm(options),
+        measureHeightEm(TIGHT_LINES, rowCount * SLIDE.rowEm),
+        Math.max(SLIDE.maxFontSize.px, SLIDE.maxFontSize.ofMin * (options.minFontSize ?? 0)),
+      )
+    : fill(
+        measurePlannedWidthEm(plannedLength ?? Infinity),
+        measureHeightEm(FULL_LINES, (rowCount + measureGaps(rowCount)) * ROW_EM.max),
+        FONT_SIZE_PX.maxEnlarged,
+      )
   const small = Math.max(FONT_SIZE_PX.minSmall, SMALL_TEXT_RATIO * fontSize)
-  return { fontSize, minFontSize: options.minFontSize ?? small }
+  return { fontSize, minFontSize: Math.max(options.minFontSize ?? 0, small) }
 }
 
 /** In a low pane, the lines around the rows give way, so that the entries keep their text. */
-function chooseLines(heightEm: number, rowCount: number): LineHeights {
-  const fits = (lines: LineHeights, rowsEm: number) => sum(Object.values(lines)) + rowsEm <= heightEm
-  if (fits(FULL_LINES, Math.max(MIN_TITLED_ROWS, rowCount) * ROW_EM.twoLines)) return FULL_LINES
-  if (fits(UNTITLED_LINES, rowCount * ROW_EM.twoLines)) return UNTITLED_LINES
+function chooseLines(options: LogsSceneOptions, fontSize: number, rowCount: number): LineHeights {
+  const fits = (lines: LineHeights, rowsEm: number) =>
+    measureHeightEm(lines, rowsEm) <= options.height / fontSize
+  if (!isSlide(options)) {
+    if (fits(FULL_LINES, Math.max(MIN_TITLED_ROWS, rowCount) * ROW_EM.twoLines)) return FULL_LINES
+    if (fits(UNTITLED_LINES, rowCount * ROW_EM.twoLines)) return UNTITLED_LINES
+  } else if (omits(options, 'commitment')) return BARE_LINES
   return fits(TIGHT_LINES, rowCount * ROW_EM.oneLine) ? TIGHT_LINES : BARE_LINES
 }
 
-/** Returns the height of the picture if its rows are as high as they get. */
-const measureFullHeightEm = (lines: LineHeights, rowCount: number): number =>
-  sum(Object.values(lines)) + (rowCount + measureGaps(rowCount)) * ROW_EM.max
+/** Returns the height of a picture whose rows take `rowsEm` together. */
+const measureHeightEm = (lines: LineHeights, rowsEm: number): number => sum(Object.values(lines)) + rowsEm
 
 /** Returns the total of the gaps that rows like to have between them, in row heights. */
 const measureGaps = (rowCount: number): number => Math.min(GAPS.total, GAPS.each * rowCount)
@@ -189,10 +205,11 @@ function stackRows(
   requests: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
   area: Band,
   rowHeights: { readonly min: number; readonly readable: number },
+  gaps: number,
 ): RowLayout[] {
   const count = sum(requests.map(({ scale }) => scale))
   const gutters = sum(requests.map(({ scale, above, below }) => scale * (above + below)))
-  const preferred = Math.max(rowHeights.readable, area.height / (count + measureGaps(count)))
+  const preferred = Math.max(rowHeights.readable, area.height / (count + gaps))
   const smallest = Math.min(rowHeights.min, area.height / count)
   const rowHeight = clamp(area.height / (count + gutters), smallest, preferred)
   const spare = Math.max(0, area.height - count * rowHeight)

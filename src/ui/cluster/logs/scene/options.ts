@@ -49,6 +49,13 @@ export const omits = ({ omitted = [] }: LogsSceneOptions, detail: OmittableDetai
 /** Whether terms and indexes are shown. Until a lesson needs them, a log is just a list of commands. */
 export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options, 'terms')
 
+/**
+ * Whether the logs are the picture of a slide, or a step's only picture. They then have no title or legend, and are as
+ * large as the room allows.
+ */
+export const isSlide = (options: LogsSceneOptions): boolean =>
+  omits(options, 'ring') || (options.minFontSize !== undefined && options.plannedLength !== undefined)
+
 /** How the logs of one run relate to those of the run beside it. */
 export interface LogsComparison {
   /** The entries that the other run does not have. They are outlined in place of the highlights. */

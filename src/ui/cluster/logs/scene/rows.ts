@@ -12,7 +12,7 @@ import { isLeaderAppend } from './backlogs.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
 import { type Band, cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import { hasNumbers } from './options.ts'
+import { hasNumbers, omits } from './options.ts'
 import { lerpBand } from './shapes.ts'
 import { FOLD_PHASE, findSnapshotChange, measureSnapshotState } from './snapshots.ts'
 import { buildStateMachine, type StateMachineBox } from './state-machines.ts'
@@ -70,6 +70,8 @@ export interface LogRow {
   /** What a leader tracks about this server, if the markers for that are shown. */
   readonly peer: PeerViewModel | null
   readonly nameBox: Box
+  /** Set if the name stands in for a ring that is omitted: whether it tells the server's role, and its term. */
+  readonly disc: { readonly hasRole: boolean; readonly hasTerm: boolean } | null
   readonly opacity: number
   readonly snapshot: SnapshotCell | null
   readonly cells: readonly LogCell[]
@@ -93,6 +95,9 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
       isInViolation: violators.includes(server.id),
       peer: layout.markedLeader?.peers.find(({ id }) => id === server.id) ?? null,
       nameBox: { x: columns.start, y, width: columns.left - columns.start - NAME_GAP_PX, height },
+      disc: omits(options, 'ring')
+        ? { hasRole: !omits(options, 'crown'), hasTerm: hasNumbers(options) }
+        : null,
       opacity: scale,
       snapshot: buildSnapshotCell(layout, server, changes),
       cells: server.entries

@@ -3,7 +3,7 @@
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
+import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, lerp } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
@@ -58,7 +58,21 @@ export interface NameShape extends Placed {
   readonly fontSize: number
   readonly noteFontSize: number
   readonly style?: 'down' | 'violation' | undefined
+  /** Puts the text in a disc as on the ring, which is as wide as the box. The crown is then above it, and the notes follow it. */
+  readonly disc?: NameDisc | undefined
 }
+
+/** A server as its disc shows it: the role is its shape, and the term its color. */
+export interface NameDisc {
+  readonly role: ServerViewModel['role'] | 'down'
+  readonly term: number
+}
+
+/** Returns the disc of a server. */
+export const discOf = ({ role, state, currentTerm }: ServerViewModel): NameDisc => ({
+  role: state === 'down' ? state : role,
+  term: currentTerm,
+})
 
 /** A rounded rectangle. */
 interface RectShape extends Placed {
