@@ -6,6 +6,7 @@ import {
   type CenteredBox,
   distanceToBox,
   getCrownBox,
+  MIN_FONT_SIZE_PX,
   SERVER_DISC_RADIUS,
   type Size,
   type StagePoint,
@@ -73,9 +74,20 @@ const CROWDED_PROPORTIONS = { radius: 0.09, fontSize: 0.026 } as const
 const MAX_FONT_SIZE_PX = 20
 const MAX_RADIUS_PX = 70
 
+/** A ring that has a slide to itself is enlarged until the slide is this many lines of text high, up to a factor. */
+const SLIDE = { minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
+
+/** Returns the size of the smallest text, from which all other sizes follow on a slide. */
+function chooseMinFontSize(count: number, { width, height, minFontSize }: StagePane): number {
+  if (minFontSize <= MIN_FONT_SIZE_PX || width < SLIDE.minAspect * height) return minFontSize
+  const filling = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
+  return Math.max(minFontSize, Math.min(filling, SLIDE.maxFactor * minFontSize))
+}
+
 /** Lays out `count` servers on an ellipse, without sites. See also `layOutStage`. */
 export function computeStageLayout(count: number, pane: StagePane): StageLayout {
-  const { width, height, minFontSize } = pane
+  const { width, height } = pane
+  const minFontSize = chooseMinFontSize(count, pane)
   const extent = Math.min(height, 0.9 * width)
   const shares = PROPORTIONS.find(({ maxServers }) => count <= maxServers) ?? CROWDED_PROPORTIONS
   const fontSize = Math.max(minFontSize, Math.min(MAX_FONT_SIZE_PX, Math.round(shares.fontSize * extent)))
