@@ -3,16 +3,24 @@ import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
-import { useCurrentStep } from '../hooks/use-lesson-state.ts'
+import { useRunState } from '../hooks/run-context.ts'
+import { useCurrentStep, useShowsDecisionBoard } from '../hooks/use-lesson-state.ts'
 import { useOmittedDetailsAttribute } from './omitted-details.ts'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
-/** Returns which of the ring and the logs the current step gives the space to. Without a step, both get it. */
-export function usePictureSubject(): 'ring' | 'logs' | 'both' | 'only-logs' {
+/**
+ * Returns which of the ring and the logs the current step gives the space to. Without a step, both get it.
+ * @param isSlide A slide has one large picture, so there the board of a decision about logs needs no ring.
+ */
+export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | 'only-logs' {
   const { needsLogsPane, isRingOmitted } = useCloseUp()
   const shows = useCurrentStep()?.shows ?? ['ring', 'logs']
-  if (isRingOmitted) return 'only-logs'
+  const showsBoard = useShowsDecisionBoard()
+  const canFillSlide = useRunState(
+    ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
+  )
+  if (isRingOmitted || (isSlide && showsBoard && canFillSlide)) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
@@ -31,7 +39,7 @@ interface Props {
 export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Props) {
   const step = useCurrentStep()
   const closeUp = useCloseUp()
-  const subject = usePictureSubject()
+  const subject = usePictureSubject(hasAudience)
   return (
     <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
       {subject !== 'only-logs' && (

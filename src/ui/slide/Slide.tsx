@@ -69,7 +69,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
               </h2>
             ))}
         </div>
-        <div className="slide-picture" data-subject={usePictureSubject()}>
+        <div className="slide-picture" data-subject={usePictureSubject(true)}>
           {picture ?? <Picture fontSize={fontSize} />}
           {children}
         </div>

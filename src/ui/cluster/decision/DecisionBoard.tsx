@@ -1,13 +1,8 @@
 import { Mail } from 'lucide-react'
 import { type CSSProperties, useRef } from 'react'
-import {
-  APPEND_ANSWERS,
-  acceptAndErase,
-  type DecisionAnswer,
-  getFirstErasedIndex,
-} from '#analysis/decisions/answers.ts'
+import { APPEND_ANSWERS, acceptAndErase, type DecisionAnswer } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
-import { DECISION_OPTIONS, formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { chooseAnswer, submitAnswer } from '#services/lesson-player/questions.ts'
@@ -16,8 +11,8 @@ import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { StaticLogs } from '../logs/StaticLogs.tsx'
 import { clamp } from '../logs/scene/shapes.ts'
-import type { StaticEntry } from '../logs/static-scene.ts'
-import { type Board, buildBoard } from './board.ts'
+import { fitStaticFontSize, type StaticEntry } from '../logs/static-scene.ts'
+import { type Board, buildBoard, countColumns, listOptions } from './board.ts'
 import { useDecision } from './use-decision.ts'
 import type { Verdict } from './verdict.ts'
 import './decision.css'
@@ -29,11 +24,38 @@ interface Props {
   readonly minFontSize: number | undefined
 }
 
+/** In present mode, the text grows until the board measures this many ems, or has grown by the factor. */
+const SLIDE_EM = { width: 40, height: 16 } as const
+const MAX_ENLARGEMENT = 1.4
+/** A board of this shape has its answer beside the logs instead of below them, unless they are too long. */
+const MIN_WIDE_ASPECT = 2
+const MAX_COLUMNS_BESIDE_ANSWER = 6
+
 /** Shows a message and the logs that bear on it, lets the user answer in the receiver's place, and shows the result. */
 export function DecisionBoard(props: Props) {
   const decision = useDecision()
+  const box = useRef<HTMLElement>(null)
+  const { width, height } = useElementSize(box, {})
+  const { minFontSize } = props
+  const fontSize =
+    minFontSize &&
+    clamp(
+      Math.min(width / SLIDE_EM.width, height / SLIDE_EM.height),
+      minFontSize,
+      MAX_ENLARGEMENT * minFontSize,
+    )
+  const isWide =
+    width > MIN_WIDE_ASPECT * height &&
+    decision !== null &&
+    countColumns(decision) <= MAX_COLUMNS_BESIDE_ANSWER
   return (
-    <section className="logs decision" aria-label={t('Your decision')}>
+    <section
+      className="logs decision"
+      aria-label={t('Your decision')}
+      ref={box}
+      style={{ fontSize }}
+      data-wide={isWide || undefined}
+    >
       {decision === null ? (
         <p>{t('The message for this step no longer arrives.')}</p>
       ) : (
@@ -49,7 +71,7 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   const chosen = useLessonState((state) => state.chosenAnswers[0])
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const isPrediction = useLessonState(isPredictionStep)
-  const board = buildBoard(decision, { chosen, isRevealed, isPlain })
+  const board = buildBoard(decision, { chosen, isRevealed, isPlain, hasAudience })
   const { kind, message, server } = decision
   // Erasing for a request without entries is a classic mistake, but it would only distract a beginner.
   const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
@@ -89,35 +111,29 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
           <VerdictCard {...board.verdict} action={formatAnswer(decision.answer)} />
         ) : (
           <>
-            {offersErasing && <p>{t('To erase entries, click the first of them in your log.')}</p>}
-            {kind === 'commit' && <p>{t('To commit entries, click the last of them in your log.')}</p>}
-            {listOptions(decision, chosen).map((answer, position) => (
-              <button
-                key={position}
-                type="button"
-                className="question-option"
-                aria-pressed={answer === chosen}
-                onClick={() => select(answer)}
-              >
-                {formatAnswer(answer)}
-              </button>
-            ))}
+            {offersErasing && !hasAudience && (
+              <p>{t('To erase entries, click the first of them in your log.')}</p>
+            )}
+            {kind === 'commit' && !hasAudience && (
+              <p>{t('To commit entries, click the last of them in your log.')}</p>
+            )}
+            {listOptions(decision, chosen, hasAudience && (offersErasing || kind === 'commit')).map(
+              (answer, position) => (
+                <button
+                  key={position}
+                  type="button"
+                  className="question-option"
+                  aria-pressed={answer === chosen}
+                  onClick={() => select(answer)}
+                >
+                  {formatAnswer(answer)}
+                </button>
+              ),
+            )}
           </>
         )}
       </div>
     </>
-  )
-}
-
-/** An answer that was selected in the log takes the place of "Accept", or joins the one that commits nothing. */
-function listOptions(
-  { kind, server }: Decision,
-  chosen: DecisionAnswer | undefined,
-): readonly DecisionAnswer[] {
-  if (kind === 'commit') return [...new Set([server.commitIndex, chosen ?? server.commitIndex])]
-  const erases = kind === 'append' && chosen !== undefined && getFirstErasedIndex(chosen) !== null
-  return DECISION_OPTIONS[kind].map((option) =>
-    erases && option === APPEND_ANSWERS.accept ? chosen : option,
   )
 }
 
@@ -141,19 +157,22 @@ const Heading = ({ title, fields }: Board) => (
   </div>
 )
 
-/** The smallest font's share of the width. The terms under the names can decide the answer, and without entries they do. */
+/** The smallest font's share of the width. The terms beside the names can decide the answer, and without entries they do. */
 const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, alone: 1 / 26 } as const
-const MAX_FONT_SIZE_PX = 24
+const FONT_SIZE_PX = { min: 12, max: 24 } as const
 
-/** The logs, in whatever height the rest of the board leaves them. */
+/** The logs, as large as fits in the room that the rest of the board leaves them. */
 function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
-  const share =
-    FONT_SIZE_PER_WIDTH[props.logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone']
-  const minFontSize = props.minFontSize ?? clamp(Math.round(share * width), 12, MAX_FONT_SIZE_PX)
+  const { logs, minFontSize: min } = props
+  const share = FONT_SIZE_PER_WIDTH[logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone']
+  const minFontSize =
+    min === undefined
+      ? clamp(Math.round(share * width), FONT_SIZE_PX.min, FONT_SIZE_PX.max)
+      : fitStaticFontSize(logs, { width, height }, { min, max: MAX_ENLARGEMENT * min })
   return (
-    <div className="decision-logs" ref={box} style={{ '--rows': props.logs.length } as CSSProperties}>
+    <div className="decision-logs" ref={box} style={{ '--rows': logs.length } as CSSProperties}>
       <StaticLogs {...props} minFontSize={minFontSize} maxHeight={height || undefined} startsAtEnd />
     </div>
   )

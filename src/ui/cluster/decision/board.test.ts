@@ -1,10 +1,16 @@
 import { expect, test } from 'vitest'
-import { APPEND_ANSWERS, REPLY_ANSWERS, SNAPSHOT_ANSWERS, VOTE_ANSWERS } from '#analysis/decisions/answers.ts'
+import {
+  APPEND_ANSWERS,
+  acceptAndErase,
+  REPLY_ANSWERS,
+  SNAPSHOT_ANSWERS,
+  VOTE_ANSWERS,
+} from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { listRandomDecisions } from '#analysis/decisions/testing/random-decisions.ts'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { buildBoard } from './board.ts'
+import { buildBoard, listOptions } from './board.ts'
 
 const build = (decision: Decision, isRevealed: boolean) =>
   buildBoard(decision, { chosen: undefined, isRevealed, isPlain: false })
@@ -14,25 +20,25 @@ const MARKS: Record<string, string> = { committed: 'c', erased: 'x', probe: '?' 
 /** Prints each entry's term with its look, in brackets if it is outlined, and then the verdict. */
 function print(kind: PracticeKind, seed: number): string[] {
   const { logs, verdict } = build(generatePracticeQuestion(kind, seed).decision ?? expect.unreachable(), true)
-  const rows = logs.map(({ name, entries }) => {
+  const rows = logs.map(({ name, notes = [], entries }) => {
     const cells = entries.map(({ term, look = 'stored', outline }) => {
       const cell = look === 'expected' ? '-' : `${term}${MARKS[look] ?? ''}`
       return outline ? `[${cell}]` : cell
     })
-    return `${name}: ${cells.join(' ')}`
+    return `${[name, ...notes.slice(0, 1)].join(', ')}: ${cells.join(' ')}`
   })
   return [...rows, ...(verdict?.checks ?? []).map(([, value]) => value)]
 }
 
 test('a vote compares the ends of the two logs', () => {
-  expect(print('vote', 0)).toEqual(['S2: 1 1 2 2 [2]', 'You (S3): 1 1 [4]', '2 < 4'])
+  expect(print('vote', 0)).toEqual(['S2, candidate: 1 1 2 2 [2]', 'S3, you: 1 1 [4]', '2 < 4'])
 })
 
 test('a conflict stays in the picture, above the log that results', () => {
   expect(print('append', 4)).toEqual([
-    'Request: 2? [6] 6',
-    'You (S4): 1 2 [2x]',
-    'Afterward: 1 2 6 6',
+    'S3, request: 2? [6] 6',
+    'S4, you: 1 2 [2x]',
+    'S4, afterward: 1 2 6 6',
     '2 = 2',
     '6 ≠ 2',
   ])
@@ -40,7 +46,7 @@ test('a conflict stays in the picture, above the log that results', () => {
 
 test('a leader counts the confirmed copies of one entry, and compares its term', () => {
   expect(print('commit', 1)).toEqual([
-    'You (S1): 1c 6c [7c] 7',
+    'S1, you: 1c 6c [7c] 7',
     'S2: 1 6 [7] -',
     'S3: 1 6 [7] 7',
     'S4: - - - -',
@@ -48,6 +54,16 @@ test('a leader counts the confirmed copies of one entry, and compares its term',
     '3 of 5',
     '7 = 7',
   ])
+})
+
+test('an audience gets buttons for the answers that a learner picks in the log', () => {
+  const list = (kind: PracticeKind, seed: number, hasAudience: boolean) =>
+    listOptions(generatePracticeQuestion(kind, seed).decision ?? expect.unreachable(), undefined, hasAudience)
+  const { accept, reject } = APPEND_ANSWERS
+  expect(list('append', 4, false)).toEqual([accept, reject])
+  expect(list('append', 4, true)).toEqual([accept, acceptAndErase(3), reject])
+  expect(list('commit', 1, false)).toHaveLength(1)
+  expect(list('commit', 1, true).slice(-3)).toEqual([2, 3, 4])
 })
 
 test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {

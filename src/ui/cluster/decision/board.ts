@@ -1,10 +1,12 @@
 import {
   APPEND_ANSWERS,
+  acceptAndErase,
   type DecisionAnswer,
   getFirstErasedIndex,
   SNAPSHOT_ANSWERS,
 } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
+import { DECISION_OPTIONS } from '#content/decisions/answer-text.ts'
 import { formatNodeName, logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { entryAt, type Log, termAt } from '#core/raft/model/log.ts'
@@ -36,6 +38,8 @@ export interface BoardState {
   readonly isRevealed: boolean
   /** Whether to leave out terms and the names of Figure 2, for a lesson that has not introduced them. */
   readonly isPlain: boolean
+  /** Whether a class watches. The server that decides is then called by its part, not "you". */
+  readonly hasAudience?: boolean
 }
 
 /** With more entries than this in a log, a phone has no room for their commands. */
@@ -49,15 +53,25 @@ export function buildBoard(decision: Decision, state: BoardState): Board {
   const isLeaderCommit = kind === 'commit' && message.kind === 'AppendEntriesReply'
   const incoming = listIncomingLogs(decision)
   const others = isLeaderCommit ? listFollowerLogs(decision, message, isRevealed) : []
-  const compared = [...incoming, buildOwnLog(decision, state), ...others]
+  const own = buildOwnLog(decision, state)
+  const compared = [...incoming, own, ...others]
   const logs = compared.map((log, row) => {
     const index = row < incoming.length ? verdict?.senderIndex : verdict?.ownIndex
     const mark = (entry: StaticEntry): StaticEntry =>
       entry.index === index && entry.look !== 'expected' ? { ...entry, outline: 'highlighted' } : entry
-    return { ...log, entries: log.entries.map(mark), notes: isPlain ? [] : (log.notes ?? []) }
+    return {
+      ...log,
+      entries: log.entries.map(mark),
+      notes: (log.notes ?? []).slice(0, isPlain ? 1 : undefined),
+    }
   })
   if (isRevealed && changesLog(decision))
-    logs.push({ name: t('Afterward'), entries: listEntries(after.log, after.commitIndex), notes: [] })
+    logs.push({
+      name: own.name,
+      disc: { role: after.role, term: after.currentTerm },
+      entries: listEntries(after.log, after.commitIndex),
+      notes: [t('afterward')],
+    })
   const hasLabels =
     logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES) &&
     (kind === 'append' || kind === 'reply')
@@ -83,6 +97,40 @@ export function buildBoard(decision: Decision, state: BoardState): Board {
         : '',
     verdict,
   }
+}
+
+/** Returns the last log index on a decision's board. It is the same before and after the answer. */
+export const countColumns = ({ server, message }: Decision): number =>
+  Math.max(
+    server.log.length,
+    message.kind === 'RequestVote' ? message.lastLogIndex : 0,
+    message.kind === 'AppendEntries' ? message.prevLogIndex + message.entries.length : 0,
+  )
+
+const MAX_COMMIT_OPTIONS = 3
+
+/**
+ * Lists the answers that get a button, including one that was selected in the log. An audience is not told that entries
+ * can be clicked, so it also gets the likeliest of those answers.
+ */
+export function listOptions(
+  decision: Decision,
+  chosen: DecisionAnswer | undefined,
+  hasAudience: boolean,
+): readonly DecisionAnswer[] {
+  const { kind, server, message } = decision
+  const { commitIndex, log } = server
+  if (kind === 'commit') {
+    const later = hasAudience ? range(commitIndex + 1, countColumns(decision)).slice(-MAX_COMMIT_OPTIONS) : []
+    return [...new Set([commitIndex, ...later, chosen ?? commitIndex])]
+  }
+  if (kind !== 'append' || message.kind !== 'AppendEntries') return DECISION_OPTIONS[kind]
+  const { accept, reject } = APPEND_ANSWERS
+  const erasing = chosen !== undefined && getFirstErasedIndex(chosen) !== null ? chosen : undefined
+  const { prevLogIndex } = message
+  return hasAudience && prevLogIndex >= log.base && prevLogIndex < log.length
+    ? [accept, erasing ?? acceptAndErase(prevLogIndex + 1), reject]
+    : [erasing ?? accept, reject]
 }
 
 const withoutCommands = (log: StaticLog): StaticLog => ({
@@ -150,16 +198,24 @@ function listFields({ kind, message, server }: Decision): Board['fields'] {
 function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
   const sender = formatNodeName(message.from)
   const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
-  const notes = [formatTerm(message.term), ...(isHeartbeat ? [t('no entries')] : [])]
-  const carry = (...entries: StaticEntry[]) => [
-    { name: t('Request'), notes, entries: entries.filter(({ index }) => index > 0) },
+  const { term } = message
+  const notes = [formatTerm(term), ...(isHeartbeat ? [t('no entries')] : [])]
+  const carry = (...entries: StaticEntry[]): StaticLog[] => [
+    {
+      name: sender,
+      disc: { role: 'leader', term },
+      leaderTerm: term,
+      notes: [t('request'), ...notes],
+      entries: entries.filter(({ index }) => index > 0),
+    },
   ]
   switch (message.kind) {
     case 'RequestVote':
       return [
         {
           name: sender,
-          notes,
+          disc: { role: 'candidate', term },
+          notes: [ROLE_NAMES.candidate, ...notes],
           entries: listCandidateEntries(message, senderLog),
         },
       ]
@@ -196,16 +252,18 @@ function listCandidateEntries(
 }
 
 /** The user's log, as the selected answer or the revealed one would leave it. */
-function buildOwnLog(decision: Decision, { chosen, isRevealed }: BoardState): StaticLog {
+function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: BoardState): StaticLog {
   const { kind, server, message, after } = decision
   const answer = isRevealed ? decision.answer : chosen
   const { id, log, votedFor, currentTerm, role } = server
   const vote =
     votedFor === null ? t('no vote yet') : t('voted for {server}', { server: formatNodeName(votedFor) })
+  const part = kind === 'vote' ? t('voter') : ROLE_NAMES[role]
   const row = {
-    name: t('You ({server})', { server: formatNodeName(id) }),
+    name: formatNodeName(id),
+    disc: { role, term: currentTerm },
     leaderTerm: role === 'leader' ? currentTerm : undefined,
-    notes: [formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
+    notes: [hasAudience ? part : t('you'), formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
   }
   if (kind === 'commit') {
     const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
@@ -249,6 +307,7 @@ function listFollowerLogs(
       const claimed = id === reply.from && !isRevealed ? reply.lastVouchedIndex : matchIndex
       return {
         name: formatNodeName(id),
+        disc: { role: 'follower', term: server.currentTerm },
         entries: entries.map((entry): StaticEntry => {
           if (entry.index > claimed) return { ...entry, look: 'expected' }
           return entry.index > matchIndex ? { ...entry, outline: 'highlighted' } : entry

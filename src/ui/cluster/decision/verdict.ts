@@ -33,7 +33,7 @@ export function findVerdict(decision: Decision): Verdict {
     case 'reply':
       return {
         checks: [compareTerms(decision.message.term, decision)],
-        reason: t('The reply is from your term'),
+        reason: t('The reply is from the current term'),
         isPassed: true,
       }
     case 'snapshot': {
@@ -47,8 +47,8 @@ export function findVerdict(decision: Decision): Verdict {
 const compare = (theirs: number, own: number): string =>
   `${theirs} ${theirs === own ? '=' : theirs < own ? '<' : '>'} ${own}`
 
-const compareTerms = (term: number, { server }: Decision) =>
-  [t('its term vs. yours'), compare(term, server.currentTerm)] as const
+const compareTerms = (term: number, { server }: Decision, name = t('term')) =>
+  [name, compare(term, server.currentTerm)] as const
 
 /** Returns the verdict if the message is from an earlier term, or is a reply that shows the receiver to be. */
 function findStaleTerm(decision: Decision): Verdict | null {
@@ -57,14 +57,12 @@ function findStaleTerm(decision: Decision): Verdict | null {
   if (isReply && message.term > server.currentTerm)
     return {
       checks: [compareTerms(message.term, decision)],
-      reason: t('Your term is stale'),
+      reason: t('{server}’s term is stale', { server: formatNodeName(server.id) }),
       isPassed: false,
     }
   const term = isReply ? message.requestTerm : message.term
   if (term >= server.currentTerm) return null
-  const check = isReply
-    ? ([t('request’s term vs. yours'), compare(term, server.currentTerm)] as const)
-    : compareTerms(term, decision)
+  const check = compareTerms(term, decision, t('request’s term'))
   return { checks: [check], reason: t('The request is from an earlier term'), isPassed: false }
 }
 
@@ -72,21 +70,11 @@ function explainVote(decision: Decision): Verdict {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   if (rival !== null)
     return {
-      checks: [
-        compareTerms(term, decision),
-        [t('your vote in term {term}', { term }), formatNodeName(rival)],
-      ],
-      reason: t('You have already voted'),
+      checks: [compareTerms(term, decision), [t('vote in term {term}', { term }), formatNodeName(rival)]],
+      reason: t('{server} has already voted', { server: formatNodeName(decision.server.id) }),
       isPassed: false,
     }
   const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
-  // Two empty logs decide nothing, so the reason is that the vote was still free.
-  if (own.index === 0 && candidate.index === 0)
-    return {
-      checks: [compareTerms(term, decision)],
-      reason: t('You have voted for no one else in this term'),
-      isPassed: true,
-    }
   const terms = [t('last term'), compare(candidate.term, own.term)] as const
   const lengths = [t('length'), compare(candidate.index, own.index)] as const
   const isPassed = findEvaluation(decision, 'requestVote.grant') !== undefined
@@ -99,9 +87,7 @@ function explainVote(decision: Decision): Verdict {
         : own.term === candidate.term
           ? [terms, lengths]
           : [terms],
-    reason: isPassed
-      ? t('{candidate}’s log is not behind yours', names)
-      : t('{candidate}’s log is behind yours', names),
+    reason: isPassed ? t('{candidate}’s log is not behind', names) : t('{candidate}’s log is behind', names),
     isPassed,
     senderIndex: candidate.index,
     ownIndex: own.index,
@@ -114,7 +100,7 @@ function compareEntries(index: number, term: number, ownTerm: number | null): Ve
     checks: [
       [
         t('term at index {index}', { index }),
-        ownTerm === null ? t('you have no entry') : `${term} ${isPassed ? '=' : '≠'} ${ownTerm}`,
+        ownTerm === null ? t('no entry') : `${term} ${isPassed ? '=' : '≠'} ${ownTerm}`,
       ],
     ],
     reason: isPassed
@@ -138,7 +124,7 @@ function explainEntries(decision: Decision): Verdict {
   const previous = explainPreviousEntry(decision)
   const erased = findEvaluation(decision, 'appendEntries.truncate')?.values.erased
   if (!previous.isPassed) return previous
-  if (erased == null) return { ...previous, reason: t('No entry conflicts with yours') }
+  if (erased == null) return { ...previous, reason: t('No entry conflicts') }
   const conflict = compareEntries(erased.first, erased.leaderTerm ?? 0, erased.ownTerm)
   return { ...conflict, checks: [...previous.checks, ...conflict.checks], isPassed: true }
 }
@@ -149,7 +135,7 @@ function explainFollowerCommit(decision: Decision): Verdict {
   const { leaderCommit, lastNewIndex, commitIndex, to } = getRuleValues(decision, 'appendEntries.commit')
   if (leaderCommit < commitIndex)
     return {
-      checks: [[t('leaderCommit vs. yours'), compare(leaderCommit, commitIndex)]],
+      checks: [[t('leaderCommit vs. commitIndex'), compare(leaderCommit, commitIndex)]],
       reason: t('commitIndex never moves back'),
       isPassed: false,
     }
@@ -179,8 +165,8 @@ function explainLeaderCommit(decision: Decision): Verdict {
     return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
   const isPassed = decision.answer > commitIndex
   return {
-    checks: [copies, compareTerms(termAt(server.log, onMajority), decision)],
-    reason: isPassed ? t('A majority, and from your term') : t('A majority, but from an earlier term'),
+    checks: [copies, compareTerms(termAt(server.log, onMajority), decision, t('its term vs. the leader’s'))],
+    reason: isPassed ? t('A majority, and from the current term') : t('A majority, but from an earlier term'),
     isPassed,
     ownIndex: index,
   }
