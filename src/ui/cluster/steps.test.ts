@@ -14,7 +14,7 @@ import { BUILT_IN_LESSONS, listRestingPictures, type RestingPicture } from './te
 
 type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>
 
-/** The sizes of the ring alone, and of the ring and the logs together. */
+/** The sizes of the ring or the logs alone, and of the ring and the logs together. */
 const SCREENS: Readonly<Record<string, { alone: Pane; ring: Pane; logs: Pane }>> = {
   laptop: {
     alone: { width: 935, height: 600 },
@@ -22,9 +22,9 @@ const SCREENS: Readonly<Record<string, { alone: Pane; ring: Pane; logs: Pane }>>
     logs: { width: 524, height: 600 },
   },
   projector: {
-    alone: { width: 1280, height: 470, minFontSize: 20 },
-    ring: { width: 560, height: 470, minFontSize: 20 },
-    logs: { width: 720, height: 470, minFontSize: 20 },
+    alone: { width: 1216, height: 490, minFontSize: 20 },
+    ring: { width: 540, height: 490, minFontSize: 20 },
+    logs: { width: 676, height: 490, minFontSize: 20 },
   },
   phone: {
     alone: { width: 390, height: 440 },
@@ -63,11 +63,16 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     ...(isAlone ? panes.alone : panes.ring),
     showsLogs: isAlone,
   })
-  const problems = [...findMissingOnRing(picture, ring), ...findFaded(ring)]
+  const isBoardAlone =
+    panes.alone.minFontSize !== undefined &&
+    step.question?.kind === 'decide' &&
+    moment.frame.servers.some(({ lastIndex }) => lastIndex > 0)
+  const hasRing = !step.omits?.includes('ring')
+  const problems = hasRing && !isBoardAlone ? [...findMissingOnRing(picture, ring), ...findFaded(ring)] : []
   if (hasCloseUp) return problems
   const logs = buildLogsScene(moment, {
     ...options,
-    ...panes.logs,
+    ...(hasRing ? panes.logs : panes.alone),
     initialLength: measureInitialLength(scenario),
     plannedLength: estimateLogLength(scenario, step),
     omitted: step.omits ?? [],

@@ -44,12 +44,12 @@ export interface CardLayout {
 
 const PADDING_EM = 0.4
 const VALUE_SCALE = 1.3
-const VALUE_HEIGHT_EM = 2.6
+const VALUE_HEIGHT_EM = 2.3
 const ENTRY_WIDTH_EM = 3.3
 const MAX_ENTRIES = 3
 const MAX_FIELD_WIDTH_EM = 16
 /** The height of one line of fields. */
-export const FIELD_HEIGHT_EM = 4.4
+export const FIELD_HEIGHT_EM = 4
 
 /** A card that needs a smaller font than this to fit on one line has its headings broken, in CSS pixels. */
 const COMFORTABLE_FONT_SIZE_PX = 13
@@ -161,7 +161,7 @@ function buildField(options: CloseUpOptions, field: CardLayout['fields'][number]
           textShape(
             truncateLabel(value, size, box.width),
             { ...centerOf(area), align: 'center' },
-            { fontSize: size, style: 'strong' },
+            { fontSize: size, style: value === 'false' && name !== 'done' ? 'loss' : 'strong' },
           ),
         ]
       : buildEntries(value, area, fontSize)

@@ -9,6 +9,8 @@ import type { Band } from '../../cluster/logs/scene/layout.ts'
 import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
 import {
   centerOf,
+  clamp,
+  discOf,
   entryShape,
   formatEntryLabel,
   inflate,
@@ -31,10 +33,15 @@ export interface LogGrid {
   readonly fontSize: number
 }
 
-/** The width of a server's name with its crown. */
-export const NAME_WIDTH_EM = 4.6
+/** The width of a server's disc, and of that with the space after it. */
+export const DISC_WIDTH_EM = 2.2
+export const NAME_WIDTH_EM = 3.9
 /** The width of the place before the first entry, which stands for index 0. */
 export const INDEX_ZERO_WIDTH_EM = 1.2
+
+/** A command that is shortened keeps at least this width. */
+const MIN_COMMAND_EM = 4.5
+const CELL_PADDING_PX = 5
 
 /** Whether a server wears a crown. */
 const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
@@ -79,7 +86,11 @@ export function buildLog(
     isSkipped,
     hasOpenQuestion,
     hasLabels = true,
-  }: Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> & { hasLabels?: boolean },
+    minFontSize = 0,
+  }: Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> & {
+    hasLabels?: boolean
+    minFontSize?: number
+  },
 ): Shape[] {
   const { id, snapshot } = server
   // Solid entries would give away a commitIndex that the step asks for.
@@ -97,7 +108,10 @@ export function buildLog(
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
     const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(known, index)
-    shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel: hasLabels }))
+    // The first two letters of a command would only puzzle.
+    const needed = Math.min(MIN_COMMAND_EM, estimateLabelWidth(formatEntryLabel(entry.command), 1))
+    const hasLabel = hasLabels && needed * minFontSize <= box.width - CELL_PADDING_PX
+    shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel }))
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 3.5)))
   }
@@ -129,13 +143,13 @@ export const nameShape = (
   opacity: 1,
 })
 
-/** Builds a server's name at `x`. A crashed server has the word "crashed" below it, or a cross if the row is low. */
+/** Builds a server's disc at `x`. A crashed server has a cross after it. */
 export function buildName(server: ServerViewModel, x: number, band: Band, fontSize: number): CloseUpScene {
-  const isDown = server.state === 'down'
-  const hasNote = isDown && band.height >= 2 * fontSize
-  const text = formatServerName(server.id) + (isDown && !hasNote ? ' ✕' : '')
+  const name = nameShape(server, formatServerName(server.id), x, band, fontSize)
+  const width = clamp(0.86 * band.height, 1.7 * fontSize, DISC_WIDTH_EM * fontSize)
+  const box = { ...name.box, width }
   return {
-    shapes: [{ ...nameShape(server, text, x, band, fontSize), notes: hasNote ? [t('crashed')] : [] }],
+    shapes: [{ ...name, box, disc: discOf(server), notes: server.state === 'down' ? ['✕'] : [] }],
     description: [describeRow(server)],
   }
 }

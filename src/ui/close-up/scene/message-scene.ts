@@ -12,7 +12,7 @@ import type { Box } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
-import { buildIndexLabels, buildLog, buildName, spanBox } from './log-row.ts'
+import { buildIndexLabels, buildLog, buildName, DISC_WIDTH_EM, spanBox } from './log-row.ts'
 import {
   type CloseUpOptions,
   type CloseUpScene,
@@ -43,10 +43,19 @@ export type MessageStatus = 'unsent' | 'sent' | 'lost'
 /** The fields that describe only the sender's log. */
 const ABOUT_SENDER: readonly CloseUpField[] = ['leaderCommit', 'conflictIndex', 'lastLogIndex', 'lastLogTerm']
 
-const TITLE_EM = 1.7
-const LABELS_EM = 1.4
-const ROW_EM = { min: 1.5, max: 3.2 } as const
-const GAP_EM = { min: 1.2, wanted: 2.4, max: 3.4 } as const
+/** A snapshot that fits in one message is shown by what it holds, without the fields that are about chunks. */
+const WHOLE_SNAPSHOT_FIELDS: readonly CloseUpField[] = [
+  'term',
+  'leaderId',
+  'lastIncludedIndex',
+  'lastIncludedTerm',
+  'stateMachine',
+]
+
+const TITLE_EM = 1.4
+const LABELS_EM = 1.3
+const ROW_EM = { min: 1.5, wanted: 2.2, max: 2.8 } as const
+const GAP_EM = { min: 1.2, max: 3.4 } as const
 
 /** Builds a message, field by field. The server that makes the request is on top, also for its reply. */
 export function buildMessageScene(
@@ -63,7 +72,7 @@ export function buildMessageScene(
     status === 'unsent' ? [] : fields.filter(({ name }) => isNamed(options, name) && !isBlank(options, name))
   const contents = listRowContents(options, message, fields)
   const outer = LABELS_EM + contents.pointerLines.length * POINTER_LINE_EM
-  const heightEm = TITLE_EM + 2 * (outer + ROW_EM.max + GAP_EM.wanted) + FIELD_HEIGHT_EM
+  const heightEm = TITLE_EM + 2 * (outer + ROW_EM.wanted + GAP_EM.min) + FIELD_HEIGHT_EM
   const fontSize = fitFontSize(
     options,
     Math.max(measureCard(fields), measureRows(options, contents)),
@@ -118,7 +127,7 @@ export function buildMessageScene(
       : [
           {
             shapes: buildArrows(
-              { ...card.box, x: Math.max(card.box.x, columns.nameX - 0.2 * fontSize) },
+              { ...card.box, x: Math.max(card.box.x, columns.nameX + 0.3 * fontSize) },
               { gap, fontSize, isReply, isLost: status === 'lost' },
             ),
           },
@@ -137,10 +146,13 @@ function listCardFields(options: CloseUpOptions, message: PeerMessage): CardFiel
     values.set('stateMachine', formatStore(message.snapshot.store))
     values.set('configuration', formatCompactConfiguration(message.snapshot.configuration.configuration))
   }
+  const isWholeSnapshot = message.kind === 'InstallSnapshot' && message.offset === 0 && message.done
   // The simulator's replies echo parts of the request, which those in the paper do not.
   const inPaper: readonly string[] = message.kind.endsWith('Reply')
     ? ['term', 'success', 'voteGranted']
-    : PAPER_MESSAGE_FIELDS
+    : isWholeSnapshot
+      ? WHOLE_SNAPSHOT_FIELDS
+      : PAPER_MESSAGE_FIELDS
   return CLOSE_UP_FIELDS.flatMap((name) => {
     const value = values.get(name)
     return value !== undefined && (inPaper.includes(name) || isNamed(options, name)) ? [{ name, value }] : []
@@ -186,10 +198,9 @@ function findLogRange(message: PeerMessage, name: CloseUpField): [from: number, 
 }
 
 const nameBox = ({ nameX, grid: { fontSize } }: RowColumns, band: Band): Box => ({
-  x: nameX - 0.3 * fontSize,
-  y: band.y + band.height / 2 - 0.8 * fontSize,
-  width: 3.5 * fontSize,
-  height: 1.6 * fontSize,
+  ...band,
+  x: nameX,
+  width: DISC_WIDTH_EM * fontSize,
 })
 
 function describeMessage({ kind, from, to }: PeerMessage, status: MessageStatus): string {
@@ -233,7 +244,7 @@ function buildArrows(
   { gap, fontSize, isReply, isLost }: { gap: number; fontSize: number; isReply: boolean; isLost: boolean },
 ): Shape[] {
   const direction = isReply ? -1 : 1
-  const [length, head] = [0.55 * gap, Math.min(0.35 * fontSize, 0.3 * gap)]
+  const [length, head] = [0.7 * gap, Math.min(0.35 * fontSize, 0.3 * gap)]
   const middles = [card.y - gap / 2, card.y + card.height + gap / 2]
   return (isReply ? middles.toReversed() : middles).slice(0, isLost ? 1 : 2).map((y) => {
     const tip = `m${-head} ${-direction * head}l${head} ${direction * head}l${head} ${-direction * head}`

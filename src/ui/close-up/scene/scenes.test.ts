@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import { centerOf } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
+import { type Box, boxesOverlap, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
 import { BUILT_IN_LESSONS } from '../../cluster/testing/resting-pictures.ts'
 import { replayToStep } from '../replay.ts'
 import { fields, link, stepAt, TWO_WRITES } from '../testing/close-up-lesson.ts'
@@ -19,7 +20,7 @@ import { formatFieldName } from './variables.ts'
 const SIZES = {
   laptop: { width: 930, height: 540, minFontSize: 10 },
   phone: { width: 390, height: 360, minFontSize: 10 },
-  projector: { width: 1280, height: 440, minFontSize: 20 },
+  projector: { width: 1216, height: 440, minFontSize: 20 },
 }
 type Size = (typeof SIZES)['laptop']
 
@@ -141,42 +142,75 @@ test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and a
     buildSnapshotScene(load(390, [], size, WITH_SNAPSHOTS).options),
     buildStagesScene(options, 'e', earlier),
   ]
-  for (const texts of scenes.map(listTexts))
-    for (const [i, { text, box, fontSize }] of texts.entries()) {
-      expect(fontSize, text).toBeGreaterThanOrEqual(size.minFontSize)
-      expect(
-        Math.min(box.x, box.y, size.width - box.x - box.width, size.height - box.y - box.height),
-        text,
-      ).toBeGreaterThanOrEqual(0)
-      expect(
-        texts.slice(i + 1).filter((other) => boxesOverlap(box, other.box)),
-        text,
-      ).toEqual([])
-    }
+  expect(scenes.flatMap((scene) => findTextProblems(scene, size))).toEqual([])
 })
 
+function findTextProblems(scene: CloseUpScene, { width, height, minFontSize }: Size): string[] {
+  const texts = listTexts(scene)
+  return texts.flatMap(({ text, box, fontSize }, i) => [
+    ...(fontSize < minFontSize ? [`${text} is small`] : []),
+    ...(Math.min(box.x, box.y, width - box.x - box.width, height - box.y - box.height) < 0
+      ? [`${text} is clipped`]
+      : []),
+    ...texts
+      .slice(i + 1)
+      .flatMap((other) => (boxesOverlap(box, other.box) ? [`${text} overlaps ${other.text}`] : [])),
+  ])
+}
+
+/** Builds the close-up of a step if it is one of those that show logs, as it is once any question is answered. */
+function drawStep(step: LessonStep, size: Size): CloseUpScene | undefined {
+  const { scene: scenario, shows, targets, text } = step
+  if (scenario === null || !shows.some((id) => ['message', 'variables', 'storage', 'snapshot'].includes(id)))
+    return undefined
+  const { servers, flight } = replayToStep(scenario, step) ?? expect.unreachable(text)
+  const options = { ...size, targets, hasOpenQuestion: false, servers, serversAtStep: servers }
+  if (shows.includes('message'))
+    return buildMessageScene(options, (flight?.message ?? expect.unreachable(text)) as PeerMessage, 'sent')
+  if (shows.includes('storage')) return buildStorageScene(options, scenario.settings)
+  return shows.includes('snapshot') ? buildSnapshotScene(options) : buildVariablesScene(options)
+}
+
+const STEPS = BUILT_IN_LESSONS.flatMap(({ id, steps }) =>
+  steps.map((step, i) => ({ step, name: `${id}/${i + 1}` })),
+)
+
 test('every field that a lesson or scenario highlights is drawn', () => {
-  for (const { steps } of BUILT_IN_LESSONS)
-    for (const step of steps) {
-      const { scene: scenario, shows, targets, text } = step
-      if (scenario === null) continue
-      const names = targets.flatMap((one) => (one.kind === 'field' || one.kind === 'blank' ? [one.name] : []))
-      if (names.length === 0 && !shows.includes('message')) continue
-      const { servers, flight } = replayToStep(scenario, step) ?? expect.unreachable(text)
-      const options = { ...SIZES.laptop, targets, hasOpenQuestion: false, servers, serversAtStep: servers }
-      const builders: Partial<Record<string, () => CloseUpScene>> = {
-        message: () =>
-          buildMessageScene(options, (flight?.message ?? expect.unreachable(text)) as PeerMessage, 'sent'),
-        variables: () => buildVariablesScene(options),
-        storage: () => buildStorageScene(options, scenario.settings),
-        snapshot: () => buildSnapshotScene(options),
-      }
-      const drawn = shows.flatMap((id) => builders[id]?.().description ?? [])
-      const isDrawn = (name: string) =>
-        drawn.some((line) => line.startsWith(formatFieldName(name as CloseUpField)))
-      expect(
-        names.filter((name) => !isDrawn(name)),
-        text,
-      ).toEqual([])
-    }
+  for (const { step, name } of STEPS) {
+    const names = step.targets.flatMap((one) =>
+      one.kind === 'field' || one.kind === 'blank' ? [one.name] : [],
+    )
+    if (names.length === 0) continue
+    const drawn = drawStep(step, SIZES.laptop)?.description ?? []
+    const isDrawn = (field: string) =>
+      drawn.some((line) => line.startsWith(formatFieldName(field as CloseUpField)))
+    expect(
+      names.filter((field) => !isDrawn(field)),
+      name,
+    ).toEqual([])
+  }
+})
+
+test('on the slides of all lessons, no text overlaps or is cut short', () => {
+  const problems = STEPS.flatMap(({ step, name }) => {
+    // Beside the ring or the logs, a close-up has only a part of the slide.
+    const width = step.shows.includes('ring')
+      ? 676
+      : step.shows.includes('logs')
+        ? 540
+        : SIZES.projector.width
+    const size = { ...SIZES.projector, width }
+    const scene = drawStep(step, size)
+    if (scene === undefined) return []
+    const cut = [
+      ...listTexts(scene).flatMap(({ text }) => (/.…$/.test(text) ? [text] : [])),
+      ...listEntries(scene).flatMap(({ label, box }) =>
+        estimateLabelWidth(label, size.minFontSize) > box.width - 5 ? [label] : [],
+      ),
+    ]
+    return [...findTextProblems(scene, size), ...new Set(cut.map((text) => `${text} is cut short`))].map(
+      (problem) => `${name}: ${problem}`,
+    )
+  })
+  expect(problems).toEqual([])
 })

@@ -29,11 +29,21 @@ import {
   POINTER_LINE_EM,
   type RowColumns,
   type RowContents,
+  withoutPointers,
 } from './variables.ts'
 
-/** Builds the logs with the variables that a step highlights. */
-export const buildVariablesScene = (options: CloseUpOptions): CloseUpScene =>
-  buildRows(options, listNamedVariables(options), 0).scene
+/** Pointers must leave the text this much larger than the minimum. */
+const MIN_POINTER_ENLARGEMENT = 1.1
+
+/** Builds the logs with the variables that a step highlights. Indexes point at entries, unless that makes the picture tiny. */
+export function buildVariablesScene(options: CloseUpOptions): CloseUpScene {
+  const contents = listNamedVariables(options)
+  const pointed = buildRows(options, contents, 0)
+  const { fontSize } = pointed.columns.grid
+  if (fontSize >= MIN_POINTER_ENLARGEMENT * options.minFontSize) return pointed.scene
+  const boxed = buildRows(options, withoutPointers(contents), 0)
+  return (boxed.columns.grid.fontSize > fontSize ? boxed : pointed).scene
+}
 
 /** Builds each server's persistent state on a disk, and its volatile state beside that (Figure 2). */
 export function buildStorageScene(
@@ -66,8 +76,8 @@ export function buildStorageScene(
 
 const TITLE_EM = 2
 const HEADING_EM = 1.5
-const ROW_EM = { min: 1.3, wanted: 2.8, max: 3.4 } as const
-const ROW_GAP_EM = 0.6
+const ROW_EM = { min: 1.3, wanted: 2.2, max: 2.8 } as const
+const ROW_GAP_EM = 0.5
 
 interface RowsLayout {
   readonly columns: RowColumns

@@ -23,7 +23,7 @@ export interface Stage {
 
 /** Widths in ems. A panel begins with a gutter for the crown. */
 const WIDTH_EM = { names: 1.9, gutter: 1.7, gap: 0.5, earlierCell: 1.9, cell: 3.2, maxCell: 4.4 } as const
-const HEIGHT_EM = { indexes: 1.7, row: 3, maxRow: 3.7, caption: 1.9 } as const
+const HEIGHT_EM = { indexes: 1.5, row: 2.2, maxRow: 3, caption: 1.6 } as const
 
 /** Builds the current stage with its commands, after smaller panels of the earlier ones with only their terms. */
 export function buildStagesScene(

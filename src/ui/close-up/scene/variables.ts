@@ -6,7 +6,14 @@ import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band } from '../../cluster/logs/scene/layout.ts'
 import { trianglePath } from '../../cluster/logs/scene/row-marks.ts'
-import { centerOf, clamp, keepInside, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import {
+  centerOf,
+  clamp,
+  formatEntryLabel,
+  keepInside,
+  type Shape,
+  textShape,
+} from '../../cluster/logs/scene/shapes.ts'
 import { type Box, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { NO_VALUE } from '../../cluster/variables/table-model.ts'
@@ -28,18 +35,26 @@ import {
 export const formatStore = (store: Iterable<readonly [string, string]>): string =>
   [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')
 
+type Servers = readonly ServerViewModel[]
+
+/** Returns what the leader keeps about a server. */
+const findPeer = (servers: Servers, server: ServerViewModel) =>
+  listLeaders(servers)[0]?.peers.find(({ id }) => id === server.id)
+
 const VALUES = {
   currentTerm: ({ currentTerm }) => String(currentTerm),
   votedFor: ({ votedFor }) => (votedFor === null ? NO_VALUE : formatServerName(votedFor)),
   configuration: ({ members }) => formatCompactConfiguration(members),
   commitIndex: ({ commitIndex }) => String(commitIndex),
   lastApplied: ({ lastApplied }) => String(lastApplied),
+  matchIndex: (server, servers) => String(findPeer(servers, server)?.matchIndex ?? NO_VALUE),
+  nextIndex: (server, servers) => String(findPeer(servers, server)?.nextIndex ?? NO_VALUE),
   stateMachine: ({ store }) => formatStore(store),
   sessions: ({ sessions }) =>
     sessions
       .map(({ client, answers }) => [`C${client - 10}`, ...answers.map((serial) => `#${serial}`)].join(' '))
       .join(', ') || t('none'),
-} satisfies Partial<Record<CloseUpField, (server: ServerViewModel) => string>>
+} satisfies Partial<Record<CloseUpField, (server: ServerViewModel, servers: Servers) => string>>
 
 /** A variable that can be drawn as a box. */
 export type BoxedVariable = keyof typeof VALUES
@@ -58,12 +73,17 @@ export function formatFieldName(name: CloseUpField): string {
   return name === 'sessions' ? t('sessions') : name
 }
 
-function formatValue(server: ServerViewModel, { name, source }: VariableColumn): string {
+function formatValue(
+  { servers }: CloseUpOptions,
+  server: ServerViewModel,
+  { name, source }: VariableColumn,
+): string {
   if (source === 'memory' && server.state === 'down') return t('lost')
   const { writing } = server
   const isPending = source === 'disk' && writing !== null
   return VALUES[name](
     isPending ? { ...server, currentTerm: writing.durableTerm, votedFor: writing.durableVote } : server,
+    servers,
   )
 }
 
@@ -93,6 +113,24 @@ export function listNamedVariables(options: CloseUpOptions): RowContents {
   }
 }
 
+/** Turns the pointers into boxes after the log, which take no height. */
+export const withoutPointers = ({ pointerLines, after, ...rest }: RowContents): RowContents => ({
+  ...rest,
+  pointerLines: [],
+  after: [
+    ...pointerLines
+      .flat()
+      .map((name): VariableColumn => (isLeaderVariable(name) ? { name } : { name, source: 'memory' })),
+    ...after,
+  ],
+})
+
+const isLeaderVariable = (name: CloseUpField) => name === 'nextIndex' || name === 'matchIndex'
+
+/** A column of the leader's variables says so, because its rows are the followers'. */
+const formatHeading = (name: BoxedVariable): string =>
+  isLeaderVariable(name) ? t('leader’s {name}', { name }) : formatFieldName(name)
+
 /** The horizontal layout that the rows of a close-up share. */
 export interface RowColumns {
   readonly nameX: number
@@ -103,7 +141,9 @@ export interface RowColumns {
   readonly right: number
 }
 
-const PITCH_EM = { min: 1.6, wanted: 3.2, max: 4.4 } as const
+const PITCH_EM = { min: 1.6, wanted: 3.2, max: 4.6 } as const
+/** The least width of the boxes after the log, which may be headed “In memory”. */
+const MIN_AFTER_EM = 6.6
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
 /** The room for a label that ends at index 0. */
@@ -116,8 +156,8 @@ export const POINTER_LINE_EM = 1.5
 function measureColumns(options: CloseUpOptions, contents: RowContents, headingShare: number) {
   const servers = [...options.servers, ...options.serversAtStep]
   const measure = (column: VariableColumn) => {
-    const values = servers.map((server) => estimateLabelWidth(formatValue(server, column), 1) + 0.8)
-    const heading = headingShare * estimateLabelWidth(formatFieldName(column.name), 1)
+    const values = servers.map((server) => estimateLabelWidth(formatValue(options, server, column), 1) + 0.8)
+    const heading = headingShare * estimateLabelWidth(formatHeading(column.name), 1)
     return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
   }
   const [before, after] = [contents.before.map(measure), contents.after.map(measure)]
@@ -125,7 +165,7 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
   const hasPair = contents.pointerLines.some((line) => line.length > 1)
   const left = Math.max(NAME_WIDTH_EM + sum(before) + INDEX_ZERO_WIDTH_EM, hasPair ? POINTER_LABEL_EM : 0)
   const right = Math.max(
-    after.length > 0 ? sum(after) + BOX_GAP_EM : 0,
+    after.length > 0 ? Math.max(MIN_AFTER_EM, sum(after) + BOX_GAP_EM) : 0,
     contents.pointerLines.length > 0 ? POINTER_OVERHANG_EM : 0,
   )
   const hasNext = contents.pointerLines.some((line) => line.includes('nextIndex'))
@@ -137,7 +177,11 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
 /** Returns the width that rows would like to have, in ems. */
 export function measureRows(options: CloseUpOptions, contents: RowContents): number {
   const { left, right, count } = measureColumns(options, contents, 1)
-  return left + right + Math.min(count, 12) * (count > 6 ? 2.2 : PITCH_EM.wanted)
+  const commands = options.serversAtStep.flatMap(({ entries }) =>
+    entries.map(({ command }) => estimateLabelWidth(formatEntryLabel(command), 1)),
+  )
+  const pitch = count > 6 ? 2.2 : clamp(Math.max(...commands) + 0.3, PITCH_EM.wanted, PITCH_EM.max)
+  return left + right + Math.min(count, 12) * pitch
 }
 
 /** Centers the rows. If the logs do not fit, their ends are shown, or else the indexes that must be visible. */
@@ -193,7 +237,7 @@ export function buildHeadings(
     const offset = columns.isStaggered && i % 2 === 1 ? away * 1.15 * fontSize : 0
     const style = isNamed(options, name) ? 'focus' : 'note'
     const anchor = { x: x + width / 2, y: y + offset, align: 'center' } as const
-    return keepInside(textShape(formatFieldName(name), anchor, { fontSize, style }), options)
+    return keepInside(textShape(formatHeading(name), anchor, { fontSize, style }), options)
   })
 }
 
@@ -213,7 +257,7 @@ export function buildBoxes(
   return combineScenes(
     ...boxes.map((column) => {
       const box = variableBox(column, band, fontSize)
-      const value = isBlank(options, column.name) ? BLANK_TEXT : formatValue(server, column)
+      const value = isBlank(options, column.name) ? BLANK_TEXT : formatValue(options, server, column)
       const isLost = column.source === 'memory' && server.state === 'down'
       const text = textShape(
         truncateLabel(value, fontSize, box.width - 4),
@@ -232,7 +276,7 @@ export function buildBoxes(
 function readPointer({ servers }: CloseUpOptions, server: ServerViewModel, name: PointerName) {
   if (name === 'commitIndex' || name === 'lastApplied')
     return server.state === 'down' ? undefined : server[name]
-  return listLeaders(servers)[0]?.peers.find(({ id }) => id === server.id)?.[name]
+  return findPeer(servers, server)?.[name]
 }
 
 /**
@@ -252,7 +296,7 @@ export function buildPointers(
     line.map((name, i) => {
       const value = readPointer(options, server, name) ?? 0
       const isHidden = isBlank(options, name)
-      const owner = name === 'nextIndex' || name === 'matchIndex' ? `[${formatServerName(server.id)}]` : ''
+      const owner = isLeaderVariable(name) ? `[${formatServerName(server.id)}]` : ''
       const text = `${name}${owner} = ${isHidden ? BLANK_TEXT : value}`
       const side = i < line.length - 1 ? -1 : 1
       // A blank's label must not give its position away.

@@ -1,6 +1,7 @@
 // Every position at which a built-in lesson or scenario comes to rest, with what its picture is about.
 
 import { findSolutionEnd, type StepPosition, withGoalMoves } from '#analysis/goals/attempt.ts'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
@@ -20,9 +21,11 @@ export interface RestingPicture {
   readonly subject: Subject
 }
 
-/** The built-in lessons and scenarios. */
+/** The built-in lessons, lectures and scenarios. */
 export const BUILT_IN_LESSONS: readonly Lesson[] = [
   ...COURSE_LESSONS,
+  // The other lectures take their steps from the longest.
+  ...READY_LECTURES.slice(-1),
   ...SCENARIO_LIBRARY.map(({ id, scenario }) => ({ ...toLesson(scenario), id: `scenario ${id}` })),
 ]
 
