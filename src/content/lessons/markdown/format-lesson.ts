@@ -156,7 +156,7 @@ const formatStep = memoize((step: LessonStep): string => {
     ...(isTextStep(step) && { focus: 'text' }),
     ...(experiment !== undefined && { experiment }),
     ...(targets.length > 0 && { highlight: targets }),
-    ...(omits && { omit: omits }),
+    ...(omits !== undefined && omits.length > 0 && { omit: omits }),
     ...(rules.length > 0 && { rules }),
     ...(teaches.length > 0 && { teaches }),
     ...(isPrediction && { predict: true }),

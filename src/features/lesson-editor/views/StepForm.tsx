@@ -144,10 +144,15 @@ function Warnings({ step }: { readonly step: LessonStep }) {
   )
 }
 
-const PICTURES: readonly { readonly label: string; readonly shows: readonly PictureId[] }[] = [
+const PICTURES: readonly {
+  readonly label: string
+  readonly shows: readonly PictureId[]
+  readonly omitsRing?: true
+}[] = [
   { label: t('The cluster'), shows: [] },
   { label: t('The cluster and the logs'), shows: ['ring', 'logs'] },
   { label: t('Mainly the logs'), shows: ['logs'] },
+  { label: t('Only the logs'), shows: ['logs'], omitsRing: true },
   { label: t('The logs with their variables'), shows: ['variables'] },
   { label: t('A message, field by field'), shows: ['message'] },
   { label: t('Disk and memory'), shows: ['storage'] },
@@ -159,10 +164,20 @@ const PICTURES: readonly { readonly label: string; readonly shows: readonly Pict
   { label: t('Joint consensus (Figure 11)'), shows: ['joint-consensus'] },
 ]
 
-function PictureField({ step: { shows, question } }: { readonly step: LessonStep }) {
+function PictureField({ step: { shows, omits = [], question } }: { readonly step: LessonStep }) {
   const session = useEditor()
   const id = useId()
-  const chosen = PICTURES.findIndex((picture) => picture.shows.join() === shows.join())
+  const chosen = PICTURES.findIndex(
+    (picture) =>
+      picture.shows.join() === shows.join() && (picture.omitsRing ?? false) === omits.includes('ring'),
+  )
+  const choose = (picture: (typeof PICTURES)[number] | undefined) => {
+    if (picture === undefined) return
+    const others = omits.filter((detail) => detail !== 'ring')
+    session.edit((draft) =>
+      updateStep(draft, { shows: picture.shows, omits: picture.omitsRing ? [...others, 'ring'] : others }),
+    )
+  }
   // A decision has a picture of its own.
   if (question?.kind === 'decide') return null
   return (
@@ -172,11 +187,7 @@ function PictureField({ step: { shows, question } }: { readonly step: LessonStep
         id={id}
         className="field"
         value={chosen}
-        onChange={({ target }) =>
-          session.edit((draft) =>
-            updateStep(draft, { shows: PICTURES[Number(target.value)]?.shows ?? shows }),
-          )
-        }
+        onChange={({ target }) => choose(PICTURES[Number(target.value)])}
       >
         {chosen === -1 && <option value={-1}>{t('A special picture')}</option>}
         {PICTURES.map(({ label }, i) => (
