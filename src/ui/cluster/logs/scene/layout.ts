@@ -74,8 +74,8 @@ const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
 const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
 /** The title needs a pane with room for this many rows, so that it does not go when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
-/** On a slide: the height that the text leaves each row in ems, the gap after it in row heights, and the greatest font size. */
-const SLIDE = { rowEm: 2.2, gap: 0.12, maxFontSize: { px: 28, ofMin: 1.6 } } as const
+/** On a slide: a row's least and greatest height in ems, the gap after it in row heights, and the greatest font size. */
+const SLIDE = { rowEm: 2.2, maxRowEm: 3.6, gap: 0.12, maxFontSize: { px: 28, ofMin: 1.6 } } as const
 /** The space between two cells of a column that are as close as they get: as a fraction of a row, and its limits. */
 const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
 /** What a cell needs besides its two lines of text, to write a command below its term. */
@@ -95,11 +95,11 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   }))
   const count = sum(requests.map(({ scale }) => scale))
   const { fontSize, minFontSize } = chooseFontSizes(options, count)
-  const gaps = isSlide(options) ? SLIDE.gap * count : measureGaps(count)
+  const [gaps, maxRowEm] = isSlide(options) ? [SLIDE.gap * count, SLIDE.maxRowEm] : [measureGaps(count), ROW_EM.max]
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
-  const height = Math.min(options.height, measureHeightEm(lines, (count + gaps) * ROW_EM.max) * fontSize)
+  const height = Math.min(options.height, measureHeightEm(lines, (count + gaps) * maxRowEm) * fontSize)
   const top = (options.height - height) / 2
   const headingTop = top + lines.title * fontSize
   const rowsTop = headingTop + lines.heading * fontSize
