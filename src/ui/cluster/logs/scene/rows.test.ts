@@ -19,7 +19,7 @@ test('a duplicate and a command of an expired session are struck through once a 
         .map(({ entry }) => `${name}: S${server.id}[${entry.index}]`),
     ),
   )
-  expect(skipped).toEqual(['step 3, answered: S1[3]', 'step 5: S2[3]', 'step 5: S3[3]', 'step 7: S1[5]'])
+  expect(skipped).toEqual(['step 6: S2[3]', 'step 6: S3[3]', 'step 8: S1[5]'])
 })
 
 test('an entry that a follower discards beyond a snapshot stays in the picture as erased (§7)', () => {
