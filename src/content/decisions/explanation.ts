@@ -58,6 +58,7 @@ function explainVote(decision: Decision): string {
       compared,
     )
   const free = t('You have voted for no one else in term {term}.', { term })
+  if (other.index === 0) return free
   const comparison =
     other.term > own.term && own.index > 0
       ? t(

@@ -75,6 +75,13 @@ function explainVote(decision: Decision): Verdict {
       isPassed: false,
     }
   const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
+  // Two empty logs decide nothing, so the reason is that the vote was still free.
+  if (own.index === 0 && candidate.index === 0)
+    return {
+      checks: [compareTerms(term, decision)],
+      reason: t('You have voted for no one else in this term'),
+      isPassed: true,
+    }
   const terms = [t('last term'), compare(candidate.term, own.term)] as const
   const lengths = [t('length'), compare(candidate.index, own.index)] as const
   const isPassed = findEvaluation(decision, 'requestVote.grant') !== undefined

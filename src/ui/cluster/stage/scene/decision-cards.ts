@@ -50,7 +50,11 @@ function describeDecision(fact: Fact): Decision | null {
     case 'PreVoteGranted': {
       if (fact.logs === undefined) return null
       const candidate = formatServerName(fact.candidate)
-      const compared = compareLogs(fact.logs, candidate)
+      // Two empty logs decide nothing, so the reason is that the vote was still free.
+      const compared =
+        fact.logs.theirs.index === 0 && fact.logs.mine.index === 0
+          ? describeFreeVote(fact.term, candidate)
+          : compareLogs(fact.logs, candidate)
       const isHypothetical = fact.kind === 'PreVoteGranted'
       if (fact.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
       const reason = isBehind(fact.logs)
@@ -120,6 +124,11 @@ function describeRefusal(refusal: VoteRefusal): Reason {
   }
 }
 
+const describeFreeVote = (term: number, candidate: string): Reason => ({
+  comparison: [words(t('no other vote in term {term}', { term }))],
+  results: [t('can vote for {candidate}', { candidate })],
+})
+
 const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reason => ({
   comparison: compareTerms(theirs, mine),
   results: [formatStaleTerm(sender), t('stale term')],
@@ -134,7 +143,6 @@ function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason 
   const results = isBehind({ theirs, mine })
     ? [t('{candidate}’s log is behind', { candidate })]
     : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
-  if (theirs.index === 0 && mine.index === 0) return { comparison: [words(t('both logs empty'))], results }
   const heading = [words(t('{candidate}’s log vs. mine', { candidate }))]
   const terms = comparisonRow(
     t('last term'),

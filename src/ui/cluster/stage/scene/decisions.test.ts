@@ -34,7 +34,7 @@ test('of several like votes, the card goes to the subject', () => {
   for (const server of [2, 3, 4, 5]) {
     const subject = { ...toSubject(highlightServers(server)), isExclusive: true }
     const scene = buildRingScene(voted ?? expect.unreachable(), { ...PANE, subject })
-    expect(readCards(scene)).toEqual([`S${server}: S1’s log is up-to-date`])
+    expect(readCards(scene)).toEqual([`S${server}: can vote for S1`])
   }
 })
 

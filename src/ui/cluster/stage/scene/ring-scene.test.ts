@@ -67,9 +67,11 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
   const lengths = `length ${lastLogIndex} ${'<=>'[order + 1]} ${lastIndex(log)}`
   const rows = isByTerm ? [terms] : lastLogIndex > 0 && lastIndex(log) > 0 ? [terms, lengths] : [lengths]
   const verdict = `S${from}’s log is ${order < 0 ? 'behind' : 'up-to-date'}`
-  const compared =
-    lastLogIndex + lastIndex(log) === 0 ? ['both logs empty'] : [`S${from}’s log vs. mine`, ...rows]
-  return { kind, card: [...compared, verdict].join(' '), reply: order < 0 ? verdict : null }
+  const card =
+    lastLogIndex + lastIndex(log) === 0
+      ? `no other vote in term ${Math.max(term, currentTerm)} can vote for S${from}`
+      : [`S${from}’s log vs. mine`, ...rows, verdict].join(' ')
+  return { kind, card, reply: order < 0 ? verdict : null }
 }
 
 /** Follows a run, and checks the scene after each event. */
