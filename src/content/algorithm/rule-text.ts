@@ -55,7 +55,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'server.staleReply': rule(t('Ignore a reply that no longer applies.'), '§5.1'),
 
   'follower.resetTimer': rule(
-    t('Reset the election timer on hearing from the leader or granting a vote.'),
+    t('Reset the election timer on hearing from the current leader or granting a vote.'),
     '§5.2',
   ),
   'follower.timeout': rule(t('If the timer expires, start an election.'), '§5.2'),
@@ -88,7 +88,11 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'snapshot.resume': rule(t('Once the follower has the snapshot, resume sending entries.'), '§7', SNAPSHOTS),
 
   'installSnapshot.term': rule(t('1. Reject a snapshot from an older term.'), '§5.1', SNAPSHOTS),
-  'installSnapshot.stale': rule(t('Ignore a snapshot that has nothing new.'), '§7', SNAPSHOTS),
+  'installSnapshot.stale': rule(
+    t('Not in Figure 13: ignore a snapshot that has nothing new.'),
+    '§7',
+    SNAPSHOTS,
+  ),
   'installSnapshot.chunk': rule(t('2–4. Store chunks until the last one arrives.'), '§7', SNAPSHOTS),
   'installSnapshot.keepLog': rule(
     t('6. If the log has the snapshot’s last entry, keep the entries after it.'),
@@ -109,7 +113,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
 
   'checkQuorum.stepDown': rule(t('Step down if a majority stops replying.'), 'Thesis §6.2', CHECK_QUORUM),
   'checkQuorum.disregard': rule(
-    t('Disregard candidates while a leader is active.'),
+    t('Leader stickiness: disregard a candidate, and its term, while a leader is active.'),
     'Thesis §4.2.3',
     CHECK_QUORUM,
   ),
@@ -206,7 +210,7 @@ const SECTION_TITLES: Readonly<Record<RuleId extends `${infer Prefix}.${string}`
     snapshot: t('Log compaction'),
     installSnapshot: 'InstallSnapshot',
     preVote: 'PreVote',
-    checkQuorum: 'CheckQuorum',
+    checkQuorum: t('CheckQuorum and leader stickiness'),
     session: t('Client sessions'),
     read: t('Reads'),
     batch: t('Batching'),

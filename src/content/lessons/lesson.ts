@@ -9,7 +9,7 @@ export const LESSON_CHAPTERS = [
   msg('Foundations'),
   msg('Elections'),
   msg('The log'),
-  msg('Crashes'),
+  msg('Crashes and recovery'),
   msg('Clients and reads'),
   msg('Snapshots and membership'),
 ] as const
