@@ -12,4 +12,7 @@ function translateShortLecture(lecture: Lesson): Lesson {
 }
 
 /** The lessons for a hall in the Markdown files of this folder, in the active language, shortest first. */
-export const READY_LECTURES: readonly Lesson[] = [...shortLectures.map(translateShortLecture), FULL_LECTURE]
+export const READY_LECTURES: readonly Lesson[] = [
+  ...shortLectures.map(translateShortLecture),
+  FULL_LECTURE,
+].map((lecture) => ({ ...lecture, showsTitles: true }))

@@ -5,7 +5,7 @@ import type { BuiltInId, Lesson, LessonStep } from './lesson.ts'
  * section is the title of the lesson that they come from.
  */
 export const includeSteps = (
-  { id, title, sources, steps }: Lesson,
+  { id, title, sources, showsTitles = false, steps }: Lesson,
   kind: BuiltInId['kind'] = 'lesson',
 ): LessonStep[] =>
   steps.map((step, i) => ({
@@ -13,7 +13,15 @@ export const includeSteps = (
     id: `${id}_${step.id}`.slice(-60).replace(/^[^A-Za-z]+/, ''),
     section: title,
     // A step that is itself included refers to its original.
-    origin: step.origin ?? { kind, id, title, ...(sources && { sources }), step, stepNumber: i + 1 },
+    origin: step.origin ?? {
+      kind,
+      id,
+      title,
+      showsTitles,
+      ...(sources && { sources }),
+      step,
+      stepNumber: i + 1,
+    },
   }))
 
 /** Returns the `#` heading that a step is written under. An included step that has none shows its origin's title. */

@@ -99,8 +99,8 @@ function Step({ isAway }: { isAway: boolean }) {
   const section = useLessonState((state) => getCurrentStep(state)?.section)
   const title = useLessonState((state) => {
     const step = getCurrentStep(state)
-    // A built-in step's title is only for outlines, and may give away its answer.
-    return state.lesson.isUserWritten && step?.scene && step.origin === undefined ? step.title : ''
+    // A title may give away the answer to its step's question.
+    return step?.scene && !step.question && (step.origin ?? state.lesson).showsTitles ? step.title : ''
   })
   return (
     <>

@@ -2,6 +2,7 @@ import { matchSorter } from 'match-sorter'
 import { useRef, useState } from 'react'
 import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
 import { EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import { BLANK_STEP, type BuiltInId, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
@@ -33,6 +34,8 @@ const toSource = (lesson: Lesson, kind: BuiltInId['kind'], group: string): Sourc
 
 const SOURCES: readonly Source[] = [
   ...COURSE_LESSONS.map((lesson) => toSource(lesson, 'lesson', t(lesson.chapter ?? 'Foundations'))),
+  // The longest lecture has the slides of the others.
+  ...READY_LECTURES.slice(-1).map((lesson) => toSource(lesson, 'lesson', t('Ready lectures'))),
   ...LIBRARY_LESSONS.map((lesson) => toSource(lesson, 'scenario', t('Scenarios'))),
   ...Object.entries(EXPERIMENT_SUMMARIES).map(([experiment, { title, finding }]) => ({
     title: t(title),
