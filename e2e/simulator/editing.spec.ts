@@ -84,7 +84,7 @@ test('in present mode, the table and a side dialog edit the state', async ({ pag
   await page.setViewportSize({ width: 1280, height: 720 })
   await openElectedCluster(page)
   await press(page, 'p')
-  await expect(page.locator('.presentation-main')).toBeVisible()
+  await expect(page.locator('.presentation')).toBeVisible()
   await press(page, 'd')
   await page.getByTitle(variable('currentTerm', 2)).click()
   await page.keyboard.type('x\n')

@@ -225,7 +225,7 @@ test('in present mode, a violation fits its banner, and the majority chip gives 
   await openPaused(page, libraryScenarioWithoutSteps('disjoint-majorities'), 1500)
   await expect(runEndAlert(page)).toBeVisible()
   await press(page, 'p')
-  const banner = page.locator('.presentation-caption .run-end')
+  const banner = page.locator('.presentation .run-end')
   for (const size of SIZES) {
     await resize(page, size)
     await expect(banner).toBeInViewport()

@@ -6,14 +6,13 @@ import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.t
 import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep, saveLesson } from '../support/lessons.ts'
-import { openSpeakerWindow } from '../support/presentation.ts'
+import { openSpeakerWindow, slideCounter } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const OWN = { ...DEFAULT_EXPERIMENT, title: 'My timeouts', runs: 20, vary: DEFAULT_EXPERIMENT.vary.slice(-2) }
 
-const position = (page: Page) => page.locator('.presentation-position')
 const plot = (page: Page) => page.getByRole('slider', { name: /^Plot/ })
 
 test('a lesson shows experiments and their runs with a clicker, in the speaker window and in the handout', async ({
@@ -34,7 +33,7 @@ test('a lesson shows experiments and their runs with a clicker, in the speaker w
   await openApp(page, `#/learn/${id}`)
   await expect(stepPanel(page)).toHaveText('Look at the tail.')
   await press(page, 'p')
-  await expect(stepPanel(page)).toHaveText('Look at the tail.')
+  await expect(stepPanel(page)).toContainText('Look at the tail.')
   await expect(page.getByText('40 of 40 runs')).toBeVisible()
   await expectNoAxeViolations(page, 'an experiment in present mode')
   const median = (await page.locator('td[data-statistic=Median]').first().textContent()) ?? ''
@@ -54,11 +53,11 @@ test('a lesson shows experiments and their runs with a clicker, in the speaker w
     await typical.click()
     await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
     await press(page, 'PageUp')
-    await expect(position(page)).toHaveText('Week 31 / 3')
+    await expect(slideCounter(page)).toContainText(' 1 / 3')
   })
 
   await plot(page).press('PageDown')
-  await expect(position(page)).toHaveText('Week 32 / 3')
+  await expect(slideCounter(page)).toContainText(' 2 / 3')
   await speaker.getByRole('button', { name: 'Back', exact: true }).click()
   await expect(plot(page)).toBeVisible()
   await speaker.close()

@@ -18,7 +18,7 @@ import {
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep, runClockUntilVisible } from '../support/lessons.ts'
-import { openSpeakerWindow, readSlide } from '../support/presentation.ts'
+import { openSpeakerWindow, readSlide, returnButton, slideCounter } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -196,7 +196,7 @@ test('an earlier version’s lecture opens at its address, is presented and is j
   await test.step('experiment live and return to the step', async () => {
     await press(page, 'x')
     await serverButton(page, 1).click()
-    await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
+    await expect(returnButton(page)).toBeVisible()
     await expect(notes).toContainText(sourceText('speakerLeftLesson'))
     await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
     await press(page, 'PageUp')
@@ -205,12 +205,12 @@ test('an earlier version’s lecture opens at its address, is presented and is j
 
   await test.step('a reload keeps the step, the notes and the connection to the speaker window', async () => {
     await press(page, '5', 'Enter')
-    await expect(heading(page)).toContainText('5 /')
+    await expect(slideCounter(page)).toContainText('5 /')
     const before = await readSlide(page)
     await reloadApp(page)
     await expect.poll(() => readSlide(page)).toEqual(before)
     await speaker.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(heading(page)).toContainText('4 /')
+    await expect(slideCounter(page)).toContainText('4 /')
     await expect(notes).toContainText('Notes for part 2.')
   })
 
@@ -240,13 +240,13 @@ test('an earlier version’s link to a lecture opens, and a clicker leads throug
   await press(page, 'p', ...`${firstCount}`, 'Enter')
   // The section ends with a goal, whose solution the clicker plays first.
   await press(page, 'PageDown')
-  await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=shown]'))
+  await runClockUntilVisible(page, page.locator('.slide:not([data-animating], [data-asking])'))
   await playToNextStep(page)
-  await expect(heading(page)).toContainText(`${firstCount + 1} / ${count}`)
+  await expect(slideCounter(page)).toContainText(`${firstCount + 1} / ${count}`)
   await expect(stepPanel(page)).toContainText(getStepText(last.id, 1))
   await press(page, ...`${count}`, 'Enter', 'PageDown', 'PageDown', 'PageDown')
-  await expect(stepPanel(page)).toContainText('The end')
-  await expect(heading(page)).toContainText(`${count} / ${count}`)
+  await expect(page.getByRole('heading', { name: 'The end' })).toBeVisible()
+  await expect(slideCounter(page)).toContainText(`${count} / ${count}`)
 })
 
 test('a ready lecture starts with one click, and its outline, search and clicker stay in it', async ({
@@ -275,7 +275,7 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   const speaker = await openSpeakerWindow(page)
   await speaker.getByRole('button', { name: 'Outline', exact: true }).click()
   await dialogByTitle(speaker, 'Outline').locator('.lesson-outline-link').first().click()
-  await expect(heading(page)).toHaveText(/\D1 \/ \d+$/)
+  await expect(slideCounter(page)).toHaveText(/\D1 \/ \d+$/)
   await speaker.close()
 
   await test.step('a scenario that the lecture lacks is a detour', async () => {

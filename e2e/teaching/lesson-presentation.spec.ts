@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test'
 import { listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
+  click,
   findTextSmallerThan,
   finishAnimations,
   openApp,
@@ -14,14 +15,70 @@ import {
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
-import { presentLesson, readSlide } from '../support/presentation.ts'
+import {
+  encodeLessonId,
+  presentLesson,
+  readSlide,
+  returnButton,
+  slideCounter,
+} from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // Lessons in presentation mode, at projector size. A clicker sends PageDown and PageUp.
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-const heading = (page: Page) => page.getByRole('heading', { level: 1 })
+const LESSON = await encodeLessonId(`---
+title: Week 3
+---
+
+\`\`\`scenario
+servers: 5
+script:
+  - 5 ms: time-out S1
+  - 100 ms: put x 1 to S1
+\`\`\`
+
+## S1 leads
+> at: 90 ms
+
+It has the votes of a majority.
+
+## A title that is too long for one line of the slide wraps to a second line instead of being cut off
+> at: 200 ms
+> focus: [ring, logs]
+
+The entry is committed.
+
+## Who follows
+> answer: [S2, S3, S4, S5]
+
+### Which servers follow?
+
+All but the leader are followers. They answer its requests, and wait for their election timers to run out.
+
+## How many
+
+### How many copies commit an entry?
+
+- [ ] One, which is on the disk of the leader
+- [x] Three, which are a majority of the five
+  Any two majorities overlap. A later leader therefore has the entry.
+- [ ] Five, so that no server can be without it
+
+## Stop one
+> goal: {down: [S2]}
+> allow: [crash S2]
+> solution: [crash S2]
+
+### Stop a follower.
+
+Four servers are enough.
+
+## Last
+
+That is all.
+`)
 
 /** Clicks the topmost vote request where it is drawn. The stage, and not the message, receives the click. */
 async function clickVoteRequest(page: Page): Promise<void> {
@@ -31,17 +88,17 @@ async function clickVoteRequest(page: Page): Promise<void> {
 }
 
 test('a typed number jumps to its step wherever the focus is, and a reload stays there', async ({ page }) => {
-  await presentLesson(page, 'two-leaders', 3)
+  await presentLesson(page, LESSON, 2)
   await press(page, 'x')
   await serverButton(page, 3).click()
-  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
+  await expect(returnButton(page)).toBeVisible()
   // Any other key discards the digits before it.
   await press(page, '2', 'PageUp')
-  await serverButton(page, 3).press('7')
-  await expect(page.getByRole('status')).toContainText(['Go to step 7'])
+  await serverButton(page, 3).press('4')
+  await expect(page.getByRole('status')).toContainText(['Go to step 4'])
   await press(page, 'Enter')
-  await expect(heading(page)).toHaveText(/7 \/ \d+$/)
-  await expect(stepPanel(page)).not.toContainText(sourceText('leftLesson'))
+  await expect(slideCounter(page)).toHaveText(/ 4 \/ \d+$/)
+  await expect(returnButton(page)).toBeHidden()
   const before = await readSlide(page)
   await reloadApp(page)
   expect(await readSlide(page)).toEqual(before)
@@ -55,7 +112,7 @@ test('two clicks drop a message or compare runs without it, and one key returns 
   const before = await readSlide(page)
   await clickVoteRequest(page)
   await actionBar(page).getByRole('button', { name: 'Drop' }).click()
-  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
+  await expect(returnButton(page)).toBeVisible()
   // Playback resumes to show the consequences.
   await runClockUntilVisible(page, serverButton(page, 4, 'leader'))
   await press(page, 'PageDown')
@@ -72,22 +129,51 @@ test('two clicks drop a message or compare runs without it, and one key returns 
 })
 
 test('clicking a server answers a question about servers', async ({ page }) => {
-  await presentLesson(page, 'is-a-majority-enough', 4)
+  await presentLesson(page, LESSON, 3)
   await serverButton(page, 2).click()
   await expect(stepPanel(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
     'aria-pressed',
     'true',
   )
-  await expectNoAxeViolations(page, 'a question', '.presentation-caption')
+  await expectNoAxeViolations(page, 'a question', '.slide-words')
   await press(page, 'PageDown')
-  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(4)
+  await expect(stepPanel(page).getByRole('img', { name: 'Correct answer:' })).toHaveCount(4)
   await expectNoAxeViolations(page, 'its answer')
   // Once the answer is revealed, a click selects the server as usual.
   await serverButton(page, 2).click()
   await actionBar(page).getByRole('button', { name: 'Crash S2' }).click()
-  await expect(stepPanel(page)).toContainText(sourceText('leftLesson'))
+  await expect(returnButton(page)).toBeVisible()
   await press(page, 'Space')
-  await expectNoAxeViolations(page, 'a live experiment', '.presentation-caption')
+  await expectNoAxeViolations(page, 'a live experiment', '.slide-words')
+})
+
+test('the picture keeps its place and most of the height, and the controls cover nothing', async ({
+  page,
+}) => {
+  await presentLesson(page, LESSON)
+  const controls = page.locator('.presentation-controls')
+  const locate = async (selector: string) =>
+    (await page.locator(selector).boundingBox()) ?? Promise.reject(new Error(`${selector} is not shown`))
+  const nextButton = await locate('.presentation-next')
+  for (const [i, minHeight] of [500, 500, 500, 450, 500].entries()) {
+    await press(page, `${i + 1}`, 'Enter')
+    const picture = await locate('.slide-picture')
+    expect(picture.height).toBeGreaterThanOrEqual(minHeight)
+    const [title, text] = [await locate('.slide-heading h2'), await locate('.slide-words > .slide-caption')]
+    expect(title.y + title.height).toBeLessThanOrEqual(picture.y)
+    expect(text.y + text.height).toBeLessThanOrEqual((await locate('.presentation-controls')).y)
+    await click(actionBar(page).getByRole('button', { name: 'Crash the leader' }))
+    await expect(returnButton(page)).toBeVisible()
+    await expect(controls).toHaveCSS('opacity', '1')
+    expect(await locate('.slide-picture')).toEqual(picture)
+    expect(await locate('.presentation-next')).toEqual(nextButton)
+    // The pointer still rests on the button, which also has the focus.
+    await press(page, 'PageUp')
+    await expect(controls).toHaveCSS('opacity', '0')
+    if (i < 2) continue
+    await press(page, 'PageDown')
+    expect(await locate('.slide-picture')).toEqual(picture)
+  }
 })
 
 test('all text in a lesson, including answers, is at least 20 px', async ({ page }) => {
@@ -100,7 +186,7 @@ test('all text in a lesson, including answers, is at least 20 px', async ({ page
       if (seenLayouts.has(layout)) continue
       seenLayouts.add(layout)
       await press(page, ...`${i + 1}`, 'Enter')
-      await expect(heading(page)).toContainText(`${i + 1} / `)
+      await expect(slideCounter(page)).toContainText(`${i + 1} / `)
       await expect.poll(() => findTextSmallerThan(page, 19.9), `${lesson}, step ${i + 1}`).toEqual([])
       if (question === null) continue
       await press(page, 'PageDown')

@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test'
-import { findQuestionStep, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { findQuestionStep } from '#content/lessons/testing/lesson-text.ts'
+import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
+  actionBar,
   logGrid,
   openApp,
   openPaused,
@@ -12,7 +13,7 @@ import {
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
-import { openSpeakerWindow } from '../support/presentation.ts'
+import { encodeLessonId, openSpeakerWindow, slideCounter } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The speaker window, which controls the presentation in the audience window.
@@ -24,19 +25,49 @@ async function presentWithSpeakerWindow(page: Page): Promise<Page> {
   return speaker
 }
 
+const LESSON = await encodeLessonId(`---
+title: Week 3
+---
+
+\`\`\`scenario
+servers: 3
+initial:
+  - {currentTerm: 1, log: [1]}
+  - {currentTerm: 1, log: [1]}
+  - {currentTerm: 1, log: []}
+\`\`\`
+
+## The best logs win
+> at: 0 ms
+> ask: winners
+
+### Who can win?
+
+## A tie
+> goal: {terms: {S1: 2, S2: 2}}
+> allow: [time-out]
+> solution: [time-out S1, time-out S2]
+
+### Start two elections.
+
+Both are in the same term.
+
+## Last
+> focus: text
+`)
+
 test('the speaker sees who can win before the audience does', async ({ page }) => {
-  await openApp(page, '#/learn/is-a-majority-enough/4')
+  await openApp(page, `#/learn/${LESSON}`)
   const speaker = await presentWithSpeakerWindow(page)
   const answer = speaker.getByRole('region', { name: 'Answer' })
-  await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), sourcePattern('canWin')))
-  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(0)
+  const winners = sourceText('canWin', { winners: 'S1 and S2' })
+  await expect(answer).toContainText(inOrder(sourceText('answerNotShown'), winners))
+  const correctOptions = stepPanel(page).locator('[data-correct]')
+  await expect(correctOptions).toHaveCount(0)
   await expectNoAxeViolations(speaker, 'the speaker window')
-  const predicted = await answer.getByRole('listitem').allTextContents()
 
   await speaker.getByRole('button', { name: 'Show answer', exact: true }).click()
-  await expect(stepPanel(page).getByRole('listitem')).toHaveCount(4)
-  for (const result of await stepPanel(page).getByRole('listitem').allTextContents())
-    expect(predicted).toContain(result.replace(/^S\d/, '$& '))
+  await expect(correctOptions).toHaveText(['S1', 'S2'])
   await expect(answer).not.toContainText(sourceText('answerNotShown'))
 })
 
@@ -82,37 +113,28 @@ test('the speaker window shows the logs, and its commands act on the audience wi
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
-test('a goal can be played from the speaker window, or shown with the clicker, and its buttons stay in place', async ({
+test('a goal can be played from the speaker window, and the clicker takes back anything else', async ({
   page,
 }) => {
-  const step = listLessonSteps('raft-in-ten-minutes').findIndex(
-    ({ question }) => question?.kind === 'goal' && question.goal.now?.includes('split-vote'),
-  )
   await page.clock.install()
-  await openApp(page, `#/learn/raft-in-ten-minutes/${step + 1}`)
+  await openApp(page, `#/learn/${LESSON}/2`)
   const speaker = await presentWithSpeakerWindow(page)
-  const expectPhase = async (phase: string) => {
-    await runClockUntilVisible(page, page.locator(`.goal-bar[data-phase=${phase}]`))
-    await expect(speaker.locator('.goal-bar')).toHaveAttribute('data-phase', phase)
+  const actOn = async (server: number, action: RegExp) => {
+    await serverButton(speaker, server).click()
+    await actionBar(speaker).getByRole('button', { name: action }).click()
   }
-  const locatePlayButtons = () =>
-    Promise.all([page, speaker].map((window) => window.locator('.goal-play').boundingBox()))
-  await expectPhase('ready')
-  const places = await locatePlayButtons()
-  await serverButton(speaker, 2).click()
-  await expect(serverButton(page, 2, 'candidate')).toBeVisible()
-  await expect(page.locator('.goal-status')).toHaveText(sourceText('goalFrozen'))
-  expect(await locatePlayButtons()).toEqual(places)
-  await serverButton(speaker, 3).click()
-  await expectPhase('reached')
+  await actOn(3, /^Crash/)
+  await expect(serverButton(page, 3, 'crashed')).toBeVisible()
+  await speaker.keyboard.press('PageDown')
+  for (const window of [page, speaker]) await expect(serverButton(window, 3, 'follower')).toBeVisible()
 
-  await button(speaker, 'Try another way').click()
-  await expectPhase('ready')
+  await actOn(1, /time.? ?out/i)
+  await expect(serverButton(page, 1, 'candidate')).toBeVisible()
+  await expect(stepPanel(page)).toContainText('Start two elections.')
+  await actOn(2, /time.? ?out/i)
+  await runClockUntilVisible(page, page.getByRole('heading', { name: 'Both are in the same term' }))
   await speaker.keyboard.press('PageDown')
-  await expectPhase('shown')
-  await expect(serverButton(page, 3, 'candidate')).toBeVisible()
-  await speaker.keyboard.press('PageDown')
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(`${step + 2} /`)
+  await expect(slideCounter(page)).toContainText('3 /')
 })
 
 test('the speaker enters the class’s decision, shows its harm and returns with the clicker', async ({
@@ -137,7 +159,7 @@ test('majorities can be picked in the speaker window, completed with the clicker
 }) => {
   await openApp(page, `#/learn/leader-completeness/${findQuestionStep('leader-completeness', 'majorities')}`)
   const speaker = await presentWithSpeakerWindow(page)
-  const firstMajority = page.locator('.majority-legend li').first()
+  const firstMajority = stepPanel(page).locator('.majority-legend li').first()
   await serverButton(speaker, 4).click()
   await expect(firstMajority).toContainText('S4')
   await speaker.keyboard.press('PageDown')

@@ -1,9 +1,8 @@
 import type { Locator, Page } from '@playwright/test'
-import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { click, openApp, press, readTimeMs, serverButton, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
-import { openSpeakerWindow } from '../support/presentation.ts'
+import { encodeLessonId, openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 const AGENDA = `## Agenda
@@ -39,8 +38,7 @@ const LONG = `## Summary\n> focus: text\n\n${Array.from({ length: 14 }, (_, i) =
 
 const writeLesson = (...steps: string[]) => `---\ntitle: Week 3\n---\n\n${steps.join('\n')}`
 const LESSON = writeLesson(AGENDA, MOMENT, QUESTION, EARLIER, LONG)
-const linkTo = async (text: string) =>
-  `#/learn/${(await encodeUrlFragment('m', new TextEncoder().encode(text))).slice(1)}`
+const linkTo = async (text: string) => `#/learn/${await encodeLessonId(text)}`
 
 const slide = (page: Page) => page.locator('.text-slide')
 
@@ -87,7 +85,8 @@ test('a lesson is presented from its title, and the speaker window shows no clus
 
   await advance()
   await expectNoAxeViolations(page, 'a text step in present mode')
-  for (const window of [page, speaker]) await expectAgenda(slide(window))
+  await expectAgenda(page.locator('.slide'))
+  await expectAgenda(slide(speaker))
   await advance()
   await expect(page.getByRole('heading', { name: 'A leader' })).toBeVisible()
   await expect(speaker.locator('.server')).toHaveCount(5)

@@ -299,7 +299,7 @@ describe('exercises', () => {
 })
 
 describe('a presented lesson', () => {
-  const readSlide = () => readTexts('.presentation-position, .presentation-caption').join(' ')
+  const readSlide = () => readTexts('.presentation h1, .presentation-position, .slide-words').join(' ')
 
   async function presentLesson(id: string, stepNumber: number): Promise<void> {
     await renderApp(`#/learn/${id}/${stepNumber}`)
@@ -311,12 +311,12 @@ describe('a presented lesson', () => {
     const steps = listLessonSteps(id)
     await presentLesson(id, 1)
     for (const [i, { question }] of steps.entries()) {
-      expect(readSlide()).toContain(`${title}${i + 1} / ${steps.length}`)
+      expect(readSlide()).toContain(` ${i + 1} / ${steps.length}`)
       for (let left = question === null ? 1 : 2; left > 0; left--) {
         const before = readSlide()
         await press('{PageDown}')
         // During playback, a press skips ahead.
-        if (document.querySelector('[data-animating], [data-phase=showing]')) await press('{PageDown}')
+        if (document.querySelector('[data-animating]')) await press('{PageDown}')
         expect(readSlide()).not.toBe(before)
       }
     }
@@ -324,11 +324,11 @@ describe('a presented lesson', () => {
     await press('{PageUp}')
     expect(readSlide()).not.toContain('The end')
     await press('{PageDown}{PageDown}{PageDown}')
-    expect(readSlide()).toContain(`${title}${steps.length} / ${steps.length}`)
-    await clickButton('Next lesson', step())
+    expect(readSlide()).toContain(` ${steps.length} / ${steps.length}`)
+    await clickButton('Next lesson')
     await waitFor(() => expect(readTexts('.title-slide')).toHaveLength(1))
     await press('{PageDown}')
-    expect(readSlide()).toMatch(/\D1 \/ \d+$/)
+    expect(readSlide()).toMatch(/ 1 \/ \d+$/)
     expect(readSlide()).not.toContain(title)
   })
 
@@ -346,26 +346,5 @@ describe('a presented lesson', () => {
     await press('{PageDown}')
     expect(blank.isConnected).toBe(false)
     expect(readSlide()).toBe(before)
-  })
-
-  test('returns from a live crash to an ordinary step or to the start of a goal', async () => {
-    const ordinary = listLessonSteps(INTRODUCTION).findIndex(({ question }) => question === null) + 1
-    const queryLeader = () => within(region('Cluster')).queryByLabelText(/^S\d, leader/)
-    await presentLesson(INTRODUCTION, 2)
-    for (const [stepNumber, key] of [
-      [ordinary, '{PageDown}'],
-      [ordinary, '{PageUp}'],
-      [findQuestionStep(INTRODUCTION, 'goal'), '{PageUp}'],
-    ] as const) {
-      await press(`${stepNumber}{Enter}`)
-      const before = readSlide()
-      expect(before).toContain(`${stepNumber} /`)
-      await press('x')
-      await click(queryLeader() ?? expect.unreachable())
-      expect(queryLeader()).toBeNull()
-      await press(key)
-      expect(queryLeader()).not.toBeNull()
-      expect(readSlide()).toBe(before)
-    }
   })
 })

@@ -32,7 +32,7 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
             <ResultsView definition={definition} onWatch={onWatch} />
             {showsControls && <ExperimentControls definition={definition} />}
           </div>
-          <section className="experiment-presenter" aria-label={t('Experiment')}>
+          <section className="experiment-presenter presenter-only" aria-label={t('Experiment')}>
             {(presenting || !showsControls) && <RunCount total={definition.runs * definition.vary.length} />}
             <Button
               variant="quiet"

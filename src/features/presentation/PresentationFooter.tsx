@@ -1,16 +1,20 @@
-import { t } from '#core/i18n/translate.ts'
-import { endDetour } from '#services/lesson-player/lesson-state.ts'
+import { ChevronLeft, ChevronRight, ChevronUp, Pause, Play, X } from 'lucide-react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
+import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandMenuItem, Menu } from '#ui/components/DropdownMenu.tsx'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { CommandMenuItem, DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
 import { useDetourEndLabel } from '#ui/lesson/ExperimentStep.tsx'
-import { useNextButtonLabel } from '#ui/lesson/StepNavigation.tsx'
-import { PresentationControls } from '#ui/presentation/PresentationControls.tsx'
+import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
+import { getPresentationNextLabel } from './control/navigation.ts'
+import { QuestionActions } from './control/QuestionActions.tsx'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
 interface Props {
@@ -18,61 +22,101 @@ interface Props {
   readonly typedStep: string
   /** False while an experiment, text or the title slide takes the cluster's place. */
   readonly hasCluster: boolean
-  readonly isAtTitle: boolean
+  readonly endAction: LessonEndAction | null
 }
 
 const SPEAKER_WINDOW_LABEL = t('Open the speaker window')
 
-/** The bottom bar of presentation mode, with the title, the step number, a seek bar and the presenter's buttons. */
-export function PresentationFooter({ typedStep, hasCluster, isAtTitle }: Props) {
-  const run = useRun()
+/** The presenter's controls, in one row at the foot of the slide. Those on the right never move. */
+export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)
-  const count = useLessonState((state) => state.lesson.steps.length)
-  const stepIndex = useStepIndex()
-  const nextLabel = useNextButtonLabel()
-  const detourEndLabel = useDetourEndLabel()
+  const isAtTitle = useLessonState((state) => state.isAtTitle)
   return (
     <footer className="presentation-footer">
-      {isAtTitle ? (
-        <div className="presentation-controls presentation-setup">
-          <Button variant="quiet" onClick={openNotes}>
-            {SPEAKER_WINDOW_LABEL}
-          </Button>
+      {!isAtTitle && <h1 className="visually-hidden">{title}</h1>}
+      <div className="presentation-controls presenter-only">
+        {hasCluster && <ActionBar hasDetails={false} />}
+        <div className="presentation-slide-actions">
+          <SlideActions endAction={endAction} />
         </div>
-      ) : (
-        <h1 className="presentation-position">
-          <b>{title}</b>
-          {count > 0 && (
-            <span>
-              {stepIndex + 1} / {count}
-            </span>
-          )}
-        </h1>
-      )}
-      {detourEndLabel === null ? (
-        hasCluster && <SeekBar />
-      ) : (
-        <Button onClick={() => endDetour(run)}>{detourEndLabel}</Button>
-      )}
-      <PresentationControls
-        nextLabel={isAtTitle ? t('Start') : nextLabel}
-        hasCluster={hasCluster}
-        hasOutline={count > 0}
-      >
-        {hasCluster && <CommandMenuItem command="whatIf.start" label={t('What if…')} />}
-        {hasCluster && <CommandMenuItem command="dialog.ask" showsShortcut />}
-        <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} showsShortcut />
-        <Menu.Item className="menu-item" onClick={openNotes}>
-          {SPEAKER_WINDOW_LABEL}
-        </Menu.Item>
-      </PresentationControls>
+        {hasCluster && <SeekBar />}
+        <Navigation hasCluster={hasCluster} />
+      </div>
       {typedStep !== '' && (
         <p className="presentation-typed" role="status">
           {tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typedStep })}
         </p>
       )}
     </footer>
+  )
+}
+
+/** What only the current slide offers, if anything. It takes the place of the seek bar. */
+function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
+  const run = useRun()
+  const isAtTitle = useLessonState((state) => state.isAtTitle)
+  const isFinished = useLessonState((state) => state.isFinished)
+  const detourEndLabel = useDetourEndLabel()
+  if (isAtTitle) return <Button onClick={openNotes}>{SPEAKER_WINDOW_LABEL}</Button>
+  if (detourEndLabel !== null) return <Button onClick={() => endDetour(run)}>{detourEndLabel}</Button>
+  if (isFinished) return endAction && <Button onClick={endAction.onSelect}>{endAction.label}</Button>
+  return <QuestionActions onDetour={(scenario) => startDetour(run, scenario)} />
+}
+
+function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
+  const run = useRun()
+  const playing = useRunState((state) => state.playing)
+  const { lesson, isAtTitle } = useLessonState((state) => state)
+  const nextLabel = useRunState(() => getPresentationNextLabel(run))
+  const stepIndex = useStepIndex()
+  const position = `${isAtTitle ? 0 : stepIndex + 1} / ${lesson.steps.length}`
+  const quiet = { variant: 'quiet', hideShortcut: true } as const
+  return (
+    <div className="presentation-navigation">
+      {hasCluster && (
+        <CommandButton {...quiet} command="time.play" label={playing ? t('Pause') : t('Play')}>
+          {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+        </CommandButton>
+      )}
+      <CommandButton {...quiet} command="presentation.back" label={tInContext('previous step', 'Back')}>
+        <ChevronLeft />
+      </CommandButton>
+      {lesson.steps.length > 0 && (
+        <CommandButton
+          {...quiet}
+          command="dialog.outline"
+          className="presentation-position"
+          title={t('Outline')}
+        >
+          <span className="visually-hidden">{t('Outline')}</span> {position}
+        </CommandButton>
+      )}
+      <CommandButton {...quiet} command="presentation.next" className="presentation-next" label={nextLabel}>
+        <ChevronRight />
+      </CommandButton>
+      <DropdownMenu
+        side="top"
+        trigger={
+          <Button variant="quiet">
+            {t('Tools')}
+            <ChevronUp aria-hidden="true" />
+          </Button>
+        }
+      >
+        {hasCluster && <CommandMenuItem command="debugger.algorithm" showsShortcut />}
+        {hasCluster && <CommandMenuItem command="whatIf.start" label={t('What if…')} />}
+        {hasCluster && <CommandMenuItem command="dialog.ask" showsShortcut />}
+        <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} showsShortcut />
+        <Menu.Item className="menu-item" onClick={openNotes}>
+          {SPEAKER_WINDOW_LABEL}
+        </Menu.Item>
+        <CommandMenuItem command="presentation.blank" label={t('Blank the screen')} showsShortcut />
+      </DropdownMenu>
+      <CommandButton {...quiet} command="presentation.toggle" label={t('Leave present mode')}>
+        <X />
+      </CommandButton>
+    </div>
   )
 }
 

@@ -1,11 +1,13 @@
 import { ChartGantt, ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useState } from 'react'
 import { useStore } from 'zustand'
+import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Question } from '#core/scenario/step.ts'
 import { togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
-import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import {
   activeComparison,
   isPresenting,
@@ -25,8 +27,9 @@ import { FeatureSlot, type FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { useMediaQuery } from '#ui/hooks/browser.ts'
 import { RunContext, useRunState } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { usePresentationZoom } from '#ui/presentation/hooks.ts'
-import { PresentationBlackout } from '#ui/presentation/PresentationControls.tsx'
+import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hooks.ts'
+import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
@@ -65,13 +68,18 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const isBlank = useUiState(isScreenBlank)
   useKeyboardCommands({ target: comparison.variant, bindings: comparisonBindings(comparison) })
   usePresentationZoom()
+  const activity = usePresenterActivity()
+  const question = useUiState(() => (presenting ? getAskedQuestion(comparison) : null))
   const logPosition = useState<number | null>(null)
   const hasRoomForBoth = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
   const shows = hasRoomForBoth ? 'both' : prefersTimeline ? 'timeline' : 'logs'
   return (
-    <div className={presenting ? 'what-if presenting presentation' : 'what-if'}>
-      <ComparisonHeader />
+    <div
+      className={presenting ? 'what-if presenting presentation' : 'what-if'}
+      data-activity={question === null ? undefined : activity}
+    >
+      {question === null ? <ComparisonHeader /> : <QuestionHeading question={question} />}
       <main className="what-if-sides">
         <ComparisonPane side={0} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
@@ -79,7 +87,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
         </RunContext>
         <div className="what-if-drawer" data-side-dialog-container />
       </main>
-      <div className="what-if-controls">
+      <div className="what-if-controls presenter-only">
         <RunContext value={comparison.variant}>
           <section className="what-if-actions" aria-label={t('Change the what-if run')}>
             <ActionBar hasDetails={false} />
@@ -106,6 +114,30 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
       {presenting && <FeatureSlot name="remoteControl" />}
       {presenting && isBlank && <PresentationBlackout />}
     </div>
+  )
+}
+
+type WhatIfQuestion = Extract<Question, { kind: 'what if' }>
+
+/** Returns the lesson's question that the comparison answers, or `null` if the user has started it. */
+function getAskedQuestion({ original }: RunComparison): WhatIfQuestion | null {
+  const question = getCurrentStep(getLessonStore(original).getState())?.question
+  return question?.kind === 'what if' && activeComparison()?.title === question.text ? question : null
+}
+
+/** Heads a presented comparison like a slide: with the question and, once both runs have played, the explanation. */
+function QuestionHeading({ question: { text, reply, until } }: { question: WhatIfQuestion }) {
+  const hasPlayed = useRunState(({ frame }) => (frame?.time ?? 0) >= until)
+  const [title, rest] = hasPlayed && reply !== '' ? splitOffTitle(reply) : [text, '']
+  return (
+    <header className="what-if-question" aria-live="polite">
+      <h1>
+        <MarkupText text={title} />
+      </h1>
+      <p>
+        <MarkupText text={rest} />
+      </p>
+    </header>
   )
 }
 
@@ -237,14 +269,17 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   },
 ]
 
-/** Handles a presenter's "Next". In a lesson, it skips to the end that the step has set, and then goes back. */
+/** Handles a presenter's "Next". In a lesson, it skips to the end that the step has set, and then goes on. */
 function advanceComparison(comparison: RunComparison): void {
   const { original } = comparison
   if (getLessonStore(original).getState().lesson.steps.length === 0) return goToNextDifference(comparison)
   const until = activeComparison()?.until ?? 0
   const isOnItsWay = original.state.getState().playing && original.player.now < until
-  if (isOnItsWay) seekToDifference(comparison, until)
-  else cancelRunComparison(comparison)
+  if (isOnItsWay) return seekToDifference(comparison, until)
+  // If the runs were cut short, the step's slide still has to give the explanation.
+  const isExplained = getAskedQuestion(comparison) !== null && original.player.now >= until
+  cancelRunComparison(comparison)
+  if (isExplained) void jumpToStep(original, getLessonStore(original).getState().index + 1)
 }
 
 /** Seeks to the next difference between the two runs or, if none has been found yet, toggles playback. */

@@ -59,8 +59,8 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     draft.steps = truncateSteps(scenario.steps, { at, skip }) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
-  // A presenter's edit is temporary, and the lesson already offers a way back.
-  if (scenario.steps.length > 0 && isPresenting()) return
+  // A toast would cover the slide. A lesson offers its own way back, and elsewhere Undo works as always.
+  if (isPresenting()) return
   if (future.length > 0) notifyReplaced(run, future.length)
   else if (run.state.getState().scenario.steps.length < scenario.steps.length)
     showUndoToast(run, t('Your change removed the later steps.'))

@@ -7,8 +7,9 @@ import {
   type StepPosition,
   withGoalMoves,
 } from '#analysis/goals/attempt.ts'
+import { isMoveAllowed } from '#analysis/goals/controls.ts'
 import { micros } from '#core/base/ids.ts'
-import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import { type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
@@ -20,6 +21,7 @@ import {
   getCurrentStep,
   getLessonStore,
   isAtStep,
+  isLessonSuspended,
   isLiveGoalStep,
 } from '../lesson-player/lesson-state.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
@@ -98,6 +100,12 @@ class GoalPlayer {
       return
     }
     if (state.attempt.phase !== 'ready' && state.attempt.phase !== 'trying') return
+    if (isLessonSuspended(run, state)) {
+      // A presenter can do anything. What the goal does not allow is no attempt at it, and suspends the lesson.
+      const moves = scenario.script.slice(listScriptUpTo(current.scene.script, current.step).length)
+      if (!moves.every(({ act }) => isMoveAllowed(current.question, act))) return
+      getLessonStore(run).setState({ opened: { scene: null, scenario } })
+    }
     if (state.isAnswerRevealed) return void this.showSolution(current)
     if (scenario !== this.scenario) return this.onMove(current)
     if (frame === null || !run.isCurrentFrame(frame)) return

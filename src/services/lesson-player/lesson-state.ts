@@ -99,7 +99,8 @@ export const getLessonStore = memoizePerRun((run) => {
     const { lesson, opened, index, isAnimating, attempt } = store.getState()
     const isLessonScene = scenario !== before.scenario && scenario === opened?.scenario
     if (isLessonScene) return
-    if (attempt !== null && isEdit(state, before))
+    // In present mode, the goal player decides whether the edit is a move toward the goal.
+    if (attempt !== null && isEdit(state, before) && !isPresenting())
       return store.setState({ opened: { scene: null, scenario } })
     if (opened !== null && isPresenterExperiment(state, before)) {
       // The audience has not seen the next step yet, so fall back to the previous one.
@@ -199,7 +200,7 @@ export const isLessonSuspended = ({ state }: Run, { opened }: LessonState): bool
 export function returnToStep(run: Run): Promise<void> {
   run.state.setState({ tool: 'select' })
   const state = getLessonStore(run).getState()
-  if (state.attempt !== null) return jumpToStep(run, state.index)
+  if (state.attempt !== null && !state.isAnswerRevealed) return jumpToStep(run, state.index)
   const step = getCurrentStep(state)
   return step === undefined ? Promise.resolve() : showStep(run, step)
 }
@@ -289,9 +290,11 @@ export async function jumpToStep(run: Run, index: number, answer?: Partial<StepA
 }
 
 async function showStep(run: Run, step: LessonStep): Promise<void> {
-  const { opened, isAnswerRevealed } = getLessonStore(run).getState()
+  const { opened, isAnswerRevealed, attempt } = getLessonStore(run).getState()
   if (opened !== null) revertToScenario(run, opened.scenario)
   pausePlayback(run)
+  // Undoing has returned to where the goal was reached.
+  if (attempt !== null) return
   const { question } = step
   const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
   await (isSceneOpen(run, step)

@@ -1,5 +1,5 @@
 import { CLOSE_UP_IDS, type CloseUpId, type Step } from '#core/scenario/step.ts'
-import { getCurrentStep, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
+import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
@@ -23,20 +23,27 @@ interface CloseUpPlacement {
   readonly isRingOmitted: boolean
 }
 
-/** Places the current step's close-up. Away from the step, it gives way to the ring and the logs. */
+/** These close-ups are about one moment, whereas the others follow the run wherever it goes. */
+const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'stages']
+
+/**
+ * Places the current step's close-up. Away from the step, it gives way to the ring and the logs, unless it can show
+ * what a presenter is trying out.
+ */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
   const state = useLessonState((state) => state)
   const step = getCurrentStep(state)
   const id = step && findCloseUp(step)
   const omitsRing = step?.omits?.includes('ring') === true
-  const isShown = useRunState(
-    ({ frame, tool }) =>
-      (id !== undefined || omitsRing) &&
-      // The other tools are applied to the ring.
-      tool === 'select' &&
-      (frame === null || state.isAnimating || state.isSeeking || isAtOrSeekingStep(run, state)),
-  )
+  const isShown = useRunState(({ frame, tool }) => {
+    // The other tools are applied to the ring.
+    if ((id === undefined && !omitsRing) || tool !== 'select') return false
+    if (frame === null || state.isAnimating || state.isSeeking) return true
+    if (!isLessonSuspended(run, state)) return isAtOrSeekingStep(run, state)
+    // The logs do not show cut links.
+    return id === undefined ? frame.cuts.length === 0 : !MOMENTARY_CLOSE_UPS.includes(id)
+  })
   if (!isShown) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
   return step?.shows.includes('ring')

@@ -82,7 +82,7 @@ export function DebuggerMenuItem() {
 }
 
 /** The caption of the latest event, with a "Why?" button that opens the debugger pane. */
-export function DebuggerCaption() {
+export function DebuggerCaption({ hasHeadline = true }) {
   const run = useRun()
   const tab = useDebuggerTab()
   const isOpen = tab === 'causes'
@@ -92,7 +92,7 @@ export function DebuggerCaption() {
       {t('Why?')}
     </Button>
   )
-  return <EventCaption whyButton={hasBegun && button} isDetailed={tab !== null} />
+  return <EventCaption whyButton={hasBegun && button} isDetailed={tab !== null} hasHeadline={hasHeadline} />
 }
 
 /** The command handlers of a view that has a debugger pane. */

@@ -19,19 +19,14 @@ const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [stri
 
 interface Props {
   readonly question: MajoritiesQuestion
-  /** Plays the run of the shared server. By default, it is a detour of the current lesson. */
-  readonly onFollow?: (scenario: Scenario) => void
+  /** Plays the run of the shared server. */
+  readonly onFollow: (scenario: Scenario) => void
 }
 
 /** The legend of the two majorities that the user picks on the ring. Its buttons pick servers too. */
-export function MajorityPicker({ question, onFollow }: Props) {
+export function MajorityPicker({ question }: Pick<Props, 'question'>) {
   const run = useRun()
-  const { count, isComplete, first, second, shared, current } = useMajorityPicks()
-  const follow = () => {
-    const scenario = buildSharedVoterScenario({ servers: count, holders: first, voters: second })
-    if (onFollow) onFollow(scenario)
-    else startDetour(run, scenario)
-  }
+  const { count, isComplete, current } = useMajorityPicks()
   return (
     <>
       <MajorityLegend question={question} />
@@ -48,17 +43,28 @@ export function MajorityPicker({ question, onFollow }: Props) {
               {formatServerName(i + 1)}
             </button>
           ))}
-        {isComplete && question.subject === 'entry' && count >= 3 && (
-          <button type="button" className="question-option" onClick={follow}>
-            <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
-          </button>
-        )}
-        {isComplete && (
-          <button type="button" className="question-option" onClick={() => clearMajorityPicks(run)}>
-            {t('Pick again')}
-          </button>
-        )}
+        <MajorityFollowUps question={question} onFollow={(scenario) => startDetour(run, scenario)} />
       </div>
+    </>
+  )
+}
+
+/** Once both majorities are picked, offers to follow the server that they share, or to pick again. */
+export function MajorityFollowUps({ question, onFollow }: Props) {
+  const run = useRun()
+  const { count, isComplete, first, second, shared } = useMajorityPicks()
+  if (!isComplete) return null
+  const follow = () => onFollow(buildSharedVoterScenario({ servers: count, holders: first, voters: second }))
+  return (
+    <>
+      {question.subject === 'entry' && count >= 3 && (
+        <button type="button" className="question-option" onClick={follow}>
+          <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
+        </button>
+      )}
+      <button type="button" className="question-option" onClick={() => clearMajorityPicks(run)}>
+        {t('Pick again')}
+      </button>
     </>
   )
 }

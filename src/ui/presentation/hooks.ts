@@ -21,21 +21,44 @@ export function usePresentationZoom(): void {
 
 const IDLE_TIMEOUT_MS = 3000
 
-/** Whether the pointer has been inactive for three seconds. Present mode then hides its controls. */
-export function useIsPointerIdle(): boolean {
-  const [isIdle, setIdle] = useState(false)
+type PresenterActivity = 'pointer' | 'clicker' | 'idle'
+
+/** Outlives a view, so that the controls do not appear when the clicker leads to a comparison and back. */
+let isUsingClicker = false
+
+/** What a clicker sends, or someone who uses the keyboard as one. */
+const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft']
+
+/**
+ * Returns what the presenter last did, as the `data-activity` attribute of `.presentation`. That decides whether the
+ * `.presenter-only` elements are visible. Three seconds after the pointer has moved, the presenter is idle.
+ */
+export function usePresenterActivity(): PresenterActivity {
+  const [activity, setActivity] = useState<PresenterActivity>(isUsingClicker ? 'clicker' : 'pointer')
   useEffect(() => {
-    let timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
-    const wake = () => {
+    let timer = isUsingClicker ? undefined : setTimeout(() => setActivity('idle'), IDLE_TIMEOUT_MS)
+    const onPointer = () => {
       clearTimeout(timer)
-      setIdle(false)
-      timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
+      isUsingClicker = false
+      setActivity('pointer')
+      timer = setTimeout(() => setActivity('idle'), IDLE_TIMEOUT_MS)
     }
-    for (const kind of ['pointermove', 'pointerdown']) addEventListener(kind, wake)
+    const onKeyDown = ({ key, target }: KeyboardEvent) => {
+      // The arrow keys also move a slider or a caret, which must stay in view.
+      const isEditing = target instanceof Element && target.matches('input, [role=slider]')
+      clearTimeout(timer)
+      isUsingClicker = CLICKER_KEYS.includes(key) && !(isEditing && key.startsWith('Arrow'))
+      setActivity(isUsingClicker ? 'clicker' : 'idle')
+    }
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    addEventListener('pointermove', onPointer, options)
+    addEventListener('pointerdown', onPointer, options)
+    addEventListener('keydown', onKeyDown, options)
     return () => {
       clearTimeout(timer)
-      for (const kind of ['pointermove', 'pointerdown']) removeEventListener(kind, wake)
+      listeners.abort()
     }
   }, [])
-  return isIdle
+  return activity
 }

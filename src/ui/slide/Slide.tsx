@@ -20,6 +20,7 @@ import { StepPicture, usePictureSubject } from '../lesson/StepPicture.tsx'
 import { StepRules } from '../lesson/StepRules.tsx'
 import { TextSlide } from '../lesson/TextSlide.tsx'
 import { getSlideText, type SlideOption, type SlideText } from './slide-text.ts'
+import '../lesson/step-content.css'
 import './slide.css'
 
 interface Props {
@@ -48,44 +49,47 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
   const step = useCurrentStep()
   const { shown, stages } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
+  const isPlaying = useLessonState(({ isAnimating, attempt }) => isAnimating || attempt?.phase === 'showing')
   return (
     <div
       className="slide"
       ref={box}
       style={{ '--presentation-font-size': `${fontSize}px` } as CSSProperties}
       data-has-step={step !== undefined || undefined}
+      data-animating={isPlaying || undefined}
       data-asking={isAsking || undefined}
       data-title-only={
-        (step && isTextStep(step) && shown.body + (step.question?.text ?? '') === '') || undefined
+        (!replacement && step && isTextStep(step) && shown.body + (step.question?.text ?? '') === '') ||
+        undefined
       }
     >
       <div className="slide-layout">
-        {/* While the words are replaced, `ScreenReaderAnnouncer` reads out the events. */}
-        <div className="slide-heading" ref={titleBox} aria-live={replacement ? 'off' : 'polite'}>
-          {replacement?.title ??
-            (shown.title !== '' && (
-              <h2>
-                <MarkupText text={shown.title} />
-              </h2>
-            ))}
-        </div>
+        <section
+          className="slide-words"
+          aria-label={step === undefined ? t('What happened') : t('Current step')}
+          // While the words are replaced, `ScreenReaderAnnouncer` reads out the events.
+          aria-live={replacement ? 'off' : 'polite'}
+        >
+          <div className="slide-heading" ref={titleBox}>
+            {replacement?.title ??
+              (shown.title !== '' && (
+                <h2>
+                  <MarkupText text={shown.title} />
+                </h2>
+              ))}
+          </div>
+          {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...shown} />}
+        </section>
         <div className="slide-picture" data-subject={usePictureSubject(true)}>
           {picture ?? <Picture fontSize={fontSize} />}
           {children}
         </div>
-        <section
-          className="slide-bottom"
-          aria-label={step === undefined ? t('What happened') : t('Current step')}
-          aria-live={replacement ? 'off' : 'polite'}
-        >
-          {replacement ? <div className="slide-replacement">{replacement.text}</div> : <Caption {...shown} />}
-          {/* These keep room for the longest words, so that the picture never moves within a step. */}
-          {stages.map((text, i) => (
-            <div key={i} className="slide-spacer" aria-hidden="true">
-              <Caption {...text} />
-            </div>
-          ))}
-        </section>
+        {/* These keep room for the longest words, so that the picture never moves within a step. */}
+        {stages.map((text, i) => (
+          <div key={i} className="slide-spacer" aria-hidden="true">
+            <Caption {...text} />
+          </div>
+        ))}
         <p className="slide-position">{shown.position}</p>
       </div>
     </div>
@@ -133,17 +137,37 @@ function Picture({ fontSize }: { readonly fontSize: number }) {
   )
 }
 
-/** A line with more characters than this gets a smaller font, in which it may take two lines. */
-const MAX_SHORT_TEXT_LENGTH = 84
+/** The line of text shrinks no further, which is just above the smallest font size. */
+const MIN_TEXT_SCALE = 0.85
+
+function Replacement({ children }: { readonly children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(box, MIN_TEXT_SCALE)
+  return (
+    <div className="slide-replacement" ref={box}>
+      {children}
+    </div>
+  )
+}
+
+/** Words that are wider than this many Latin letters would not fit on two lines, and get a smaller font. */
+const MAX_SHORT_TEXT_WIDTH = 150
+/** The width of an option's frame, in letters. */
+const OPTION_PADDING = 5
+
+const estimateWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length
 
 function Caption({ text, options }: SlideText) {
   const question = useCurrentStep()?.question
   const sources = useLessonState((state) =>
     (getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1) === 1 ? getStepSources(state) : undefined,
   )
-  const length = text.length + options.reduce((sum, option) => sum + option.text.length, 0)
+  const width = options.reduce(
+    (sum, option) => sum + estimateWidth(option.text) + OPTION_PADDING,
+    estimateWidth(text),
+  )
   return (
-    <div className="slide-caption" data-long={length > MAX_SHORT_TEXT_LENGTH || undefined}>
+    <div className="slide-caption" data-long={width > MAX_SHORT_TEXT_WIDTH || undefined}>
       {text !== '' && (
         <p className="slide-text">
           <MarkupText text={text} />

@@ -2,11 +2,11 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { isTextStep, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
-import { splitFirstSentence } from '#content/narration/first-sentence.ts'
 import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
+import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { tInContext } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
@@ -55,14 +55,16 @@ export function getSlideText(state: SlideState): SlideText {
   const { lesson, index, isAnswerRevealed = false, chosenAnswers = [] } = state
   const { question } = step
   const [body, text] = isTextStep(step) ? [step.text, ''] : ['', step.text]
-  const position = [step.section || lesson.title, `${index + 1}`].filter((part) => part !== '').join(' · ')
+  // The number of a lesson in the course would be mistaken for that of the slide.
+  const section = step.section || lesson.title.replace(/^\d+ · /, '')
+  const position = [section, `${index + 1}`].filter((part) => part !== '').join(' · ')
   if (question === null) {
-    const [title, rest] = step.title === '' ? splitFirstSentence(text) : [step.title, text]
+    const [title, rest] = step.title === '' ? splitOffTitle(text) : [step.title, text]
     return { title, body, text: rest, options: [], position }
   }
   const options = listOptions(question, step, lesson)
   if (!isAnswerRevealed) return { title: question.text, body, text, options, position }
-  const [insight, rest] = splitFirstSentence(explain(question, step, state))
+  const [insight, rest] = splitOffTitle(explain(question, step, state))
   const winners = state.electionForecasts?.filter(({ wins }) => wins).map(({ server }) => server)
   const correct = findCorrectAnswer(question, winners)
   const marked = options

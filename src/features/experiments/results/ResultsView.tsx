@@ -35,7 +35,7 @@ export function ResultsView({ definition, onWatch }: Props) {
     <main className="experiment-results">
       <div className="experiment-heading">
         <h1>{getExperimentTitle(definition)}</h1>
-        <div className="segments" role="radiogroup" aria-label={t('Plot type')}>
+        <div className="segments presenter-only" role="radiogroup" aria-label={t('Plot type')}>
           {PLOT_KINDS.map(([plot, label]) => (
             <label key={plot}>
               <input

@@ -180,7 +180,7 @@ const StepItem = memo(function StepItem({
           <TriangleAlert className="needs-review" role="img" aria-label={t('Needs review')} />
         )}
       </span>
-      <StepThumbnail step={step} label={label} />
+      <StepThumbnail step={step} />
       <button
         type="button"
         className="step-thumbnail"

@@ -3,8 +3,10 @@
 import { useEffect, useMemo } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
+import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { goToAdjacentStepOrEvent } from '#services/commands/core-commands.ts'
 import {
   endDetour,
@@ -13,6 +15,7 @@ import {
   getLessonStore,
   goToAdjacentStep,
   isAtOrSeekingStep,
+  isAtStep,
   isLessonSuspended,
   jumpToStep,
   type LessonState,
@@ -22,10 +25,12 @@ import {
 import { buildOutline, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
+import { setSelection } from '#services/selection/selection.ts'
 import { activeComparison } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { getNextLabel } from '#ui/lesson/StepNavigation.tsx'
 
 /**
  * Handles the "Next" command: moves to the next step or notable event. It stops at the end of a lesson, so
@@ -33,6 +38,7 @@ import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
  */
 export function advancePresentation(run: Run): void {
   if (getLessonStore(run).getState().isAtTitle) return getLessonStore(run).setState({ isAtTitle: false })
+  if (isTryingSomething(run)) return returnToSlide(run)
   if (revealAnswerOrAdvance(run)) return
   if (isAtOrSeekingStep(run, getLessonStore(run).getState())) finishLesson(run)
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
@@ -41,17 +47,37 @@ export function advancePresentation(run: Run): void {
 /** Handles the "Back" command. A lesson's title slide comes before its first step. */
 export function goBackInPresentation(run: Run): void {
   const state = getLessonStore(run).getState()
-  // Moves toward a goal are a live detour too.
-  if (state.attempt?.phase === 'trying') return void returnToStep(run)
+  if (isTryingSomething(run)) return returnToSlide(run)
   const isAtStart =
-    state.index === 0 &&
-    state.detourFrom === null &&
-    !state.isFinished &&
-    !isLessonSuspended(run, state) &&
-    isAtOrSeekingStep(run, state)
+    state.index === 0 && state.detourFrom === null && !state.isFinished && isAtOrSeekingStep(run, state)
   if (isAtStart && !explainsScenario(state.lesson)) getLessonStore(run).setState({ isAtTitle: true })
   else if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
   else goToAdjacentStepOrEvent(run, -1)
+}
+
+/** Returns what `advancePresentation` will do, as the label of its button. */
+export function getPresentationNextLabel(run: Run): string {
+  const state = getLessonStore(run).getState()
+  if (state.isAtTitle) return t('Start')
+  return isTryingSomething(run) ? t('Back to the lesson') : getNextLabel(state, isAtStep(run, state))
+}
+
+/** Whether the presenter has acted on a slide's cluster, or has begun to. A clicker's two keys then both return. */
+function isTryingSomething(run: Run): boolean {
+  const state = getLessonStore(run).getState()
+  const hasBegun =
+    run.state.getState().tool !== 'select' || getWaitingActionsStore(run).getState().actions.length > 0
+  return (
+    state.lesson.steps.length > 0 &&
+    (hasBegun || isLessonSuspended(run, state) || state.attempt?.phase === 'trying')
+  )
+}
+
+/** Shows the current slide as it was before the presenter acted on its cluster. */
+export function returnToSlide(run: Run): void {
+  cancelWaitingActions(run)
+  setSelection(run, null)
+  void returnToStep(run)
 }
 
 /** Jumps to a step (1-based) of the presentation, out of any title slide, comparison or detour. */

@@ -82,7 +82,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
               <PanelErrorBoundary name={t('The log view')}>
                 <LogsOrDecision hasAudience />
               </PanelErrorBoundary>
-              <SpeakerActions goalClock={status.goalClock} send={channel.send} />
+              <SpeakerActions send={channel.send} />
             </WithServerNames>
           </main>
         )}
@@ -93,9 +93,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
           </aside>
           <SpeakerCommands
             commands={status.commands}
-            hasServerActions={
-              status.slide === null && status.experiment === null && status.goalClock === null
-            }
+            hasServerActions={status.slide === null && status.experiment === null}
           />
         </div>
         <SpeakerControls status={status} send={channel.send} />

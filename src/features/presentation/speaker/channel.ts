@@ -7,7 +7,6 @@ import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { OutlineSection } from '#services/lesson-player/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
-import type { GoalClock, GoalClockCommand } from '#ui/lesson/goal/goal-clock.ts'
 
 /** The audience's step, and how far the class is with it. */
 export interface MirroredStep
@@ -40,8 +39,6 @@ export interface PresentationStatus {
   readonly isAnswerRevealed: boolean
   /** What the picture needs of the current step, or `null` while there is none or the presenter has left the lesson. */
   readonly current: MirroredStep | null
-  /** Set at a goal that can be attempted. */
-  readonly goalClock: Omit<GoalClock, 'execute'> | null
   /** What Next does at the current step, such as "Show me". */
   readonly nextLabel: string
   readonly notes: string
@@ -67,7 +64,6 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
-  | { readonly kind: 'goalClock'; readonly command: GoalClockCommand }
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
   /** Plays a scenario's steps, after which the presentation returns to the current step. */

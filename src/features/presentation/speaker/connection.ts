@@ -1,7 +1,6 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
-import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
@@ -9,9 +8,7 @@ import {
   getCurrentStep,
   getLessonStore,
   getStepPosition,
-  isAtStep,
   isLessonSuspended,
-  isLiveGoalStep,
   type LessonState,
   startDetour,
 } from '#services/lesson-player/lesson-state.ts'
@@ -23,9 +20,12 @@ import { openPopup } from '#services/ui-state/popup.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { mayNeedReset } from '#ui/lesson/goal/attempt-moves.ts'
-import { getNextLabel } from '#ui/lesson/StepNavigation.tsx'
-import { getMainLesson, goToPresentationStep, useOfferPresentedLesson } from '../control/navigation.ts'
+import {
+  getMainLesson,
+  getPresentationNextLabel,
+  goToPresentationStep,
+  useOfferPresentedLesson,
+} from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
 
@@ -112,11 +112,6 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return closeDialog()
     case 'goToStep':
       return goToPresentationStep(run, command.stepNumber)
-    case 'goalClock':
-      // The goal bar has loaded this module already.
-      return void import('#services/goals/goal-player.ts').then(({ getGoalPlayer }) =>
-        getGoalPlayer(run)[command.command](),
-      )
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
       const state = store.getState()
@@ -149,7 +144,6 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   const { question = null, notes = '', text = '' } = step ?? {}
   const next = lesson.steps[index + 1] ?? (detourFrom === null ? undefined : getCurrentStep(detourFrom))
   const main = getMainLesson(state)
-  const { playing, undoable } = run.state.getState()
   const isSuspended = isLessonSuspended(run, state) || activeComparison() !== null
   const status = {
     position,
@@ -164,11 +158,7 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepPosition: step === undefined ? null : getStepPosition(step),
     isAnswerRevealed,
     current: isSuspended ? null : getMirroredStep(state),
-    goalClock:
-      isLiveGoalStep(state) && !isSuspended
-        ? { playing, suggestsReset: mayNeedReset(state, undoable.length) }
-        : null,
-    nextLabel: getNextLabel(state, isAtStep(run, state)),
+    nextLabel: getPresentationNextLabel(run),
     notes,
     next: next === undefined ? '' : previewStep(next, step),
     isSuspended,
@@ -186,8 +176,6 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     text: lesson.description,
     question: null,
     current: null,
-    goalClock: null,
-    nextLabel: t('Start'),
     next: step === undefined ? '' : previewStep(step, undefined),
   }
 }

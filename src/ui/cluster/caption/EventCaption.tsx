@@ -17,16 +17,18 @@ interface Props {
   readonly isDetailed?: boolean
   /** Whether the view has the controls to act on a cluster in which nothing is happening. */
   readonly invitesAction?: boolean
+  /** False if the view shows `useEventHeadline` elsewhere. */
+  readonly hasHeadline?: boolean
 }
 
 /** The caption below the stage. Describes the latest key event and offers a list of its causes. */
-export function EventCaption({ whyButton = <WhyButton />, isDetailed, invitesAction = false }: Props) {
+export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }: Props) {
   const hasLostQuorum = useRunState(({ frame }) => frame !== null && findRunningVoterShortage(frame) !== null)
   const isDebuggerOpen = useIsDebuggerOpen()
   return (
     <>
-      <CaptionText isDetailed={isDetailed ?? isDebuggerOpen} invitesAction={invitesAction} />
-      <span className="caption-actions" data-grouped={hasLostQuorum}>
+      <CaptionText isDetailed={isDetailed ?? isDebuggerOpen} {...props} />
+      <span className="caption-actions presenter-only" data-grouped={hasLostQuorum}>
         {hasLostQuorum && <FeatureSlot name="quorumLossActions" />}
         {whyButton}
       </span>
@@ -34,11 +36,12 @@ export function EventCaption({ whyButton = <WhyButton />, isDetailed, invitesAct
   )
 }
 
-function CaptionText({ isDetailed, invitesAction }: { isDetailed: boolean; invitesAction: boolean }) {
-  const { record, text, isLoading } = useCaption()
-  const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
+/** Returns the bold first sentence of `EventCaption`. It is empty while that is loading. */
+export const useEventHeadline = (): string => useCaptionOrOpening()?.headline ?? ''
+
+function CaptionText({ isDetailed, invitesAction = false, hasHeadline = true }: Props) {
+  const text = useCaptionOrOpening()
   const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
-  if (record === null && (isAtStart || !isLoading)) return <OpeningCaption />
   if (text === null) return <div className="live-caption-text" aria-busy="true" />
   const { headline, event, rule } = text
   const detail =
@@ -48,9 +51,9 @@ function CaptionText({ isDetailed, invitesAction }: { isDetailed: boolean; invit
   return (
     <div className="live-caption-text">
       <p>
-        <b>{headline}</b> <span>{quorumLoss ?? detail}</span>
+        {hasHeadline && <b>{headline}</b>} <span>{event === null ? detail : (quorumLoss ?? detail)}</span>
       </p>
-      {isDetailed && (
+      {isDetailed && event !== null && (
         <p className="live-caption-technical">
           <span>{event}</span>
           {rule !== null && (
@@ -65,20 +68,18 @@ function CaptionText({ isDetailed, invitesAction }: { isDetailed: boolean; invit
   )
 }
 
-/** The caption before anything has happened. */
-function OpeningCaption() {
+/** Returns the caption's text or, before anything has happened, an opening without an event. `null` while loading. */
+function useCaptionOrOpening() {
+  const { record, text, isLoading } = useCaption()
   const { isRecorded } = useRun()
+  const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
   const servers = useRunState(({ scenario }) => scenario.servers)
+  if (record !== null || (!isAtStart && isLoading)) return text
   const headline = isRecorded
     ? t('Play or step through your trace.')
     : servers === 5
       ? t('Five servers keep the same log, even when some crash.')
       : t('The servers keep the same log, even when some crash.')
-  return (
-    <div className="live-caption-text">
-      <p>
-        <b>{headline}</b> {!isRecorded && <span>{t('First, they need a leader.')}</span>}
-      </p>
-    </div>
-  )
+  const detail = isRecorded ? '' : t('First, they need a leader.')
+  return { headline, detail, event: null, rule: null, isIdle: false }
 }

@@ -64,11 +64,11 @@ function StageContent(props: Props) {
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
   const scene = useRef<RingScene | null>(null)
   const goalAllowsCuts = useLessonState(
-    (state) => state.attempt && getOpenGoal(state)?.allow.includes('cut-link') === true,
+    (state) => isLesson && getOpenGoal(state)?.allow.includes('cut-link') === true,
   )
   const { hoveredLink, handlers } = useStagePointer(scene, {
     pausesOnMessage: !isLesson || presenting,
-    canCutLinks: goalAllowsCuts ?? (!isLesson && sideBySide?.isEditable !== false && canEditRun(run)),
+    canCutLinks: isLesson ? goalAllowsCuts : sideBySide?.isEditable !== false && canEditRun(run),
   })
   return (
     <section

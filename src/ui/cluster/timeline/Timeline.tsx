@@ -49,7 +49,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
         )}
         {children}
       </Plot>
-      <div className="timeline-controls">
+      <div className="timeline-controls presenter-only">
         <FollowButton />
         <ServerFilterButton />
         {!presenting && <ZoomButtons />}

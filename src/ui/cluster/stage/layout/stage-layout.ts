@@ -53,6 +53,9 @@ export interface SiteRegion extends Site {
   readonly label: StageLabel
 }
 
+/** Text in present mode is no smaller than this, even on a phone. */
+export const MIN_PRESENTATION_FONT_SIZE_PX = 14
+
 /** Returns the smallest font size on a slide of this size, in CSS pixels: 20 at 1280×720. */
 export const getSlideFontSize = ({ width, height }: { width: number; height: number }): number =>
   Math.min(width, (16 / 9) * height) / 64
@@ -62,7 +65,10 @@ export const getSlideFontSize = ({ width, height }: { width: number; height: num
  * presentation stylesheet.
  */
 export const presentationMinFontSize = (): number =>
-  Math.max(14, getSlideFontSize({ width: window.innerWidth, height: window.innerHeight }))
+  Math.max(
+    MIN_PRESENTATION_FONT_SIZE_PX,
+    getSlideFontSize({ width: window.innerWidth, height: window.innerHeight }),
+  )
 
 /** How large things are for up to so many servers, as shares of the pane. Fewer servers are drawn larger. */
 const PROPORTIONS = [

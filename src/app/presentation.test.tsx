@@ -1,0 +1,130 @@
+// @vitest-environment jsdom
+// Slides in the whole app, with a clicker, which sends PageDown and PageUp.
+
+import { screen } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { clickButton, queryServer, server } from './testing/controls.ts'
+import { click, playUntil, press, renderApp } from './testing/render-app.tsx'
+import { readTexts } from './testing/simulator.ts'
+
+const SCENARIO = `\`\`\`scenario
+servers: 3
+script:
+  - 5 ms: time-out S1
+  - 100 ms: put x 1 to S1
+\`\`\``
+const FIRST = '## Start\n> at: 90 ms\n\nS1 leads.'
+const LAST = '## Last\n> focus: text\n\n- Done'
+const GOAL = `> goal: {down: [S2]}
+> allow: [crash S2, time-out]
+> solution: [crash S2]
+
+### Stop a follower.
+
+1. A hint.
+
+Two servers are enough. They are a majority.`
+
+/** Presents a lesson at the step that has `step` below its title. */
+async function present(step: string, stepNumber = 2): Promise<void> {
+  const text = `---\ntitle: Week 3\n---\n\n${[SCENARIO, FIRST, `## The giveaway\n${step}`, LAST].join('\n\n')}\n`
+  const id = (await encodeUrlFragment('m', new TextEncoder().encode(text))).slice(1)
+  await renderApp(`#/learn/${id}/${stepNumber}`)
+  await press('p')
+}
+
+const readTitle = () => readTexts('.slide-heading').join()
+const isPlaying = () => document.querySelector('[data-animating]') !== null
+
+/** Returns the words of the slide, and what its picture tells a screen reader. */
+const readSlide = () => [
+  ...readTexts('.slide-words, .slide-position'),
+  ...[...document.querySelectorAll('.slide-picture [aria-label]')].map((part) =>
+    part.getAttribute('aria-label'),
+  ),
+]
+
+/** While a server is down, the button for a crash restarts it. */
+const ACTIONS = [/^(Crash the leader|Restart S2)$/, 'Split the network', 'Send a command']
+
+async function expectEitherKeyReturns(): Promise<void> {
+  const before = readSlide()
+  for (const [i, action] of ACTIONS.entries()) {
+    await clickButton(action)
+    expect(readSlide()).not.toEqual(before)
+    await press(i % 2 === 0 ? '{PageDown}' : '{PageUp}')
+    expect(readSlide()).toEqual(before)
+  }
+}
+
+test.for([
+  ['the ring', '> at: 200 ms'],
+  ['the logs alone', '> at: 200 ms\n> focus: [logs]\n> omit: [ring]'],
+  ['a close-up', '> at: 200 ms\n> focus: [variables]\n> highlight: [commitIndex]'],
+  ['a question', '> answer: [S1]\n\n### Who leads?\n\nS1 won the election.'],
+  ['a decision', '> at: 100 ms\n> be: S2\n> decide: append\n\n### Do you accept?'],
+  ['a goal', GOAL],
+])(
+  'one press returns from a crash, a cut or a command on a slide with %s',
+  { tags: 'slow' },
+  async ([, step = '']) => {
+    await present(step)
+    await expectEitherKeyReturns()
+    if (!step.includes('###')) return
+    await press('{PageDown}')
+    await playUntil(() => !isPlaying() && screen.queryByRole('button', { name: 'Pause' }) === null)
+    await expectEitherKeyReturns()
+  },
+)
+
+test('the title is never shown on the way to a question, or in place of it', async () => {
+  await present(
+    '> at: 200 ms\n> answer: [S1]\n\nTime has passed.\n\n### Who leads?\n\nS1 is still the leader.',
+    1,
+  )
+  await press('{PageDown}')
+  expect(readTexts('.slide-words')).toEqual(['Time has passed.'])
+  await playUntil(() => !isPlaying())
+  expect(readTitle()).toBe('Who leads?')
+  await press('{PageDown}')
+  expect(readTitle()).toBe('S1 is still the leader')
+})
+
+test('a goal is explained once its solution has played, and offers no hint', async () => {
+  await present(GOAL)
+  expect(readTexts('.slide-words')).toEqual(['Stop a follower.'])
+  expect(screen.queryByText(/Hint|Reset/)).toBeNull()
+  await press('{PageDown}')
+  await playUntil(() => !isPlaying())
+  expect(readTitle()).toBe('Two servers are enough')
+  expect(queryServer(2, 'crashed')).not.toBeNull()
+})
+
+test('an allowed move is an attempt at the goal, which the clicker takes back unless it succeeds', async () => {
+  await present(GOAL)
+  const before = readSlide()
+  await click(server(3))
+  await clickButton(/time.? ?out/i)
+  expect(queryServer(3, 'candidate')).not.toBeNull()
+  expect(readTitle()).toBe('Stop a follower.')
+  await press('{PageDown}')
+  expect(readSlide()).toEqual(before)
+  await clickButton('Moves')
+  await click(await screen.findByRole('menuitem', { name: 'Crash S2' }))
+  await playUntil(() => readTitle() === 'Two servers are enough')
+  await press('{PageDown}')
+  expect(readTitle()).toBe('Last')
+})
+
+test('a comparison is headed by its question and then by its explanation', { tags: 'slow' }, async () => {
+  await present(
+    '> whatIf: crash S1\n> until: 600 ms\n\n### What if S1 crashes?\n\nAnother server takes over.',
+  )
+  await press('{PageDown}')
+  expect(readTexts('h1')).toEqual(['What if S1 crashes?'])
+  await press('{PageDown}')
+  expect(readTexts('h1')).toEqual(['Another server takes over'])
+  await press('{PageDown}')
+  expect(readTitle()).toBe('Last')
+})

@@ -1,0 +1,50 @@
+import { ChevronUp } from 'lucide-react'
+import { t } from '#core/i18n/translate.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
+import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useCurrentStep, useIsAtStep, useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { HarmButton } from '#ui/lesson/DecisionFeedback.tsx'
+import { createGoalButton } from '#ui/lesson/goal/goal-actions.ts'
+import { MajorityFollowUps } from '#ui/lesson/MajorityPicker.tsx'
+
+/**
+ * The presenter's buttons for the current question: a goal's own moves, or what follows up on an answer. Most
+ * questions have none.
+ * @param props.onDetour Plays a run that follows up on the answer.
+ */
+export function QuestionActions({ onDetour }: { readonly onDetour: (scenario: Scenario) => void }) {
+  const question = useCurrentStep()?.question
+  const goal = useLessonState(getOpenGoal)
+  if (!useIsAtStep()) return null
+  if (question?.kind === 'decide') return <HarmButton onSelect={onDetour} />
+  if (question?.kind === 'majorities') return <MajorityFollowUps question={question} onFollow={onDetour} />
+  return goal && <GoalMoves goal={goal} />
+}
+
+/** The moves that a goal names. Those that it allows for any server or link are made as in the simulator. */
+function GoalMoves({ goal }: { readonly goal: GoalQuestion }) {
+  const run = useRun()
+  const frame = useThrottledRunState((state) => state.frame)
+  if (frame === null || goal.buttons.length === 0) return null
+  const trigger = (
+    <Button>
+      {t('Moves')}
+      <ChevronUp aria-hidden="true" />
+    </Button>
+  )
+  return (
+    <DropdownMenu side="top" trigger={trigger}>
+      {goal.buttons
+        .map((act) => createGoalButton(run, frame, act))
+        .map(({ label, disabledReason, onSelect }) => (
+          <Menu.Item key={label} className="menu-item" disabled={disabledReason !== null} onClick={onSelect}>
+            {label}
+          </Menu.Item>
+        ))}
+    </DropdownMenu>
+  )
+}

@@ -1,0 +1,34 @@
+import { useEffect } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
+import { toggleBlankScreen } from '#services/ui-state/ui-store.ts'
+import { useRun } from '../hooks/run-context.ts'
+import './presentation-blackout.css'
+
+/** Blacks out the screen and pauses playback until the next key press or click. */
+export function PresentationBlackout() {
+  const run = useRun()
+  useEffect(() => {
+    const { playing } = run.state.getState()
+    pausePlayback(run)
+    const leave = (event: Event) => {
+      event.preventDefault()
+      event.stopImmediatePropagation()
+      toggleBlankScreen()
+    }
+    addEventListener('keydown', leave, true)
+    return () => {
+      removeEventListener('keydown', leave, true)
+      if (playing) setPlaying(run, true)
+    }
+  }, [run])
+  return (
+    <button
+      type="button"
+      className="presentation-blank"
+      aria-label={t('Show the screen again')}
+      ref={(button) => button?.focus()}
+      onClick={toggleBlankScreen}
+    />
+  )
+}
