@@ -34,6 +34,9 @@ export const FIGURE_IDS = ['state-machines', 'roles', 'terms', 'joint-consensus'
 /** One of `FIGURE_IDS`. */
 export type FigureId = (typeof FIGURE_IDS)[number]
 
+/** Whether a picture is one of the paper's figures. */
+export const isFigureId = (id: string): id is FigureId => FIGURE_IDS.some((figure) => figure === id)
+
 /** The pictures that a step can show in place of the ring, or beside it if the step also shows `ring`. */
 export const CLOSE_UP_IDS = [
   'message',

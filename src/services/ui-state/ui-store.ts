@@ -18,7 +18,7 @@ export interface ToastMessage {
 /** Identifies a tab of the side panel, or a part of one: Events has `queue`, and Inspect has `ask` and `safety`. */
 export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
 /** Identifies a tab below the logs. */
-export type StateTabId = 'variables' | 'clients'
+export type StateTabId = 'variables' | 'roles' | 'clients'
 /** Identifies a dialog; `null` means that none is open. */
 export type DialogId =
   | 'ask'

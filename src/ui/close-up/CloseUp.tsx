@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
-import type { CloseUpId, Step } from '#core/scenario/step.ts'
+import { type CloseUpId, type FigureId, isFigureId, type Step } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { ShapeList } from '../cluster/logs/ShapeDrawing.tsx'
@@ -10,7 +10,8 @@ import { usePlaybackMoment } from '../cluster/scene/use-moment.ts'
 import { createSkipTest } from '../cluster/selectors/skipped-commands.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
-import { useLessonState } from '../hooks/use-lesson-state.ts'
+import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
+import { Figure } from './figures/Figure.tsx'
 import { CLOSE_UP_LOG_LENGTH, replayToStep, type StepReplay } from './replay.ts'
 import { buildHistoryScene } from './scene/history-scene.ts'
 import { buildMessageScene } from './scene/message-scene.ts'
@@ -29,11 +30,20 @@ export interface CloseUpProps {
 }
 
 /** Draws what the current step names, following playback. It fills its container, which must give it a size. */
-export function CloseUp({ id, minFontSize = 10 }: CloseUpProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box, { width: 640, height: 360 })
+export function CloseUp({ id, minFontSize }: CloseUpProps) {
   const { player } = useRun()
   useEffect(() => player.setLogWindow({ first: 'head', columns: CLOSE_UP_LOG_LENGTH }), [player])
+  const shows = useCurrentStep()?.shows ?? []
+  if (isFigureId(id)) return <Figure ids={shows.filter(isFigureId)} minFontSize={minFontSize} />
+  return <StepCloseUp id={id} minFontSize={minFontSize} />
+}
+
+/** The close-ups that are not figures. They belong to the moment of their step. */
+type StepCloseUpId = Exclude<CloseUpId, FigureId>
+
+function StepCloseUp({ id, minFontSize = 10 }: CloseUpProps & { readonly id: StepCloseUpId }) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box, { width: 640, height: 360 })
   const moment = usePlaybackMoment()
   const steps = useLessonState(({ lesson }) => lesson.steps)
   const index = useLessonState((state) => state.index)
@@ -88,16 +98,12 @@ function loadSubject(steps: readonly LessonStep[], index: number): Subject | nul
 }
 
 function buildScene(
-  id: CloseUpId,
+  id: StepCloseUpId,
   moment: PlaybackMoment,
   subject: Subject,
   options: CloseUpOptions,
 ): CloseUpScene {
   switch (id) {
-    case 'state-machines':
-    case 'roles':
-    case 'terms':
-    case 'joint-consensus':
     case 'variables':
       return buildVariablesScene(options)
     case 'storage':

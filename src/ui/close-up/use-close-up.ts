@@ -1,4 +1,4 @@
-import { CLOSE_UP_IDS, type CloseUpId, type Step } from '#core/scenario/step.ts'
+import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type Step } from '#core/scenario/step.ts'
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
@@ -28,7 +28,7 @@ const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'stage
 
 /**
  * Places the current step's close-up. Away from the step, it gives way to the ring and the logs, unless it can show
- * what a presenter is trying out.
+ * what a presenter is trying out. A figure always stays.
  */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
@@ -37,6 +37,7 @@ export function useCloseUp(): CloseUpPlacement {
   const id = step && findCloseUp(step)
   const omitsRing = step?.omits?.includes('ring') === true
   const isShown = useRunState(({ frame, tool }) => {
+    if (id !== undefined && isFigureId(id)) return true
     // The other tools are applied to the ring.
     if ((id === undefined && !omitsRing) || tool !== 'select') return false
     if (frame === null || state.isAnimating || state.isSeeking) return true

@@ -6,21 +6,23 @@ import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
 import { Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun } from '../hooks/run-context.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { STATE_TABS } from './panel-names.ts'
 
 const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   variables: VariablesTable,
+  roles: lazyComponent(() => import('../close-up/figures/Figure.tsx').then((module) => module.RolesPanel)),
   clients: ClientsPanel,
 }
 
-/** Tabs with every server's variables and the clients. A trace records only the variables. */
+/** Tabs with every server's variables, the roles and the clients. A trace records only the variables. */
 export function StateTabs() {
   const { isRecorded } = useRun()
   const open = useUiState((state) => (isRecorded ? 'variables' : state.stateTab))
   const tabs = STATE_TABS.filter(({ id }) => !isRecorded || id === 'variables')
   const Body = BODIES[open]
   return (
-    <section className="panels state-tabs" aria-label={t('State')}>
+    <section className="panels state-tabs" data-tab={open} aria-label={t('State')}>
       <h2 className="visually-hidden">{t('State')}</h2>
       <Tabs name={t('State')} tabs={tabs} open={open} onOpen={selectStateTab}>
         <PanelErrorBoundary name={t('The table')}>

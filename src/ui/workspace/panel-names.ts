@@ -27,5 +27,6 @@ export const STATE_TABS: readonly PanelName<StateTabId>[] = [
     label: t('Variables'),
     keywords: ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'nextIndex', 'matchIndex'],
   },
+  { id: 'roles', label: t('Roles'), keywords: [t('Figure 4'), t('state diagram'), t('Terms')] },
   { id: 'clients', label: t('Clients'), keywords: [t('commands'), t('replies')] },
 ]

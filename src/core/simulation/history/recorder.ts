@@ -1,3 +1,4 @@
+import { NEVER } from '../../base/ids.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { World } from '../world.ts'
 import { recordMessage } from './message-news.ts'
@@ -87,10 +88,11 @@ export class RunRecorder extends RunRecords {
   private recordStatusChanges({ hosts, now: at, event }: World): void {
     for (const host of hosts) {
       const state = host.up ? (host.paused ? 'paused' : 'up') : 'down'
-      const { role, currentTerm: term, id: server } = host.server
+      const { role, currentTerm: term, id: server, votedFor, electionDue } = host.server
       const old = this.latest[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
-      const status: ServerStatusChange = { event, at, server, role, term, state }
+      const resetsTimer = host.electionCause === event && electionDue !== NEVER
+      const status: ServerStatusChange = { event, at, server, role, term, state, votedFor, resetsTimer }
       this.statusChanges.push(status)
       this.latest[server] = status
     }

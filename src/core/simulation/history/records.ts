@@ -140,6 +140,10 @@ export interface ServerStatusChange {
   readonly role: Role
   readonly term: number
   readonly state: 'up' | 'down' | 'paused'
+  /** The server's vote after the change. Absent in a recorded trace. */
+  readonly votedFor?: ServerId | null
+  /** Whether the same event started the server's election timer anew. Absent in a recorded trace. */
+  readonly resetsTimer?: boolean
 }
 
 /**

@@ -1,5 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import type { RunRecordsCache } from './record-cache.ts'
@@ -22,6 +22,8 @@ export interface PlaybackMoment {
   readonly factCount: number
   /** The recorded messages, in sending order. Those with `event >= frame.events` lie in the future. */
   readonly messages: readonly MessageRecord[]
+  /** Each server's first status and its changes, in event order. Those with `event >= frame.events` lie in the future. */
+  readonly statusChanges: readonly ServerStatusChange[]
   /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
 }
@@ -42,6 +44,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     facts: records.facts,
     factCount: records.factsUpTo(frame.events),
     messages: records.messages,
+    statusChanges: records.statusChanges,
     ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),
   }
 }

@@ -57,7 +57,11 @@ export function listNamedServers({ servers, targets }: CloseUpOptions): readonly
 const MAX_FONT_SIZE = { px: 28, ofMin: 2 } as const
 
 /** Returns the largest font size at which a picture of the given size fits, but at least the minimum. */
-export function fitFontSize(options: CloseUpOptions, widthEm: number, heightEm: number): number {
+export function fitFontSize(
+  options: Pick<CloseUpOptions, 'width' | 'height' | 'minFontSize'>,
+  widthEm: number,
+  heightEm: number,
+): number {
   const { width, height, minFontSize } = options
   const fitting = Math.min(width / (widthEm + 2 * MARGIN_EM), height / (heightEm + 2 * MARGIN_EM))
   return clamp(fitting, minFontSize, Math.max(MAX_FONT_SIZE.px, MAX_FONT_SIZE.ofMin * minFontSize))

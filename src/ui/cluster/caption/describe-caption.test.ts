@@ -23,7 +23,16 @@ import { buildCaptionText } from './caption-text.ts'
 const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
   buildCaptionText(
     { firstEvent: record.event, record, neighbors: [record] },
-    { frame, now: frame.time, transition: 1, facts: [], factCount: 0, messages: [], ageOf: () => 0 },
+    {
+      frame,
+      now: frame.time,
+      transition: 1,
+      facts: [],
+      factCount: 0,
+      messages: [],
+      statusChanges: [],
+      ageOf: () => 0,
+    },
   )
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */

@@ -83,7 +83,15 @@ function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>,
   const size = { width, height, minFontSize }
   switch (shape.kind) {
     case 'entry':
-      return <EntryGlyph look={shape.look} term={shape.term} label={shape.label} {...size} />
+      return (
+        <EntryGlyph
+          look={shape.look}
+          term={shape.term}
+          label={shape.label}
+          hasTerm={shape.hasTerm ?? true}
+          {...size}
+        />
+      )
     case 'snapshot':
       return (
         <SnapshotGlyph

@@ -1,6 +1,5 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
@@ -10,7 +9,7 @@ import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
-import { fitSeekBarSpan } from './seek-bar-layout.ts'
+import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
 import { handleTimeSliderKey, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
 
@@ -141,9 +140,3 @@ const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: nu
     </div>
   )
 })
-
-function listTermStarts(changes: readonly ServerStatusChange[]): ServerStatusChange[] {
-  const starts: ServerStatusChange[] = []
-  for (const change of changes) if (change.term > (starts.at(-1)?.term ?? 0)) starts.push(change)
-  return starts
-}

@@ -1,4 +1,5 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
 /** The viewing time that the bar covers at first. A short story fits without changing the scale. */
 const MIN_SPAN_MS = 60_000
@@ -95,3 +96,12 @@ const join = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark
   end: episode.end.event > mark.end.event ? episode.end : mark.end,
   right: Math.max(mark.right, right),
 })
+
+/** Lists the changes in which a server is the first to reach a term that is higher than all before. */
+export function listTermStarts<Change extends Pick<ServerStatusChange, 'term'>>(
+  changes: readonly Change[],
+): Change[] {
+  const starts: Change[] = []
+  for (const change of changes) if (change.term > (starts.at(-1)?.term ?? 0)) starts.push(change)
+  return starts
+}

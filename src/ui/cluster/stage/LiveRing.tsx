@@ -115,7 +115,12 @@ function AnimatedRing({ options, sceneRef, draw }: AnimatedRingProps) {
 
 const NO_SERVERS: readonly number[] = []
 
-function useRingInteraction(subject: Subject, isLesson: boolean, canPickSites: boolean): RingInteraction {
+/** Returns how the servers are marked, and what a click on one does. */
+export function useRingInteraction(
+  subject: Subject,
+  isLesson: boolean,
+  canPickSites: boolean,
+): RingInteraction {
   const run = useRun()
   const { count, selection, selectedSite, groups } = useRunState(
     useShallow((state) => ({

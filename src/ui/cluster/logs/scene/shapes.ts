@@ -28,6 +28,8 @@ export interface EntryShape extends Placed {
   readonly index: number
   readonly term: number
   readonly label: string
+  /** False leaves out the term, if there is a command to show instead. */
+  readonly hasTerm?: boolean
 }
 
 /** One line of text. Its box is an estimate, so `align` says which edge it keeps to. */

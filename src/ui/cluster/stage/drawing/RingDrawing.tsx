@@ -65,6 +65,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
         <ServerGlyph
           key={disc.id}
           layout={layout}
+          center={getNodePosition(layout, disc.id)}
           disc={disc}
           timers={timers}
           crown={crown}

@@ -2,8 +2,8 @@ import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
 import { CROWN_SVG_PATH } from '../../scene/geometry.ts'
-import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
-import { formatSvgTransform, getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
+import { SERVER_DISC_RADIUS, type StagePoint } from '../layout/glyph-metrics.ts'
+import { formatSvgTransform, type StageLayout } from '../layout/stage-layout.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../scene/servers.ts'
 import { buttonProps } from './button-props.ts'
 
@@ -17,7 +17,8 @@ export interface ServerEmphasis {
 }
 
 interface Props {
-  readonly layout: StageLayout
+  readonly layout: Pick<StageLayout, 'radius' | 'scale' | 'minFontSize'>
+  readonly center: StagePoint
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null
@@ -29,6 +30,7 @@ interface Props {
 /** Draws a server. Its role is its shape, its term is its color, and its timers run around its edge. */
 export const ServerGlyph = memo(function ServerGlyph({
   layout,
+  center,
   disc,
   timers,
   crown,
@@ -42,7 +44,7 @@ export const ServerGlyph = memo(function ServerGlyph({
   return (
     <g
       className={`server ${state} ${look} ${membership} ${emphasis?.highlight ?? 'plain'}`}
-      transform={formatSvgTransform(getNodePosition(layout, id))}
+      transform={formatSvgTransform(center)}
       style={{ color: termColor(term) }}
       opacity={opacity}
       aria-label={disc.accessibleName}

@@ -104,14 +104,14 @@ export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMo
 }
 
 /** A client opens a session only on behalf of another command, which is the one to show. */
-const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
+export const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
 
 /** Gives an operation the reply that made its client give up, which the client does not keep. */
 const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[]): ClientOperation =>
   wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
 
 /** Picks the command to show, normally the latest, and lists the others that have had no reply. */
-function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
+export function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
   if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
   const shown = [...open, ...done].reduce<ClientOperation | undefined>(
     (best, operation) => (operation.serial > (best?.serial ?? 0) ? operation : best),
@@ -184,7 +184,7 @@ function isStranded({ state, server, serial, command }: ClientOperation, frame: 
 }
 
 /** A stranded write is described like one that its client has given up on, since no reply is coming. */
-const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
+export const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
   isStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
 
 const POINT = { width: 0, height: 0 }
@@ -197,7 +197,7 @@ function fitsIn(label: Label, { width, height }: Box, { fontSize }: StageLayout)
 }
 
 /** Says what became of a command, in a long form and a short one. */
-function describeOperation(operation: ClientOperation, pending: number, isStale: boolean): StatusLine {
+export function describeOperation(operation: ClientOperation, pending: number, isStale: boolean): StatusLine {
   const { result, state } = operation
   const command = formatCommand(operation.command)
   const key = operation.command.kind === 'Get' ? shorten(operation.command.key) : null

@@ -80,8 +80,10 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
         row({ kind: 'entry', term: 0, label: formatCommand(message.command), look: 'command' }),
         row(DOT),
       ]
-    case 'ClientReply':
-      return describeClientReply(message)
+    case 'ClientReply': {
+      const { tone, text } = describeReplyToClient(message)
+      return reply(tone, text)
+    }
     default:
       return unreachable(message)
   }
@@ -261,13 +263,15 @@ function describeSnapshot({
   ]
 }
 
-function describeClientReply({ result, leader, from }: ClientReply): Label[] {
-  if (result !== null) return reply(isSuccess(result) ? 'granted' : 'refused', formatResult(result))
-  if (leader === null) return reply('refused', t('no leader'))
-  return reply(
-    'refused',
-    leader === from ? t('try later') : t('ask {server}', { server: formatServerName(leader) }),
-  )
+/** Says in a word or two what a server replies to a client. */
+export function describeReplyToClient({ result, leader, from }: ClientReply): {
+  readonly tone: 'granted' | 'refused'
+  readonly text: string
+} {
+  if (result !== null) return { tone: isSuccess(result) ? 'granted' : 'refused', text: formatResult(result) }
+  if (leader === null) return { tone: 'refused', text: t('no leader') }
+  const text = leader === from ? t('try later') : t('ask {server}', { server: formatServerName(leader) })
+  return { tone: 'refused', text }
 }
 
 /** Whether a command did what its client asked. */

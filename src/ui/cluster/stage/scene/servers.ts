@@ -50,7 +50,7 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
 export function describeDisc(
   source: ServerLabelSource,
   { violation }: Frame,
-  { radius, minFontSize }: StageLayout,
+  { radius, minFontSize }: Pick<StageLayout, 'radius' | 'minFontSize'>,
 ): ServerDisc {
   const { id, state, role, currentTerm: term, unknown } = source.server
   const name = formatServerName(id)

@@ -1,0 +1,70 @@
+import { useMemo, useRef } from 'react'
+import type { FigureId } from '#core/scenario/step.ts'
+import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import { NO_SUBJECT, toSubject } from '../../cluster/scene/subject.ts'
+import { usePlaybackMoment } from '../../cluster/scene/use-moment.ts'
+import type { RingInteraction } from '../../cluster/stage/drawing/RingDrawing.tsx'
+import { useRingInteraction } from '../../cluster/stage/LiveRing.tsx'
+import { MIN_FONT_SIZE_PX } from '../../cluster/stage/layout/glyph-metrics.ts'
+import { reducedMotionQuery, useElementSize } from '../../hooks/browser.ts'
+import { useRunState } from '../../hooks/run-context.ts'
+import { useCurrentStep, useLessonState, useShowsStep } from '../../hooks/use-lesson-state.ts'
+import { buildFigure } from './build-figure.ts'
+import { FigureDrawing } from './FigureDrawing.tsx'
+import type { FigureOptions } from './figure.ts'
+import '../close-up.css'
+
+interface Props {
+  readonly ids: readonly FigureId[]
+  /** The smallest font size in CSS pixels, for present mode. */
+  readonly minFontSize?: number | undefined
+}
+
+/**
+ * Draws one of the paper's figures for the current run, following playback. It is about what the current step
+ * highlights, or else about the selected server. It fills its container, which must give it a size.
+ */
+export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box, { width: 640, height: 360 })
+  const step = useCurrentStep()
+  const targets = useShowsStep() ? step?.targets : undefined
+  const highlighted = useMemo(() => (targets === undefined ? NO_SUBJECT : toSubject(targets)), [targets])
+  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const isPaused = useRunState(({ playing }) => !playing)
+  const interaction = useRingInteraction(highlighted, false, false)
+  const options = {
+    ...size,
+    minFontSize: Math.max(MIN_FONT_SIZE_PX, minFontSize),
+    subject: selected === null ? highlighted : { ...highlighted, servers: [selected] },
+    omitted: useLessonState(getOmittedDetails),
+  }
+  return (
+    <div className="close-up" data-close-up={ids.join(' ')} ref={box}>
+      {size.width > 0 && <AnimatedFigure {...{ ids, options, isPaused, interaction }} />}
+    </div>
+  )
+}
+
+interface AnimatedFigureProps extends Pick<Props, 'ids'> {
+  readonly options: Omit<FigureOptions, 'moment' | 'isStill'>
+  readonly isPaused: boolean
+  readonly interaction: RingInteraction
+}
+
+/** Renders in every animation frame. */
+function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureProps) {
+  const moment = usePlaybackMoment()
+  const reducedMotion = useMemo(reducedMotionQuery, []).matches
+  if (moment === null) return null
+  const isStill = reducedMotion || (isPaused && moment.transition === 1)
+  const scene = buildFigure(ids, { ...options, moment, isStill })
+  return <FigureDrawing scene={scene} {...options} interaction={interaction} />
+}
+
+/** Figure 4 as a panel of the debugger. */
+export const RolesPanel = () => (
+  <div className="roles-panel">
+    <Figure ids={['roles']} />
+  </div>
+)

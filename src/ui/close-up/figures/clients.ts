@@ -1,0 +1,184 @@
+// The clients of Figure 1, with their requests and the replies.
+
+import { formatNodeName } from '#core/base/ids.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { ClientViewModel } from '#engine/protocol/protocol.ts'
+import { centerOf, labelShape, type Point, rightOf } from '../../cluster/logs/scene/shapes.ts'
+import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
+import { isStaleRead, messageProgressFraction } from '../../cluster/selectors/messages.ts'
+import { boxAround } from '../../cluster/stage/layout/glyph-metrics.ts'
+import {
+  describeOperation,
+  isOwnCommand,
+  markIfStranded,
+  pickShownOperation,
+} from '../../cluster/stage/scene/clients.ts'
+import { describeReplyToClient, formatCommand } from '../../cluster/stage/scene/message-labels.ts'
+import { formatServerName } from '../../components/format.ts'
+import { type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
+import {
+  type FigureShape,
+  fade,
+  fitWords,
+  LINE_HEIGHT_EM,
+  lineShape,
+  panelShape,
+  pointAlong,
+  sampleCurve,
+  stackWords,
+  wordsShape,
+  wrapText,
+} from './figure-shapes.ts'
+
+/** A message that has come less than this share of its way has only just left. A figure at rest leaves it out. */
+export const JUST_LEFT = 0.2
+
+const BOX_EM = { height: 4.4, pitch: 5.2 } as const
+
+/** Where the clients are: `x` is their left edge and `y` their middle. */
+interface ClientsLayout extends Point {
+  readonly width: number
+  readonly fontSize: number
+  /** Where a request reaches each server, by ID − 1. */
+  readonly ports: readonly Point[]
+}
+
+/** Builds the first client and any other that has sent a command. */
+export function buildClients(options: FigureOptions, layout: ClientsLayout): FigureScene {
+  const { x, y, width, fontSize } = layout
+  const all = options.moment.frame.clients
+  const active = all.filter(({ open, done }) => open.length + done.length > 0)
+  const clients = active.length > 0 ? active : all.slice(0, 1)
+  const parts = clients.map((client, i) => {
+    const center = { x: x + width / 2, y: y + (i - (clients.length - 1) / 2) * BOX_EM.pitch * fontSize }
+    const box = boxAround(center, { width, height: BOX_EM.height * fontSize })
+    const title =
+      clients.length === 1 ? t('Client') : t('Client {client}', { client: formatNodeName(client.id) })
+    return buildClient(options, layout, { client, box, title })
+  })
+  return { shapes: parts.flatMap(({ shapes }) => shapes), description: parts.map(({ text }) => text) }
+}
+
+interface PlacedClient {
+  readonly client: ClientViewModel
+  readonly box: Box
+  readonly title: string
+}
+
+function buildClient(options: FigureOptions, layout: ClientsLayout, placed: PlacedClient) {
+  const { moment, minFontSize } = options
+  const { client, box, title } = placed
+  const { fontSize } = layout
+  const open = client.open.filter(isOwnCommand)
+  const { shown } = pickShownOperation(open, client.done.filter(isOwnCommand))
+  const status =
+    shown &&
+    describeOperation(
+      markIfStranded(shown, moment.frame),
+      open.length,
+      isStaleRead(moment.facts, client.id, shown),
+    )
+  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const maxWidth = box.width - 0.4 * fontSize
+  const fits = (lines: string[]) =>
+    lines.length <= 2 && lines.every((line) => estimateLabelWidth(line, small) <= maxWidth)
+  const lines = status?.texts.map((text) => wrapText(text, small, maxWidth)).find(fits) ?? []
+  const { x, y } = centerOf(box)
+  const top = y - (lines.length * LINE_HEIGHT_EM * small) / 2
+  const style = typeof status?.color === 'string' ? status.color : 'note'
+  const shapes = [
+    ...(shown === undefined ? [] : buildRoutes(options, layout, placed, shown)),
+    panelShape('box', box),
+    ...fitWords(
+      [title],
+      { x, y: top, align: 'center' },
+      { fontSize, minFontSize, maxWidth, style: 'strong' },
+    ),
+    ...stackWords(
+      lines,
+      { x, y: top + (LINE_HEIGHT_EM * (fontSize + small)) / 2, align: 'center' },
+      { fontSize: small, style },
+    ),
+    ...buildMessages(options, layout, placed),
+  ]
+  return { shapes, text: joinPhrases(title, status?.texts[0] ?? false) }
+}
+
+/** Returns the way from a client to a server. */
+function getRoute({ ports, fontSize }: ClientsLayout, box: Box, server: number): Point[] {
+  const start = { x: rightOf(box), y: centerOf(box).y }
+  const port = ports[server - 1] ?? start
+  const end = { ...port, x: port.x - 0.15 * fontSize }
+  return sampleCurve(start, { ...start, x: start.x + 1.5 * fontSize }, { ...end, x: start.x }, end)
+}
+
+/** Builds the arrow to the server that has a client's command. That to a follower that redirected it stays, dashed. */
+function buildRoutes(
+  options: FigureOptions,
+  layout: ClientsLayout,
+  { client, box }: PlacedClient,
+  operation: ClientOperation,
+): FigureShape[] {
+  const { fontSize, ports } = layout
+  const facts = listFacts(options.moment, ['ClientSent', 'ClientSentOn'], operation.issuedIn).filter(
+    ({ fact }) => fact.client === client.id,
+  )
+  const [before, latest] = [-2, -1].map((i) => facts.filter(({ fact }) => fact.kind === 'ClientSent').at(i))
+  const arrow = (server: number, isDashed = false) =>
+    lineShape(getRoute(layout, box, server), 0.11 * fontSize, {
+      style: isDashed ? 'plain' : 'strong',
+      isDashed,
+    })
+  const progress = before?.fact.server === operation.server ? 1 : progressOf(options, latest)
+  const shapes = [
+    ...fade(before === undefined ? [] : [arrow(before.fact.server)], 1 - progress),
+    ...fade([arrow(operation.server)], progress),
+  ]
+  const redirect = facts.findLast(({ fact }) => fact.kind === 'ClientSentOn')
+  if (redirect?.fact.kind !== 'ClientSentOn' || redirect.fact.server === operation.server) return shapes
+  const { server, leader } = redirect.fact
+  const port = ports[server - 1] ?? box
+  const small = Math.max(options.minFontSize, 0.85 * fontSize)
+  // The words go on the side of the arrow's end from which it does not come.
+  const side = port.y > centerOf(box).y ? 1 : -1
+  const words = wordsShape(
+    t('ask {server}', { server: formatServerName(leader) }),
+    { x: port.x - 0.3 * fontSize, y: port.y + side * small, align: 'right' },
+    { fontSize: small, style: 'refused' },
+  )
+  return [...fade([arrow(server, true), words], progressOf(options, redirect)), ...shapes]
+}
+
+/** Builds the requests and replies that are on their way between a client and the servers. */
+function buildMessages(
+  options: FigureOptions,
+  layout: ClientsLayout,
+  { client, box }: PlacedClient,
+): FigureShape[] {
+  const { frame, now } = options.moment
+  const fontSize = Math.max(options.minFontSize, 0.85 * layout.fontSize)
+  return frame.inFlightMessages.flatMap((flight) => {
+    const { message } = flight
+    const progress = messageProgressFraction(flight, now)
+    if (message.from !== client.id && message.to !== client.id) return []
+    if (options.isStill && progress < JUST_LEFT) return []
+    const opacity = options.isStill
+      ? 1
+      : Math.min(progress, message.kind === 'ClientReply' ? 1 - progress : 1) / JUST_LEFT
+    if (message.kind === 'ClientRequest') {
+      const label = formatCommand(message.command)
+      const size = { width: estimateLabelWidth(label, fontSize) + fontSize, height: 2.2 * fontSize }
+      const at = pointAlong(getRoute(layout, box, message.to), progress)
+      return fade(
+        [{ kind: 'entry', look: 'command', index: 0, term: 0, label, box: boxAround(at, size), opacity: 1 }],
+        opacity,
+      )
+    }
+    if (message.kind !== 'ClientReply') return []
+    const { text, tone } = describeReplyToClient(message)
+    const at = pointAlong(getRoute(layout, box, message.from), 1 - progress)
+    return fade([labelShape(text, { ...at, align: 'center' }, { fontSize, tone })], opacity)
+  })
+}

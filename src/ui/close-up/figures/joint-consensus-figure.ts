@@ -1,0 +1,357 @@
+// Figure 11: the configurations of a membership change over time, and the majorities that a decision needs (§6).
+
+import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { displayIndex } from '#core/base/numbering.ts'
+import { quorumSize } from '#core/bugs/bugs.ts'
+import { formatList, joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isSameConfiguration, isSameServerSet } from '#core/raft/model/configuration.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { centerOf, clamp, rightOf } from '../../cluster/logs/scene/shapes.ts'
+import type { EventTime } from '../../cluster/logs/scene/timing.ts'
+import { type Box, lerp } from '../../cluster/scene/geometry.ts'
+import { measureTally } from '../../cluster/scene/TallyGlyph.tsx'
+import { boxAround } from '../../cluster/stage/layout/glyph-metrics.ts'
+import { formatServerName } from '../../components/format.ts'
+import { fitFontSize, MARGIN_EM } from '../scene/scene.ts'
+import { MIN_RADIUS_EM, packDiscs, type Spot, serverShape } from './discs.ts'
+import { colorTermOf, type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
+import {
+  buildTimeAxis,
+  type FigureShape,
+  fade,
+  fitWords,
+  lineShape,
+  panelShape,
+  wordsShape,
+} from './figure-shapes.ts'
+
+const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
+
+const WIDTH_EM = 38
+/** The heights of the figure's bands. The rows of the chart and the sets of servers grow if there is room. */
+const BAND_EM = { title: 1.5, row: 1.45, axis: 1.5, set: 5.9 } as const
+const MAX_STRETCH = 1.5
+const NAME_WIDTH_EM = 5.2
+
+/** The stages of a change in order, each with its share of the chart. The figure is not to scale. */
+const STAGE_WIDTHS = { old: 3, jointCreated: 2, jointCommitted: 0.7, newCreated: 2, newCommitted: 3 } as const
+type Stage = keyof typeof STAGE_WIDTHS
+const STAGES = Object.keys(STAGE_WIDTHS) as Stage[]
+
+/** The latest membership change, as far as it has come in the log of `source`. */
+interface Change {
+  readonly source: ServerViewModel
+  readonly old: readonly ServerId[]
+  /** `null` if no change has begun. It is known before any entry is appended, while new servers catch up. */
+  readonly next: readonly ServerId[] | null
+  /** The stages that have been reached, with the event that began each if it is on record. */
+  readonly stages: ReadonlyMap<Stage, EventTime | undefined>
+  /** The leader that stepped down because C_new leaves it out. */
+  readonly removedLeader: (EventTime & { readonly server: ServerId }) | undefined
+}
+
+function findChange(moment: PlaybackMoment): Change | null {
+  const { servers, committed } = moment.frame
+  const source = findServerWithCurrentMembership(servers)
+  if (source === null) return null
+  const { members, leaderState } = source
+  const appends = listFacts(moment, ['ConfigurationAppended'])
+  const append = appends.findLast(
+    ({ fact }) => fact.index === members.index && isSameConfiguration(fact.configuration, members),
+  )
+  const findCommit = (record: typeof append) =>
+    record &&
+    listFacts(moment, ['Committed'], record.event).find(({ fact }) => fact.last >= record.fact.index)
+  const stages = new Map<Stage, EventTime | undefined>([['old', undefined]])
+  const isCommitted = members.index <= committed
+  if (members.next !== null) {
+    stages.set('jointCreated', append)
+    if (isCommitted) stages.set('jointCommitted', findCommit(append))
+    return { source, old: members.voters, next: members.next, stages, removedLeader: undefined }
+  }
+  const target = leaderState?.change?.target ?? null
+  const was = append?.fact.was
+  if (
+    append === undefined ||
+    was === undefined ||
+    isSameServerSet(was.voters, members.voters) ||
+    target !== null
+  )
+    return { source, old: members.voters, next: target, stages, removedLeader: undefined }
+  if (was.next !== null) {
+    const joint = appends.findLast(
+      ({ event, fact }) => event <= append.event && isSameConfiguration(fact.configuration, was),
+    )
+    stages.set('jointCreated', joint).set('jointCommitted', findCommit(joint))
+  }
+  stages.set('newCreated', append)
+  if (isCommitted) stages.set('newCommitted', findCommit(append))
+  const stepDown = listFacts(moment, ['SteppedDown'], append.event).find(
+    ({ fact }) => fact.why.kind === 'Removed',
+  )
+  const removedLeader = stepDown && { ...stepDown, server: stepDown.fact.server }
+  return { source, old: was.voters, next: members.voters, stages, removedLeader }
+}
+
+/** Builds Figure 11 for the latest membership change. A single-server change has no joint configuration. */
+export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
+  const change = findChange(options.moment)
+  if (change === null) return { shapes: [], description: [] }
+  const [fixedEm, stretchedEm] = [BAND_EM.title + BAND_EM.axis, 3 * BAND_EM.row + BAND_EM.set]
+  const fontSize = fitFontSize(options, WIDTH_EM, fixedEm + stretchedEm)
+  const margin = MARGIN_EM * fontSize
+  const stretch = clamp(((options.height - margin) / fontSize - fixedEm) / stretchedEm, 0, MAX_STRETCH)
+  const chart = {
+    x: margin,
+    y: (options.height - (fixedEm + stretch * stretchedEm) * fontSize) / 2,
+    width: options.width - 2 * margin,
+    height: (BAND_EM.title + 3 * stretch * BAND_EM.row) * fontSize,
+  }
+  const area = {
+    ...chart,
+    y: chart.y + chart.height + BAND_EM.axis * fontSize,
+    height: stretch * BAND_EM.set * fontSize,
+  }
+  const sets = buildSets(options, change, area, fontSize)
+  return {
+    shapes: [...buildChart(options, change, chart, fontSize), ...sets.shapes],
+    description: [...describeStages(change), ...sets.description],
+  }
+}
+
+/** Builds a line for each configuration, which is dashed until its entry is committed. The right edge is now. */
+function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
+  const { stages, removedLeader } = change
+  const { minFontSize } = options
+  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const [left, right] = [area.x + NAME_WIDTH_EM * fontSize, rightOf(area)]
+  const presence = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
+  const sumWidths = (some: readonly Stage[]) =>
+    some.reduce((sum, stage) => sum + presence(stage) * STAGE_WIDTHS[stage], 0)
+  const startOf = (stage: Stage) =>
+    lerp(left, right, sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES))
+  const top = area.y + BAND_EM.title * fontSize
+  const pitch = (area.y + area.height - top) / 3
+  const hasJoint = stages.has('jointCreated')
+  const newRow = hasJoint ? 0 : 1
+  const oldEnd = startOf(hasJoint ? 'jointCommitted' : 'newCommitted')
+  const yOf = (row: number) => top + (row + 0.5) * pitch
+  const buildLine = (
+    name: string,
+    row: number,
+    created: Stage,
+    committed: Stage,
+    end: number,
+  ): FigureShape[] => {
+    const y = yOf(row)
+    const segment = (from: number, to: number, isDashed: boolean) =>
+      to > from
+        ? [
+            lineShape(
+              [
+                { x: from, y },
+                { x: to, y },
+              ],
+              0.22 * fontSize,
+              { style: 'strong', hasHead: false, isDashed },
+            ),
+          ]
+        : []
+    const shapes = [
+      wordsShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong' }),
+      ...segment(startOf(created), startOf(committed), true),
+      ...segment(startOf(committed), end, false),
+    ]
+    return fade(shapes, presence(created))
+  }
+  /** Shades the time in which a configuration can decide alone. Its title keeps to the part from `from` to `to`. */
+  const buildPeriod = (
+    name: string,
+    [start, end]: readonly [number, number],
+    [from, to] = [start, end],
+  ): FigureShape[] => [
+    panelShape('band', { ...area, x: start, width: end - start }),
+    ...fitWords(
+      [
+        t('{configuration} can decide alone', { configuration: name }),
+        t('{configuration} alone', { configuration: name }),
+      ],
+      { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize, align: 'center' },
+      { fontSize: small, minFontSize, maxWidth: to - from, style: 'note' },
+    ),
+  ]
+  const newStart = startOf('newCreated')
+  const buildStatus = (row: number, created: Stage, committed: Stage) =>
+    fitWords(
+      [t('not committed')],
+      {
+        x: (startOf(created) + startOf(committed)) / 2,
+        y: yOf(row) + (row === 0 ? 0.85 : -0.85) * small,
+        align: 'center',
+      },
+      { fontSize: small, minFontSize, maxWidth: startOf(committed) - startOf(created), style: 'note' },
+    )
+  const stepDown = (server: ServerId): FigureShape[] => {
+    const x = startOf('newCommitted')
+    const text = t('{server} steps down', { server: formatServerName(server) })
+    return [
+      lineShape(
+        [
+          { x, y: yOf(2) + 0.5 * small },
+          { x, y: yOf(newRow) + 0.3 * fontSize },
+        ],
+        0.1 * fontSize,
+        { style: 'strong' },
+      ),
+      ...fitWords(
+        [text],
+        { x: x + 0.4 * small, y: yOf(2), align: 'left' },
+        { fontSize: small, minFontSize, maxWidth: right - x - 0.4 * small, style: 'strong' },
+      ),
+    ]
+  }
+  return [
+    ...buildPeriod(NAMES.old, [left, oldEnd], [left, Math.min(oldEnd, newStart)]),
+    ...fade(
+      buildPeriod(NAMES.new, [newStart, right], [Math.max(oldEnd, newStart), right]),
+      presence('newCreated'),
+    ),
+    ...buildLine(NAMES.old, 2, 'old', 'old', oldEnd),
+    ...buildLine(NAMES.joint, 1, 'jointCreated', 'jointCommitted', startOf('newCommitted')),
+    ...buildLine(NAMES.new, newRow, 'newCreated', 'newCommitted', right),
+    ...fade(
+      buildStatus(1, 'jointCreated', 'jointCommitted'),
+      presence('jointCreated') - presence('jointCommitted'),
+    ),
+    ...fade(
+      buildStatus(newRow, 'newCreated', 'newCommitted'),
+      presence('newCreated') - presence('newCommitted'),
+    ),
+    ...(removedLeader === undefined
+      ? []
+      : fade(stepDown(removedLeader.server), progressOf(options, removedLeader))),
+    ...buildTimeAxis({ x: left, y: area.y + area.height + 0.45 * BAND_EM.axis * fontSize }, right, small),
+  ]
+}
+
+/** Builds the old and the new set of servers side by side. */
+function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureScene {
+  const { old, next, stages } = change
+  const gap = fontSize
+  const half = { ...area, width: (area.width - gap) / 2 }
+  const [isJoint, isNew] = [stages.has('jointCreated'), stages.has('newCreated')]
+  const catchUp = listFacts(options.moment, ['CatchUpStarted']).at(-1)
+  const arrival =
+    next === null ? 0 : progressOf(options, catchUp ?? stages.get(isJoint ? 'jointCreated' : 'newCreated'))
+  const oldBox = { ...half, x: lerp(centerOf(area).x - half.width / 2, area.x, arrival) }
+  const parts = [
+    buildSet(options, change, { name: NAMES.old, ids: old, isNeeded: !isNew, box: oldBox, fontSize }),
+  ]
+  if (next !== null) {
+    const box = { ...half, x: rightOf(half) + gap }
+    const set = buildSet(options, change, {
+      name: NAMES.new,
+      ids: next,
+      isNeeded: isJoint || isNew,
+      box,
+      fontSize,
+    })
+    parts.push({ ...set, shapes: fade(set.shapes, 2 * arrival - 1) })
+  }
+  return {
+    shapes: parts.flatMap(({ shapes }) => shapes),
+    description: parts.flatMap(({ description }) => description),
+  }
+}
+
+interface ServerSet {
+  readonly name: string
+  readonly ids: readonly ServerId[]
+  /** Whether a decision needs a majority of it now. */
+  readonly isNeeded: boolean
+  readonly box: Box
+  readonly fontSize: number
+}
+
+/** Builds a set of servers. If its majority is needed, a tally counts its copies of the last entry. */
+function buildSet(
+  options: FigureOptions,
+  { source }: Change,
+  { name, ids, isNeeded, box, fontSize }: ServerSet,
+): FigureScene {
+  const { minFontSize } = options
+  const { servers, settings } = options.moment.frame
+  const members = servers.filter(({ id }) => ids.includes(id))
+  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const line = 1.5 * fontSize
+  const needed = quorumSize(ids, settings)
+  const title = isNeeded
+    ? t('{configuration}: {needed} of {size} needed', { configuration: name, needed, size: ids.length })
+    : t('{configuration}: not needed', { configuration: name })
+  const { x } = centerOf(box)
+  const area = {
+    x: box.x + 0.2 * fontSize,
+    y: box.y + line,
+    width: box.width - 0.4 * fontSize,
+    height: box.height - 2 * line,
+  }
+  const spots = packDiscs(members.length, area, {
+    minRadius: MIN_RADIUS_EM * minFontSize,
+    maxRadius: 1.4 * fontSize,
+    hasCrowns: true,
+  })
+  const shapes: FigureShape[] = [
+    panelShape(isNeeded ? 'group' : 'absent', box),
+    ...fitWords(
+      [title, name],
+      { x, y: box.y + 0.6 * line, align: 'center' },
+      { fontSize, minFontSize, maxWidth: area.width, style: isNeeded ? 'strong' : 'note' },
+    ),
+    ...members.map((server, i) => serverShape(options, server, spots[i] as Spot)),
+  ]
+  const names = formatList(ids.map(formatServerName))
+  const { lastIndex: index, lastTerm: term } = source
+  if (!isNeeded || index === 0) return { shapes, description: [joinPhrases(title, names)] }
+  const granted = members.filter(
+    (server) =>
+      server.lastIndex >= index &&
+      (server.entries.find((entry) => entry.index === index)?.term ?? server.lastTerm) === term,
+  ).length
+  const tally = { voters: ids.length, granted, refused: 0, needed, term: colorTermOf(options, term) }
+  const values = { count: granted, index: displayIndex(index) }
+  const count = t('{count, plural, one {# has} other {# have}} entry {index}', values)
+  const size = measureTally(tally, fontSize)
+  const y = box.y + box.height - 0.58 * line
+  const [words] = fitWords(
+    [count],
+    { x, y, align: 'left' },
+    { fontSize: small, minFontSize, maxWidth: area.width - size.width - small, style: 'note' },
+  )
+  const left = x - (size.width + (words === undefined ? 0 : words.box.width + small / 2)) / 2
+  shapes.push({
+    kind: 'tally',
+    tally,
+    pitch: fontSize,
+    box: boxAround({ x: left + size.width / 2, y }, size),
+    opacity: 1,
+  })
+  if (words !== undefined) shapes.push({ ...words, box: { ...words.box, x: left + size.width + small / 2 } })
+  return { shapes, description: [joinPhrases(title, names, count)] }
+}
+
+function describeStages({ stages, removedLeader }: Change): string[] {
+  const describe = (configuration: string, created: Stage, committed: Stage) => {
+    if (stages.has(committed)) return [t('{configuration} is committed', { configuration })]
+    return stages.has(created) ? [t('{configuration} is not committed yet', { configuration })] : []
+  }
+  return [
+    ...describe(NAMES.joint, 'jointCreated', 'jointCommitted'),
+    ...describe(NAMES.new, 'newCreated', 'newCommitted'),
+    ...(removedLeader === undefined
+      ? []
+      : [t('{server} steps down', { server: formatServerName(removedLeader.server) })]),
+  ]
+}

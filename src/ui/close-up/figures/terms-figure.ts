@@ -1,0 +1,272 @@
+// Figure 5: time is divided into terms, each of which begins with an election and may go on with a leader.
+
+import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
+import { centerOf, clamp, rightOf } from '../../cluster/logs/scene/shapes.ts'
+import type { EventTime } from '../../cluster/logs/scene/timing.ts'
+import { listTermStarts } from '../../cluster/playback/seek-bar-layout.ts'
+import { type Box, lerp } from '../../cluster/scene/geometry.ts'
+import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
+import { formatServerName } from '../../components/format.ts'
+import { fitFontSize, MARGIN_EM } from '../scene/scene.ts'
+import { CROWN_HEIGHT, MIN_RADIUS_EM, serverShape } from './discs.ts'
+import { type FigureOptions, type FigureScene, listStatusChanges, progressOf } from './figure.ts'
+import { buildTimeAxis, type FigureShape, fitWords, lineShape, panelShape } from './figure-shapes.ts'
+
+/** The height of the bar under another figure. */
+export const TERMS_BAR_EM = 1.7
+
+const WIDTH_EM = 36
+/** The heights of the large figure's bands. */
+const BAND_EM = { names: 1.4, bar: 2.4, axis: 1.6, fittedLane: 1.5, maxLane: 2.6 } as const
+/** Each term gets at least this much of the width. Older ones are left out. */
+const MIN_TERM_EM = 6
+/** The bar is full once it spans this much simulated time, in µs. */
+const MIN_SPAN = 100_000
+
+/** A part of a term. A term is `vacant` once its leader is gone, or if the run starts in the middle of it. */
+interface Phase {
+  readonly kind: 'election' | 'leader' | 'vacant'
+  readonly start: EventTime
+}
+
+/** A term, from when the first server reached it until one reached a later term. */
+interface Term {
+  readonly term: number
+  readonly leader: ServerId | undefined
+  readonly phases: readonly Phase[]
+  readonly isOver: boolean
+}
+
+interface PlacedPhase extends Phase, Pick<Box, 'x' | 'width'> {
+  readonly term: Term
+  /** In µs. */
+  readonly duration: number
+}
+
+/** Lists the last `count` terms of a run, oldest first. */
+function listTerms(changes: readonly ServerStatusChange[], count: number): Term[] {
+  const starts = listTermStarts(changes).filter((start, i, all) => start.event !== all[i + 1]?.event)
+  return starts.slice(-count).map((start, i, shown) => {
+    const { term } = start
+    const next = shown[i + 1]
+    const won = changes.find((change) => change.term === term && change.role === 'leader')
+    const lost = changes.find(
+      ({ server, event, role }) => server === won?.server && event > won.event && role !== 'leader',
+    )
+    // A leader can be elected, or go on leading, after others have moved on.
+    const isInTime = ({ event }: EventTime) => event < (next?.event ?? Infinity)
+    const phases: Phase[] = []
+    if (won?.event !== start.event)
+      phases.push({ kind: start.role === 'candidate' ? 'election' : 'vacant', start })
+    if (won !== undefined) phases.push({ kind: 'leader', start: isInTime(won) ? won : (next ?? won) })
+    if (lost !== undefined && isInTime(lost)) phases.push({ kind: 'vacant', start: lost })
+    return { term, leader: won?.server, phases, isOver: next !== undefined }
+  })
+}
+
+/**
+ * Spreads the latest terms over an area. Each phase gets the width that `minEm` asks for, so that a short election
+ * stays visible, and the rest is shared in proportion to simulated time.
+ */
+function placePhases(
+  options: FigureOptions,
+  area: Box,
+  fontSize: number,
+  minEm: (phase: Phase, term: Term) => number,
+): PlacedPhase[] {
+  const capacity = Math.max(1, Math.floor(area.width / (MIN_TERM_EM * fontSize)))
+  const terms = listTerms(listStatusChanges(options.moment), capacity + 1)
+  // The oldest term makes way for the newest.
+  const remainder = terms.length > capacity ? 1 - progressOf(options, terms.at(-1)?.phases[0]?.start) : 1
+  const phases = terms.flatMap((term) => term.phases.map((phase) => ({ ...phase, term })))
+  const needs = phases.map((phase, i) => {
+    const share = phase.term === terms[0] ? remainder : 1
+    const duration = (phases[i + 1]?.start.at ?? options.moment.now) - phase.start.at
+    const min = share * progressOf(options, phase.start) * minEm(phase, phase.term) * fontSize
+    return { ...phase, duration, time: share * duration, min }
+  })
+  const sum = (key: 'time' | 'min') => needs.reduce((total, need) => total + need[key], 0)
+  const squeeze = Math.min(1, area.width / sum('min'))
+  const rate = (area.width - squeeze * sum('min')) / Math.max(MIN_SPAN, sum('time'))
+  let end = area.x
+  return needs
+    .map(({ time, min, ...phase }) => {
+      const width = squeeze * min + rate * time
+      end += width
+      return { ...phase, x: end - width, width }
+    })
+    .filter(({ width }) => width > 0)
+}
+
+const PHASE_STYLES = { election: 'tinted', leader: 'solid', vacant: 'absent' } as const
+/** The space before each term. */
+const GAP_EM = 0.3
+
+/** Builds the phases of the bar, each with the first of its texts that fits. */
+function buildBar(
+  { minFontSize }: FigureOptions,
+  phases: readonly PlacedPhase[],
+  { y, height, fontSize }: Pick<Box, 'y' | 'height'> & { readonly fontSize: number },
+  listTexts: (phase: PlacedPhase) => string[],
+): FigureShape[] {
+  return phases.flatMap((phase, i) => {
+    const { kind, term, x, width } = phase
+    const gap = i > 0 && phases[i - 1]?.term !== term ? Math.min(width, GAP_EM * fontSize) : 0
+    const box = { x: x + gap, y, width: width - gap, height }
+    const style = {
+      fontSize,
+      minFontSize,
+      maxWidth: box.width - 0.4 * fontSize,
+      style: kind === 'leader' ? 'inverse' : 'strong',
+    } as const
+    return [
+      panelShape(PHASE_STYLES[kind], box, { term: term.term }),
+      ...fitWords(listTexts(phase), { ...centerOf(box), align: 'center' }, style),
+    ]
+  })
+}
+
+/** Whether a phase is the one that says what became of its term. */
+const isMain = ({ kind }: Phase, { leader }: Term): boolean => leader === undefined || kind === 'leader'
+
+const nameTerm = ({ term }: Term): string => t('term {term}', { term: displayTerm(term) })
+
+function describeOutcome({ leader, isOver, phases }: Term): string {
+  if (leader !== undefined) return t('{server} leads', { server: formatServerName(leader) })
+  return isOver || phases[0]?.kind === 'vacant' ? t('no leader') : t('election')
+}
+
+const describeTerm = (term: Term): string =>
+  t('term {term}: {outcome}', { term: displayTerm(term.term), outcome: describeOutcome(term) })
+
+const listShownTerms = (phases: readonly PlacedPhase[]): Term[] => [
+  ...new Set(phases.map(({ term }) => term)),
+]
+
+/** Builds the terms as one bar with labels such as “term 2: S3 leads”, to go under another figure. */
+export function buildTermsBar(options: FigureOptions, area: Box, fontSize: number): FigureScene {
+  const phases = placePhases(options, area, fontSize, (phase, term) => (isMain(phase, term) ? 9.5 : 1))
+  const listTexts = (phase: PlacedPhase) =>
+    isMain(phase, phase.term)
+      ? [describeTerm(phase.term), nameTerm(phase.term), `T${displayTerm(phase.term.term)}`]
+      : []
+  return {
+    shapes: buildBar(options, phases, { ...area, fontSize }, listTexts),
+    description: listShownTerms(phases).map(describeTerm),
+  }
+}
+
+/** Builds Figure 5. Where there is room, a lane for each server shows when it was in which term and role. */
+export function buildTermsFigure(options: FigureOptions): FigureScene {
+  const { moment, width, height, minFontSize } = options
+  const { servers } = moment.frame
+  const topEm = BAND_EM.names + BAND_EM.bar + BAND_EM.axis
+  const fontSize = fitFontSize(options, WIDTH_EM, topEm + servers.length * BAND_EM.fittedLane)
+  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const margin = MARGIN_EM * fontSize
+  const room = Math.min(BAND_EM.maxLane * fontSize, (height - margin - topEm * fontSize) / servers.length)
+  const pitch = room >= 2 * MIN_RADIUS_EM * minFontSize ? room : 0
+  const radius = Math.max(MIN_RADIUS_EM * minFontSize, pitch / (2.1 + CROWN_HEIGHT))
+  const top = (height - topEm * fontSize - servers.length * pitch) / 2
+  const x = margin + (pitch > 0 ? 2 * radius + 0.6 * fontSize : 0)
+  const bar = {
+    x,
+    y: top + BAND_EM.names * fontSize,
+    width: width - margin - x,
+    height: BAND_EM.bar * fontSize,
+  }
+  const phases = placePhases(options, bar, small, (phase, term) =>
+    isMain(phase, term) ? 5.6 : phase.kind === 'election' ? 4.8 : 1,
+  )
+  const terms = listShownTerms(phases)
+  const names = terms.flatMap((term) => {
+    const own = phases.filter((phase) => phase.term === term)
+    const maxWidth = own.reduce((sum, phase) => sum + phase.width, 0)
+    const anchor = { x: (own[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize, align: 'center' } as const
+    const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
+    return fitWords([nameTerm(term), `T${displayTerm(term.term)}`], anchor, style)
+  })
+  const listTexts = (phase: PlacedPhase) => {
+    const { kind, term } = phase
+    if (!isMain(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
+    return [describeOutcome(term), ...(term.leader === undefined ? [] : [formatServerName(term.leader)])]
+  }
+  const lanes = servers.flatMap((server, i) => {
+    const y = top + topEm * fontSize + (i + 0.5) * pitch
+    const lane = { ...bar, y: y - 0.36 * pitch, height: 0.72 * pitch }
+    return [
+      ...buildLane(options, phases, server.id, lane, small),
+      serverShape(options, server, { x: margin + radius, y, radius }),
+    ]
+  })
+  return {
+    shapes: [
+      ...names,
+      ...buildBar(options, phases, { ...bar, fontSize: small }, listTexts),
+      ...buildTimeAxis({ x, y: bar.y + bar.height + 0.45 * BAND_EM.axis * fontSize }, rightOf(bar), small),
+      ...(pitch > 0 ? lanes : []),
+    ],
+    description: terms.length === 0 ? [t('No term has begun yet')] : terms.map(describeTerm),
+  }
+}
+
+/** Builds a server's statuses over time: a line while it follows, a box while it campaigns or leads, and dashes while it is down. */
+function buildLane(
+  options: FigureOptions,
+  phases: readonly PlacedPhase[],
+  id: ServerId,
+  lane: Box,
+  fontSize: number,
+): FigureShape[] {
+  const { moment, minFontSize } = options
+  const last = phases.at(-1)
+  if (last === undefined) return []
+  const xOf = ({ event, at }: EventTime) => {
+    const phase = phases.findLast(({ start }) => start.event <= event)
+    if (phase === undefined) return lane.x
+    return lerp(
+      phase.x,
+      phase.x + phase.width,
+      clamp((at - phase.start.at) / Math.max(1, phase.duration), 0, 1),
+    )
+  }
+  const changes = listStatusChanges(moment).filter(({ server }) => server === id)
+  const { y } = centerOf(lane)
+  return changes.flatMap((change, i): FigureShape[] => {
+    const { role, state, term } = change
+    const next = changes[i + 1]
+    const [x, end] = [xOf(change), next === undefined ? last.x + last.width : xOf(next)]
+    if (end - x < 1) return []
+    const isDown = state === 'down'
+    if (isDown || role === 'follower' || role === 'pre-candidate') {
+      const look = { hasHead: false, isDashed: isDown, term: isDown ? undefined : term }
+      return [
+        lineShape(
+          [
+            { x, y },
+            { x: end, y },
+          ],
+          (isDown ? 0.1 : 0.22) * fontSize,
+          look,
+        ),
+      ]
+    }
+    const isLeader = role === 'leader'
+    const style = {
+      fontSize: Math.min(fontSize, 0.8 * lane.height),
+      minFontSize,
+      maxWidth: end - x - 0.4 * fontSize,
+    } as const
+    return [
+      panelShape(isLeader ? 'solid' : 'tinted', { ...lane, x, width: end - x }, { term }),
+      ...fitWords(
+        [ROLE_NAMES[role]],
+        { x: (x + end) / 2, y, align: 'center' },
+        { ...style, style: isLeader ? 'inverse' : 'note' },
+      ),
+    ]
+  })
+}
