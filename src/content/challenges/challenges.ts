@@ -5,7 +5,10 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { translateLesson } from '../lessons/translate-lesson.ts'
 
-/** A lesson whose only step is a goal. Saved homework is replayed against its scene and goal, so never change them. */
+/**
+ * A lesson whose only step is a goal. Saved homework is replayed against its scene and goal, so never change the scene,
+ * and keep a goal that you replace in `FORMER_GOALS`.
+ */
 export interface CourseChallenge extends Lesson {
   /** The scene, whose script is the solution. */
   readonly scenario: Scenario
