@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { listReplies } from '#analysis/goals/measures.ts'
+import { WatchedRun } from '#analysis/goals/watched-run.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -9,6 +10,7 @@ import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { RAFT_FAQ } from '../faq.ts'
 import { listScenes } from '../lesson.ts'
+import { listLessonSteps } from '../testing/lesson-text.ts'
 import { getOutageRuns, OUTAGES } from './course.ts'
 
 const SEEDS = Array.from({ length: 25 }, (_, i) => 100 + i)
@@ -75,4 +77,21 @@ describe.each(OUTAGES)('$id', (lesson) => {
 
   test('has a name that no library scenario has', () =>
     expect(SCENARIO_LIBRARY.map((entry) => entry.id)).not.toContain(id))
+})
+
+test('in leader-without-quorum, S1’s refusal is all that keeps S2 and S4 from a majority', () => {
+  const step = listLessonSteps('leader-without-quorum').find(({ id }) => id === 'pre-votes-rejected')
+  const { facts } = new WatchedRun(step?.scene ?? expect.unreachable()).advanceTo(
+    step ?? expect.unreachable(),
+  )
+  const answers = facts.flatMap((fact) => {
+    if (fact.kind === 'PreVoteGranted') return `S${fact.server} to S${fact.candidate}: granted`
+    return fact.kind === 'PreVoteRefused' ? `S${fact.server} to S${fact.candidate}: ${fact.why.kind}` : []
+  })
+  expect(answers.slice(-4)).toEqual([
+    'S4 to S2: granted',
+    'S1 to S2: HearsLeader',
+    'S2 to S4: granted',
+    'S1 to S4: HearsLeader',
+  ])
 })
