@@ -21,7 +21,8 @@ test('a first-time user is offered a lesson, acts in it, finishes it and is not 
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
 
   await openLesson(page, id, listLessonSteps(id).length)
-  await stepPanel(page).getByRole('link', { name: 'Figure 8' }).click()
+  await press(page, 'ArrowRight')
+  await page.getByRole('link', { name: 'Figure 8' }).click()
   await expect(heading).toContainText(getLesson('is-a-majority-enough').title)
   await openApp(page, '#/learn')
   await expect(page.locator('.learn-first')).toContainText('Review')
