@@ -114,8 +114,9 @@ function* findMissingOnRing(
   if (!isAnswered && subject.messages.length !== 1) yield 'the question has no message'
   if (ring.decisions.some((decision) => !isAnswered || decision.server !== server))
     yield 'a card shows another decision than the one that is asked for'
+  // A run does not record a vote that is only repeated, so the board alone explains that one.
   const last = moment.frame.lastEvent?.facts.find(
-    ({ kind }) => kind === 'VoteGranted' || kind === 'VoteRefused',
+    (fact) => (fact.kind === 'VoteGranted' && !fact.again) || fact.kind === 'VoteRefused',
   )
   if (isAnswered && last !== undefined && !listCards(last, null).includes(ring.decisions[0]?.label as never))
     yield 'the vote has no card'

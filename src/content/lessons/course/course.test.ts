@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { VOTE_ANSWERS } from '#analysis/decisions/answers.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
@@ -58,6 +59,25 @@ test('at least a third of all steps, recaps included, ask the learner to act or 
   const steps = COURSE_LESSONS.flatMap(({ steps }) => steps)
   const activeSteps = steps.filter((step) => isPlayed(step) || step.isPrediction)
   expect(activeSteps.length / (steps.length + COURSE_LESSONS.length)).toBeGreaterThanOrEqual(1 / 3)
+})
+
+test('outside the introduction, no goal offers only the button that solves it', () => {
+  const offersOneButton = ({ question }: Step) =>
+    question?.kind === 'goal' &&
+    // `heal` is a button too. The other controls leave a choice of server, link or message.
+    question.allow.every((control) => control === 'heal') &&
+    question.allow.length + question.buttons.length === 1
+  const steps = COURSE_LESSONS.filter(({ chapter }) => chapter !== null).flatMap(({ id, steps }) =>
+    steps.filter(offersOneButton).map((step) => `${id}/${step.id}`),
+  )
+  expect(steps).toEqual([])
+})
+
+test.for(Object.entries(VOTE_ANSWERS))('at least a third of the vote decisions are “%s”', ([, answer]) => {
+  const answers = COURSE_LESSONS.flatMap(({ steps }) => steps).flatMap(({ question }) =>
+    question?.kind === 'decide' && question.decision === 'vote' ? [question.right] : [],
+  )
+  expect(answers.filter((right) => right === answer).length / answers.length).toBeGreaterThanOrEqual(1 / 3)
 })
 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, lesson) => {

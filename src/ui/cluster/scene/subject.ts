@@ -56,6 +56,7 @@ export function getStepSubject(
 const OBSTACLES: readonly RunOccurrence[] = [
   { kind: 'vote-refused-for-log', server: null },
   { kind: 'pre-vote-refused', server: null },
+  { kind: 'stale-term-refused', server: null },
 ]
 
 /**
