@@ -90,7 +90,7 @@ const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const
 
 function Words({ shape, minFontSize }: ShapeProps<WordsShape>) {
   const { text, box, align, fontSize, style } = shape
-  const [, before = text, subscript, after] = /^(.*C)_([a-z,]+)(.*)$/.exec(text) ?? []
+  const [, before, subscript, after] = /^(.*C)_([a-z,]+)(.*)$/.exec(text) ?? []
   return (
     <text
       className={`figure-words ${style}`}
@@ -100,9 +100,9 @@ function Words({ shape, minFontSize }: ShapeProps<WordsShape>) {
       fontSize={fontSize}
       {...paint(shape)}
     >
-      {before}
-      {subscript !== undefined && (
+      {subscript === undefined ? text : (
         <>
+          <tspan>{before}</tspan>
           <tspan dy={0.2 * fontSize} fontSize={Math.max(minFontSize, 0.75 * fontSize)}>
             {subscript}
           </tspan>
