@@ -193,13 +193,6 @@ export interface PendingRead {
   readonly follower?: ServerId
 }
 
-/** Whether an RPC is among the first that a leader with `peerCount` peers sent after it started a read. */
-export const isInFirstReadRound = (
-  { index, after }: PendingRead,
-  rpcId: number,
-  peerCount: number,
-): boolean => index !== null && rpcId > after && rpcId <= after + peerCount
-
 /** A Get that a follower will answer once it has a readIndex and has applied that entry (Thesis §6.4). */
 export interface PendingFollowerRead {
   readonly client: ClientId

@@ -2,7 +2,7 @@
 
 import { logIndex } from '../../base/ids.ts'
 import { lastIndex, lastTerm, termAt } from '../../raft/model/log.ts'
-import { isInFirstReadRound } from '../../raft/model/server.ts'
+import { isInFirstReadRound } from '../../raft/model/read-round.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { World } from '../world.ts'
 import { type MessageRecord, toMessageRecord } from './records.ts'

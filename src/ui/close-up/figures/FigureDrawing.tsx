@@ -100,7 +100,9 @@ function Words({ shape, minFontSize }: ShapeProps<WordsShape>) {
       fontSize={fontSize}
       {...paint(shape)}
     >
-      {subscript === undefined ? text : (
+      {subscript === undefined ? (
+        text
+      ) : (
         <>
           <tspan>{before}</tspan>
           <tspan dy={0.2 * fontSize} fontSize={Math.max(minFontSize, 0.75 * fontSize)}>

@@ -15,7 +15,7 @@ import type {
   PreVote,
   RequestVote,
 } from '#core/raft/model/messages.ts'
-import { isInFirstReadRound } from '#core/raft/model/server.ts'
+import { isInFirstReadRound } from '#core/raft/model/read-round.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
