@@ -92,7 +92,7 @@ test('on a phone held sideways, the introduction’s tasks, buttons and logs are
 test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
   for (const [id, at] of [
     ['not-all-at-once', 5],
-    ['carried-out-twice', 5],
+    ['carried-out-twice', 6],
   ] as const) {
     await openLesson(page, id, at)
     const cells = page.locator('.logs-cell')
