@@ -15,4 +15,4 @@ function translateShortLecture(lecture: Lesson): Lesson {
 export const READY_LECTURES: readonly Lesson[] = [
   ...shortLectures.map(translateShortLecture),
   FULL_LECTURE,
-].map((lecture) => ({ ...lecture, showsTitles: true }))
+].map((lecture) => ({ ...lecture, isDeck: true }))

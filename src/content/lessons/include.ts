@@ -5,7 +5,7 @@ import type { BuiltInId, Lesson, LessonStep } from './lesson.ts'
  * section is the title of the lesson that they come from.
  */
 export const includeSteps = (
-  { id, title, sources, showsTitles = false, steps }: Lesson,
+  { id, title, sources, isDeck = false, steps }: Lesson,
   kind: BuiltInId['kind'] = 'lesson',
 ): LessonStep[] =>
   steps.map((step, i) => ({
@@ -17,7 +17,7 @@ export const includeSteps = (
       kind,
       id,
       title,
-      showsTitles,
+      isDeck,
       ...(sources && { sources }),
       step,
       stepNumber: i + 1,

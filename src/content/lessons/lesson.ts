@@ -48,8 +48,8 @@ export interface Lesson {
   readonly experiment?: string
   /** The ID under which this browser has saved the lesson's text, if the user wrote it. */
   readonly savedId?: string
-  /** Whether the steps are written as slides, so that their titles are needed outside present mode too. */
-  readonly showsTitles?: boolean
+  /** Whether the steps are written as slides. Their titles are then shown to a reader too, and their options in order. */
+  readonly isDeck?: boolean
   /** If set, an unfinished attempt at the lesson's only goal is kept under this name for as long as the tab is open. */
   readonly attemptName?: string
   /** Set if the lesson is assigned: the IDs of the points that its teacher chose. See `listLessonPoints`. */
@@ -99,7 +99,7 @@ export interface BuiltInId {
 }
 
 /** Where an included step comes from. */
-interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources' | 'showsTitles'> {
+interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources' | 'isDeck'> {
   /** The step as it is there, and its 1-based number. */
   readonly step: LessonStep
   readonly stepNumber: number

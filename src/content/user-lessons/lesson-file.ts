@@ -48,7 +48,7 @@ export function parseLessonFile(text: string): LessonFileResult {
     spendEvents(text.length / CHARACTERS_PER_EVENT)
     const document = parseMarkdownDocument(text)
     const parsed = withEventBudget(MAX_READING_EVENTS, () => parseLesson(document, findIncludable))
-    return { ok: true, ...parsed, lesson: { ...parsed.lesson, chapter: null, showsTitles: true } }
+    return { ok: true, ...parsed, lesson: { ...parsed.lesson, chapter: null, isDeck: true } }
   } catch (error) {
     if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }
     if (error instanceof EventBudgetError) return { ok: false, line: 1, sentence: describeLongLesson() }

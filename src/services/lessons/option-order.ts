@@ -5,7 +5,8 @@ import type { Question } from '#core/scenario/step.ts'
 /**
  * Returns the authored indexes of a multiple-choice question's options, in the order in which to show them. The
  * order depends on the question's place in its lesson and on `seed`, but not on wording or on the answer.
- * @param lesson The lesson that asks the question. If it has no ID, the authored order is kept.
+ * @param lesson The lesson that asks the question. If it has no ID, the authored order is kept, as it is on an
+ * author's slides unless there is a seed.
  */
 export function getOptionOrder(
   question: Question & { kind: 'choice' },
@@ -13,8 +14,9 @@ export function getOptionOrder(
   seed = 0,
 ): readonly number[] {
   const indexes = question.options.map((_, i) => i)
-  if (lesson.id === '') return indexes
   const step = lesson.steps.findIndex((step) => step.question === question)
+  const { isDeck } = lesson.steps[step]?.origin ?? lesson
+  if (lesson.id === '' || (isDeck && seed === 0)) return indexes
   const rank = (option: number) =>
     new Hasher().number(option).number(seed).number(step).string(lesson.id).value()
   return indexes.sort((a, b) => rank(a) - rank(b))

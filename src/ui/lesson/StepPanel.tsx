@@ -100,7 +100,7 @@ function Step({ isAway }: { isAway: boolean }) {
   const title = useLessonState((state) => {
     const step = getCurrentStep(state)
     // A title may give away the answer to its step's question.
-    return step?.scene && !step.question && (step.origin ?? state.lesson).showsTitles ? step.title : ''
+    return step?.scene && !step.question && (step.origin ?? state.lesson).isDeck ? step.title : ''
   })
   return (
     <>

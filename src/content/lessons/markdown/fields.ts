@@ -55,7 +55,7 @@ export type FrontMatterFields = Pick<Lesson, 'title'> &
   Partial<
     Omit<
       Lesson,
-      'steps' | 'recap' | 'chapter' | 'savedId' | 'showsTitles' | 'attemptName' | 'countedIds' | 'notice'
+      'steps' | 'recap' | 'chapter' | 'savedId' | 'isDeck' | 'attemptName' | 'countedIds' | 'notice'
     >
   > & {
     readonly chapter?: NonNullable<Lesson['chapter']>
