@@ -42,6 +42,7 @@ export const INDEX_ZERO_WIDTH_EM = 1.2
 /** A command that is shortened keeps at least this width. */
 const MIN_COMMAND_EM = 4.5
 const CELL_PADDING_PX = 5
+const CELL_TEXT_RATIO = 0.85
 
 /** Whether a server wears a crown. */
 const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
@@ -97,11 +98,28 @@ export function buildLog(
   const known = isBlank({ targets, hasOpenQuestion }, 'commitIndex')
     ? { ...server, commitIndex: logIndex(0) }
     : server
+  /** The text in a cell is nearly as large as that around it, if two lines of it fit. */
+  const fitCellText = ({ width, height }: Box, label: string) =>
+    Math.floor(
+      Math.min(
+        CELL_TEXT_RATIO * grid.fontSize,
+        (height - 2 * CELL_PADDING_PX) / 2,
+        (width - 2 * CELL_PADDING_PX) / Math.max(1, estimateLabelWidth(label, 1)),
+      ),
+    )
   const shapes: Shape[] = []
   if (snapshot !== null && snapshot.lastCompactedIndex >= grid.first) {
     const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
     const box = spanBox(grid, band, grid.first, snapshot.lastCompactedIndex)
-    shapes.push({ kind: 'snapshot', lastIncludedIndex, term, store, box, opacity: 1 })
+    shapes.push({
+      kind: 'snapshot',
+      lastIncludedIndex,
+      term,
+      store,
+      box,
+      opacity: 1,
+      minFontSize: fitCellText(box, ''),
+    })
   }
   for (const entry of server.entries) {
     const { index } = entry
@@ -109,9 +127,13 @@ export function buildLog(
     const box = indexBox(grid, band, index)
     const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(known, index)
     // The first two letters of a command would only puzzle.
-    const needed = Math.min(MIN_COMMAND_EM, estimateLabelWidth(formatEntryLabel(entry.command), 1))
+    const label = formatEntryLabel(entry.command)
+    const needed = Math.min(MIN_COMMAND_EM, estimateLabelWidth(label, 1))
     const hasLabel = hasLabels && needed * minFontSize <= box.width - CELL_PADDING_PX
-    shapes.push(entryShape(entry, { box, look, opacity: 1, hasLabel }))
+    shapes.push({
+      ...entryShape(entry, { box, look, opacity: 1, hasLabel }),
+      minFontSize: fitCellText(box, label),
+    })
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 3.5)))
   }

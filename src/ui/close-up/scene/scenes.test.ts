@@ -204,8 +204,8 @@ test('on the slides of all lessons, no text overlaps or is cut short', () => {
     if (scene === undefined) return []
     const cut = [
       ...listTexts(scene).flatMap(({ text }) => (/.…$/.test(text) ? [text] : [])),
-      ...listEntries(scene).flatMap(({ label, box }) =>
-        estimateLabelWidth(label, size.minFontSize) > box.width - 5 ? [label] : [],
+      ...listEntries(scene).flatMap(({ label, box, minFontSize = 0 }) =>
+        estimateLabelWidth(label, Math.max(minFontSize, size.minFontSize)) > box.width - 5 ? [label] : [],
       ),
     ]
     return [...findTextProblems(scene, size), ...new Set(cut.map((text) => `${text} is cut short`))].map(

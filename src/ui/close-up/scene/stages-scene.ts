@@ -84,7 +84,7 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
   const { fontSize } = grid
   const x = grid.x - WIDTH_EM.gutter * fontSize
   const box = { x, y: top, width: grid.x + grid.last * grid.pitch + 0.15 * fontSize - x, height }
-  const cellHeight = Math.min(rowPitch - 0.4 * fontSize, isCurrent ? Infinity : 2 * fontSize)
+  const cellHeight = Math.min(rowPitch - 0.3 * fontSize, isCurrent ? Infinity : 2 * fontSize)
   const rows = servers.map((server, i) => {
     const y = top + HEIGHT_EM.indexes * fontSize + (i + 0.5) * rowPitch
     const band = { y: y - cellHeight / 2, height: cellHeight }

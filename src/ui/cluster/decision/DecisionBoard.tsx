@@ -25,7 +25,7 @@ interface Props {
 }
 
 /** In present mode, the text grows until the board measures this many ems, or has grown by the factor. */
-const SLIDE_EM = { width: 40, height: 16 } as const
+const SLIDE_EM = { width: 26, height: 16 } as const
 const MAX_ENLARGEMENT = 1.4
 /** A board of this shape has its answer beside the logs instead of below them, unless they are too long. */
 const MIN_WIDE_ASPECT = 2

@@ -172,7 +172,7 @@ function explainLeaderCommit(decision: Decision): Verdict {
     return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
   const isPassed = decision.answer > commitIndex
   return {
-    checks: [copies, compareTerms(termAt(server.log, onMajority), decision, t('its term vs. the leader’s'))],
+    checks: [copies, compareTerms(termAt(server.log, onMajority), decision, t('its term'))],
     reason: isPassed ? t('A majority, and from the current term') : t('A majority, but from an earlier term'),
     isPassed,
     ownIndex: index,

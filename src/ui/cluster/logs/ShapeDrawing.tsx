@@ -80,7 +80,11 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
 
 function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>, minFontSize: number) {
   const { width, height } = shape.box
-  const size = { width, height, minFontSize }
+  const size = {
+    width,
+    height,
+    minFontSize: Math.max(minFontSize, ('minFontSize' in shape && shape.minFontSize) || 0),
+  }
   switch (shape.kind) {
     case 'entry':
       return (

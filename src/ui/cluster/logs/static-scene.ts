@@ -94,8 +94,8 @@ const NAME_EM = { fontSize: 1.15, minWidth: 2.4, gap: 0.8 } as const
 /** The largest fraction of the width that a name may take. */
 const MAX_NAME_SHARE = 0.3
 const HEADER_HEIGHT_EM = 1.6
-/** The largest cells, with and without commands. They grow only if the smallest font size demands it. */
-const MAX_CELL_PX = { labeledWidth: 100, width: 62, height: 58 } as const
+/** The largest cells, with and without commands. They grow with the smallest font size once that exceeds `fontSize`. */
+const MAX_CELL_PX = { labeledWidth: 100, width: 62, height: 58, fontSize: 16 } as const
 const CELL_GAP_EM = 0.4
 const ROW_GAP_EM = 0.6
 /** The columns that a snapshot takes, if its index allows. */
@@ -128,7 +128,7 @@ export function buildStaticLogsScene(
   const entries = logs.flatMap((log) => log.entries)
   const indexes = listIndexes(entries)
   const hasLabels = entries.some((entry) => getLabel(entry) !== '' && entry.look !== 'expected')
-  const scale = Math.max(1, fontSize / MAX_FONT_SIZE_PX)
+  const scale = Math.max(1, minFontSize / MAX_CELL_PX.fontSize)
   const gap = CELL_GAP_EM * fontSize
   const texts = [
     `${indexes.at(-1) ?? ''}`,

@@ -30,6 +30,8 @@ export interface EntryShape extends Placed {
   readonly label: string
   /** False leaves out the term, if there is a command to show instead. */
   readonly hasTerm?: boolean
+  /** Raises the picture's smallest font size for this shape. */
+  readonly minFontSize?: number
 }
 
 /** One line of text. Its box is an estimate, so `align` says which edge it keeps to. */
@@ -110,6 +112,7 @@ interface PathShape {
 /** A snapshot outside a log. */
 interface SnapshotShape extends Placed {
   readonly kind: 'snapshot'
+  readonly minFontSize?: number
   readonly lastIncludedIndex: number
   readonly store: SnapshotViewModel['store']
   readonly term: number
