@@ -8,8 +8,12 @@ import { applyDraftPartition, resetStageTool, toPartitionGroups } from '#service
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { CommandBox } from '../clients/CommandBox.tsx'
-import { MembershipControls } from './MembershipControls.tsx'
+
+const MembershipControls = lazyComponent(() =>
+  import('./MembershipControls.tsx').then((module) => module.MembershipControls),
+)
 
 /** The active tool's hint or controls, with a button to dismiss it. */
 export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'select'> }) {
