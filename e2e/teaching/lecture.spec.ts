@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { findLesson } from '#content/built-in/find-lesson.ts'
+import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
@@ -252,8 +253,9 @@ test('an earlier version’s link to a lecture opens, and a clicker leads throug
 test('a ready lecture starts with one click, and its outline, search and clicker stay in it', async ({
   page,
 }) => {
-  const figure8 = getLesson('is-a-majority-enough').title
   const steps = findLesson('raft-in-45-minutes')?.steps ?? []
+  // A slide with a cluster, late in the lecture.
+  const { title, section } = steps.findLast(({ scene, question }) => scene && !question) ?? BLANK_STEP
   const readSection = async () => steps[Number(/\d+$/.exec(page.url())) - 1]?.section
   await openApp(page, '#/teach')
   await page
@@ -265,10 +267,10 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   const place = await back.boundingBox()
 
   await press(page, 'Control+k')
-  await page.getByRole('combobox').fill('Figure 8')
+  await page.getByRole('combobox').fill(title)
   await expect(page.getByRole('option').first()).toContainText('In this presentation')
   await press(page, 'Enter')
-  await expect.poll(readSection).toBe(figure8)
+  await expect.poll(readSection).toBe(section)
   await expect(page).toHaveURL(/#\/learn\/raft-in-45-minutes\/\d+$/)
   expect(await back.boundingBox()).toEqual(place)
 
@@ -291,6 +293,6 @@ test('a ready lecture starts with one click, and its outline, search and clicker
   await press(page, 'PageUp')
   await expect(heading(page)).toHaveText('Raft in 45 minutes')
   await page.getByRole('button', { name: 'Outline' }).click()
-  await page.getByRole('button', { name: figure8, exact: true }).click()
-  await expect.poll(readSection).toBe(figure8)
+  await page.getByRole('button', { name: section, exact: true }).click()
+  await expect.poll(readSection).toBe(section)
 })
