@@ -78,6 +78,16 @@ test.for([
   },
 )
 
+test('an action that has to wait for a leader plays the run, and one press drops it', async () => {
+  await present('> at: 95 ms\n\n```scenario\nservers: 3\n```\n\n## No leader\n> at: 1 ms', 3)
+  const before = readSlide()
+  await clickButton('Crash the leader')
+  expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull()
+  await press('{PageDown}')
+  expect(readSlide()).toEqual(before)
+  expect(screen.queryByRole('button', { name: 'Crash the leader' })).not.toBeNull()
+})
+
 test('the title is never shown on the way to a question, or in place of it', async () => {
   await present(
     '> at: 200 ms\n> answer: [S1]\n\nTime has passed.\n\n### Who leads?\n\nS1 is still the leader.',

@@ -12,7 +12,7 @@ import type { Intervention } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { showToast } from '../ui-state/ui-store.ts'
+import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { addIntervention } from './edit.ts'
 import { resumePlayback } from './playback.ts'
 import { buildCommandIntervention, chooseMinority, findWorkingLeader, suggestCommand } from './suggestions.ts'
@@ -74,7 +74,9 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     const isPaused = !run.state.getState().playing
     if (!QUICK_ACTIONS[action].mustWait(frame, actions, isPaused)) return perform(run, frame, action)
     store.setState({ actions: [...actions, action], since: frame.events })
-    if (isPaused)
+    // A slide is always paused, and a toast would cover it.
+    if (isPaused && isPresenting()) resumePlayback(run)
+    else if (isPaused)
       showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
         label: t('Play'),
         run: () => resumePlayback(run),

@@ -58,6 +58,9 @@ export function StepThumbnail({ step }: { readonly step: LessonStep }) {
   )
 }
 
+/** More than a slide of this size would have, so that a title can still be read when it is scaled down. */
+const FONT_SIZE_PX = 17
+
 /** Memoized, so that typing redraws only the thumbnail of the step that is edited. */
 const FrozenSlide = memo(function FrozenSlide({ step }: { readonly step: LessonStep }) {
   const { id, scene, at, skip } = step
@@ -78,7 +81,10 @@ const FrozenSlide = memo(function FrozenSlide({ step }: { readonly step: LessonS
   })
   return (
     <RunContext value={run}>
-      <Slide picture={step.experiment === undefined ? undefined : <ChartScatter />} />
+      <Slide
+        minFontSize={FONT_SIZE_PX}
+        picture={step.experiment === undefined ? undefined : <ChartScatter />}
+      />
     </RunContext>
   )
 })
