@@ -13,6 +13,7 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { describeProgramFault } from '#features/build/model/stages/faults.ts'
 import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
+import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
 import {
   anyOf,
   messageToPattern,
@@ -339,10 +340,8 @@ test.for([
   await expect.poll(() => readEditor('.line-fault')).toEqual([code])
 })
 
-test('exports a video with every frame', async () => {
-  await open(`${site}#/scenario/figure-8/3`)
-  await expectShown(PICTURE)
-  // Keeps the file in the page instead of downloading it.
+/** Keeps a saved file in the page instead of downloading it. `savedFile` then resolves to its data URL. */
+async function keepDownloads(): Promise<void> {
   await driver.executeScript(`
     HTMLAnchorElement.prototype.click = () => {}
     URL.createObjectURL = (blob) => {
@@ -351,6 +350,13 @@ test('exports a video with every frame', async () => {
       reader.readAsDataURL(blob)
       return ''
     }`)
+}
+const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
+
+test('exports a video with every frame', async () => {
+  await open(`${site}#/scenario/figure-8/3`)
+  await expectShown(PICTURE)
+  await keepDownloads()
   await click('Share')
   await click('Image or video')
   await driver.findElement(By.xpath('//label[normalize-space()="Video"]')).click()
@@ -359,7 +365,6 @@ test('exports a video with every frame', async () => {
   await from?.sendKeys(Key.chord(Key.CONTROL, 'a'), '0')
   await to?.sendKeys(Key.chord(Key.CONTROL, 'a'), '1')
   await click('Save')
-  const savedFile = () => driver.executeScript<string | null>('return window.savedFile')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:video\//)
   const bytes = Buffer.from((await savedFile())?.split(',')[1] ?? '', 'base64')
   const track = await new Input({
@@ -368,6 +373,18 @@ test('exports a video with every frame', async () => {
   }).getPrimaryVideoTrack()
   expect(track?.displayWidth).toBe(1440)
   expect((await track?.computePacketStats())?.packetCount).toBeGreaterThanOrEqual(30)
+})
+
+test('saves slides as PowerPoint, with pictures', async () => {
+  await open(`${site}#/scenario/figure-8`)
+  await keepDownloads()
+  await click('Share')
+  await click('PowerPoint')
+  await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:application/)
+  const { slides, problems } = readPowerPoint(Buffer.from((await savedFile())?.split(',')[1] ?? '', 'base64'))
+  expect(problems).toEqual([])
+  // A blank picture compresses to a fraction of this.
+  for (const { picture } of slides.slice(1)) expect(picture?.length).toBeGreaterThan(80_000)
 })
 
 test('plays in an embed and reports to the host page', async () => {

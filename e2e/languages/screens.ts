@@ -152,7 +152,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   },
   async 'steps and comparisons'(walker) {
     await walker.open('scenario with steps', '#/scenario/figure-7/2')
-    await walker.open('handout', '#/handout/scenario/figure-7')
+    await walker.open('printed slides', '#/print/scenario/figure-7')
     await walker.open('partition', partitioned)
     await walker.open('bad link', '#w1.AAAA')
     await walker.command('What if… (compare with a second run)')
@@ -189,7 +189,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
       ),
     )
     for (const [kind, path] of questionSteps) await walker.open(kind, `#/learn/${path}`)
-    await walker.open('handout', `#/handout/learn/${LESSON_ID}`)
+    await walker.open('printed slides', `#/print/learn/${LESSON_ID}`)
     for (const kind of PRACTICE_KINDS) await walker.open(`practice ${kind}`, `#/learn/practice/${kind}/1`)
   },
   async teaching(walker) {

@@ -15,7 +15,7 @@ const OWN = { ...DEFAULT_EXPERIMENT, title: 'My timeouts', runs: 20, vary: DEFAU
 
 const plot = (page: Page) => page.getByRole('slider', { name: /^Plot/ })
 
-test('a lesson shows experiments and their runs with a clicker, in the speaker window and in the handout', async ({
+test('a lesson shows experiments and their runs with a clicker, in the speaker window and in print', async ({
   page,
 }) => {
   await page.clock.install()
@@ -63,7 +63,7 @@ test('a lesson shows experiments and their runs with a clicker, in the speaker w
   await speaker.close()
 
   await press(page, 'Escape')
-  await page.goto(`/#/handout/learn/${id}`)
+  await page.goto(`/#/print/learn/${id}`)
   await expect(page.getByRole('button', { name: 'Print' })).toBeEnabled({ timeout: 60_000 })
   await expect(page.getByRole('img', { name: /^Plot/ })).toHaveCount(2)
   await expect(page.getByRole('table', { name: 'Time without a leader' }).first()).toContainText(median)

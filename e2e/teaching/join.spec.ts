@@ -127,7 +127,7 @@ test('the QR codes of a saved lesson work in another browser', async ({ page, ne
   await press(page, 'p', 'q')
   const projected = await readQrUrl(page)
   await press(page, 'q', 'p')
-  await openApp(page, `#/handout/learn/${id}`)
+  await openApp(page, `#/print/learn/${id}`)
   for (const url of [projected, (await scanQrCode(page, 1)) ?? '']) {
     const phone = await newIsolatedPage(PHONE)
     await phone.goto(url)
@@ -149,8 +149,8 @@ test('a long lesson offers a QR code for its picture, and says so if it has no c
   await phone.goto(await readQrUrl(page))
   await expect.poll(() => readTimeMs(phone)).toBe(400)
 
-  await openApp(page, `#/handout/learn/${id}`)
-  await expect(page.getByText(sourceText('handoutHasNoQrCode'))).toBeVisible()
+  await openApp(page, `#/print/learn/${id}`)
+  await expect(page.getByText(sourceText('printHasNoQrCode'))).toBeVisible()
   await expect(qrCode(page)).toHaveCount(0)
 })
 

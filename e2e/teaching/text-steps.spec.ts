@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { click, openApp, press, readTimeMs, serverButton, settled } from '../support/app.ts'
+import { click, openApp, press, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
 import { encodeLessonId, openSpeakerWindow } from '../support/presentation.ts'
@@ -107,7 +107,7 @@ test('a lesson is presented from its title, and the speaker window shows no clus
   ).toBeGreaterThanOrEqual(20)
 })
 
-test('an embed and a handout show text in place of a cluster', async ({ page }) => {
+test('an embed and printed slides show text in place of a cluster', async ({ page }) => {
   const link = await linkTo(LESSON)
   await page.setViewportSize({ width: 800, height: 450 })
   await page.goto(`/embed.html${link}`)
@@ -120,11 +120,11 @@ test('an embed and a handout show text in place of a cluster', async ({ page }) 
   await expect(page.getByRole('button', { name: 'Three' })).toBeInViewport({ ratio: 1 })
 
   await openApp(page, link)
-  await chooseLessonOption(page, 'Print as a handout')
-  await settled(page)
-  const steps = page.locator('.handout-steps ol > li')
-  await expectAgenda(steps.first())
-  await expect(steps.locator('.stage')).toHaveCount(2)
-  await expect(page.locator('.handout-worksheet')).toContainText('How many make a majority?')
-  await expect(page.locator('.handout-solutions')).toContainText('That is more than half.')
+  await chooseLessonOption(page, 'Share…')
+  await click(page.getByRole('button', { name: 'Print / PDF' }))
+  const slides = page.locator('.print-slide .slide')
+  await expectAgenda(slides.first())
+  await expect(slides.locator('.stage')).toHaveCount(2)
+  await expect(slides.getByRole('heading', { name: 'How many make a majority' })).toBeVisible()
+  await expect(slides.getByRole('heading', { name: 'That is more than half' })).toBeVisible()
 })

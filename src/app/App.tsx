@@ -72,8 +72,8 @@ const LessonEditorRoute = lazyComponent(() =>
 const HomeworkRoute = lazyComponent(() =>
   import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
-const HandoutPage = lazyComponent(() =>
-  import('#features/handout/HandoutPage.tsx').then((module) => module.HandoutPage),
+const PrintPage = lazyComponent(() =>
+  import('#features/slide-export/PrintPage.tsx').then((module) => module.PrintPage),
 )
 const SpeakerNotesPage = lazyComponent(() =>
   import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => module.SpeakerNotesPage),
@@ -169,8 +169,8 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
       return <TracePage />
     case 'build':
       return <BuildRoute key={key} source={route.source} />
-    case 'handout':
-      return <HandoutPage key={route.source} fragment={route.source} />
+    case 'print':
+      return <PrintPage key={route.source} fragment={route.source} />
     case 'unknown':
       return (
         <NotFoundPage

@@ -12,7 +12,7 @@ import { qrCodeFeatureModule } from '#features/qr-code/feature.ts'
 import { scenariosFeatureModule } from '#features/scenarios/feature.ts'
 import { settingsFeatureModule } from '#features/settings/feature.ts'
 import { shareFeatureModule } from '#features/share/feature.ts'
-
+import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 
@@ -34,6 +34,7 @@ export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   shareFeatureModule,
   lessonEditorFeatureModule,
   exportFeatureModule,
+  slideExportFeatureModule,
   helpFeatureModule,
   commandPaletteFeatureModule,
 ]

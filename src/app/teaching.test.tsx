@@ -293,7 +293,7 @@ describe('exercises', () => {
     await click(await screen.findByLabelText('Your full name'))
     await press('Ada{Enter}')
     await clickButton('More')
-    expect((await screen.findByRole('menu')).textContent).not.toContain('Print as a handout')
+    expect((await screen.findByRole('menu')).textContent).not.toContain('Share…')
     expect(screen.queryByText('Present')).toBeNull()
   })
 })

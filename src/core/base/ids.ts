@@ -55,6 +55,9 @@ export function setServerNames(names: readonly (string | undefined)[]): void {
   customServerNames = names
 }
 
+/** Returns what `setServerNames` was last given. */
+export const getServerNames = (): readonly (string | undefined)[] => customServerNames
+
 /** Returns a node's display name: `S3`, `C1`, or a custom name set by `setServerNames`. */
 export function formatNodeName(id: NodeId): string {
   return (isServer(id) ? customServerNames[id - 1] : undefined) ?? formatDefaultNodeName(id)

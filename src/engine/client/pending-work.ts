@@ -15,6 +15,9 @@ export function beginWork(): () => void {
 /** Counts `work` as pending until it resolves or rejects, and passes its outcome on. */
 export const trackWork = <T>(work: Promise<T>): Promise<T> => work.finally(beginWork())
 
+/** Whether any work is pending. */
+export const hasPendingWork = (): boolean => pendingCount > 0
+
 /** Sets the function that is called with `false` when work begins, and with `true` when all of it has finished. */
 export function setSettledListener(next: (isSettled: boolean) => void): void {
   listener = next

@@ -6,7 +6,7 @@ import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
-import { handoutUrlFragment, lessonUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { lessonUrlFragment, printUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { CourseSearch } from './CourseSearch.tsx'
@@ -132,9 +132,9 @@ function Chapter({ name, lessons, done }: ChapterProps) {
             </a>
             <a
               className="learn-print"
-              href={handoutUrlFragment(lessonUrlFragment(lesson.id))}
-              aria-label={t('Handout: {title}', { title: lesson.title })}
-              title={t('Print as a handout')}
+              href={printUrlFragment(lessonUrlFragment(lesson.id))}
+              aria-label={t('Print / PDF: {title}', { title: lesson.title })}
+              title={t('Print / PDF')}
             >
               <Printer aria-hidden="true" />
             </a>

@@ -18,7 +18,7 @@ const WIDTH_PX = 650
 const HEIGHT_PX = 300
 const FONT_SIZE_PX = 12
 
-/** The plot and table of an experiment, without controls, for a handout or the speaker window. */
+/** The plot and table of an experiment, without controls, for an exported slide or the speaker window. */
 export function ExperimentFigure({ source, onSettled }: FeatureSlotProps['experimentFigure']) {
   const [outcome, setOutcome] = useState<ExperimentResults | string | null>(null)
   const settle = useEffectEvent((settled: ExperimentResults | string) => {

@@ -24,6 +24,5 @@ export const lessonEditorFeatureModule: FeatureModule = {
     { id: 'editor.markdown', label: t('Show or hide the Markdown') },
     { id: 'editor.assign', label: t('Assign this lesson') },
     { id: 'dialog.includeSteps', label: t('Add steps from the course') },
-    { id: 'dialog.shareLesson', label: t('Share this lesson') },
   ],
 }

@@ -1,13 +1,4 @@
-import {
-  Check,
-  ChevronDown,
-  Copy,
-  Download,
-  GalleryVerticalEnd,
-  Printer,
-  QrCode,
-  TriangleAlert,
-} from 'lucide-react'
+import { Check, ChevronDown, Copy, Download, GalleryVerticalEnd, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -16,8 +7,8 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { isStandaloneSimulator, navigate } from '#services/routing/navigation.ts'
-import { handoutUrlFragment } from '#services/routing/routes.ts'
+import { isStandaloneSimulator } from '#services/routing/navigation.ts'
+import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import {
   copyLinkToClipboard,
   copyTextToClipboard,
@@ -25,7 +16,7 @@ import {
   NO_INTRODUCTION,
   type ShareLink,
 } from '#services/sharing/share.ts'
-import { canOpenDialog, closeDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { canOpenDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
@@ -102,6 +93,9 @@ function LinkPanel() {
       <LinkField link={link} />
       {link !== null && !link.fits && <LongLinkWarning link={link} />}
       <LinkSummary />
+      {run.state.getState().scenario.steps.length > 0 && (
+        <FeatureSlot name="slideExport" getSource={() => SIMULATOR_URL_FRAGMENT} />
+      )}
       <HistoryExportSection />
       {/* Other sites cannot embed a local file. */}
       {link !== null && location.protocol !== 'file:' && <EmbedSection url={link.url} />}
@@ -143,11 +137,6 @@ function LinkField({ link }: { link: ShareLink | null }) {
         <CommandButton command="dialog.qrCode" hideShortcut>
           <QrCode aria-hidden="true" /> {t('QR code')}
         </CommandButton>
-        {run.state.getState().scenario.steps.length > 0 && (
-          <Button onClick={printHandout}>
-            <Printer aria-hidden="true" /> {t('Handout')}
-          </Button>
-        )}
         {isStandaloneSimulator() && (
           <CommandButton command="lesson.fromRun" singleClick>
             <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
@@ -156,11 +145,6 @@ function LinkField({ link }: { link: ShareLink | null }) {
       </div>
     </div>
   )
-}
-
-function printHandout(): void {
-  closeDialog()
-  navigate(handoutUrlFragment('#/'))
 }
 
 function CopyButton({ link }: { link: ShareLink | null }) {

@@ -5,8 +5,12 @@ import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) => module.ShareDialog))
 
-/** Registers the dialog that shares the scenario as a link, a file, embed code or an image. */
+/** Registers the dialog that shares the scenario as a link, a file, embed code or an image, and the command that shares a lesson. */
 export const shareFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('share', t('Share a link'))],
+  commands: [
+    createDialogCommand('share', t('Share a link')),
+    // The pages that show a lesson supply the handler and the dialog.
+    { id: 'dialog.shareLesson', label: t('Share this lesson'), keywords: ['PowerPoint', t('Print / PDF')] },
+  ],
   dialogs: { share: ShareDialog, export: ShareDialog },
 }

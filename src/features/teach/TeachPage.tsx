@@ -1,38 +1,54 @@
 import { Presentation } from 'lucide-react'
+import { useState } from 'react'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
+import { openDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { ShareLoadedLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
 import { AssignmentList } from './AssignmentList.tsx'
 import { LessonList, presentLesson } from './LessonList.tsx'
 import './teach.css'
 
 /** The page for teachers: the ready lectures, and the lessons and assignments that are saved in this browser. */
-export const TeachPage = () => (
-  <CourseLayout title={t('Teach with a live cluster')}>
-    <p className="learn-about">
-      {t('Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.')}
-    </p>
-    <section aria-label={t('Ready lectures')}>
-      <h2>{t('Ready lectures')}</h2>
-      <ul className="teach-lectures">
-        {READY_LECTURES.map((lecture) => (
-          <LectureCard key={lecture.id} lecture={lecture} />
-        ))}
-      </ul>
-    </section>
-    <div className="teach-saved">
-      <LessonList />
-      <AssignmentList />
-    </div>
-  </CourseLayout>
-)
+export function TeachPage() {
+  const [shared, setShared] = useState<Lesson | null>(null)
+  const isSharing = useUiState(({ dialog }) => dialog === 'shareLesson')
+  const share = (lecture: Lesson) => {
+    setShared(lecture)
+    openDialog('shareLesson')
+  }
+  useFocusRecovery()
+  return (
+    <CourseLayout title={t('Teach with a live cluster')}>
+      <p className="learn-about">
+        {t(
+          'Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.',
+        )}
+      </p>
+      <section aria-label={t('Ready lectures')}>
+        <h2>{t('Ready lectures')}</h2>
+        <ul className="teach-lectures">
+          {READY_LECTURES.map((lecture) => (
+            <LectureCard key={lecture.id} lecture={lecture} onShare={() => share(lecture)} />
+          ))}
+        </ul>
+      </section>
+      <div className="teach-saved">
+        <LessonList />
+        <AssignmentList />
+      </div>
+      {isSharing && shared !== null && <ShareLoadedLessonDialog lesson={shared} />}
+    </CourseLayout>
+  )
+}
 
-function LectureCard({ lecture }: { readonly lecture: Lesson }) {
+function LectureCard({ lecture, onShare }: { readonly lecture: Lesson; readonly onShare: () => void }) {
   const { id, title, description, thumbnail, steps } = lecture
   return (
     <li>
@@ -49,6 +65,9 @@ function LectureCard({ lecture }: { readonly lecture: Lesson }) {
       <fieldset className="teach-actions" aria-label={title}>
         <Button onClick={() => presentLesson(id)}>
           <Presentation aria-hidden="true" /> {t('Present')}
+        </Button>
+        <Button variant="quiet" onClick={onShare}>
+          {t('Share')}
         </Button>
         <Button variant="quiet" singleClick onClick={() => navigate(lessonEditorUrlFragment(id))}>
           {t('Edit a copy')}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { handoutUrlFragment, lessonUrlFragment, parseRoute } from './routes.ts'
+import { lessonUrlFragment, parseRoute, printUrlFragment } from './routes.ts'
 
 test.for([
   ['', { kind: 'cluster', link: null }],
@@ -14,7 +14,9 @@ test.for([
   ['#/lectures/a-1', { kind: 'lessonEditor', source: 'a-1' }],
   ['#/talk/l1.abc/0', { kind: 'lesson', id: 'l1.abc', stepNumber: 0 }],
   ['#/speaker/a-1', { kind: 'speaker', presentationId: 'a-1' }],
-  ['#/handout/', { kind: 'handout', source: '#/' }],
+  ['#/print/learn/two-leaders', { kind: 'print', source: '#/learn/two-leaders' }],
+  ['#/handout/learn/two-leaders', { kind: 'print', source: '#/learn/two-leaders' }],
+  ['#/handout/', { kind: 'print', source: '#/' }],
   ['#/learn', { kind: 'course', part: 'lessons' }],
   ['#/learn/outages', { kind: 'course', part: 'outages' }],
   ['#/learn/challenges', { kind: 'course', part: 'exercises' }],
@@ -48,8 +50,8 @@ test.for([
   '#w1.aB-_9',
   '#w0.x',
   '#/talk/w1.x/3',
-])('a handout link contains %s', (to) => {
-  expect(parseRoute(handoutUrlFragment(to))).toEqual({ kind: 'handout', source: to })
+])('a print link contains %s', (to) => {
+  expect(parseRoute(printUrlFragment(to))).toEqual({ kind: 'print', source: to })
 })
 
 const APPENDED = [

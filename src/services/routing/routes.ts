@@ -49,8 +49,8 @@ export type Route =
   | { readonly kind: 'grading'; readonly source: string | null }
   /** `source` is a built-in experiment's ID or an encoded experiment; null reopens the last one. */
   | { readonly kind: 'experiments'; readonly source: string | null }
-  /** A printable handout of the lesson or scenario at the given URL fragment. */
-  | { readonly kind: 'handout'; readonly source: string }
+  /** The printable slides of the lesson or scenario at the given URL fragment. */
+  | { readonly kind: 'print'; readonly source: string }
   /** A fragment that names no page. */
   | { readonly kind: 'unknown' }
 
@@ -97,7 +97,8 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
   [/^#\/build(?:\/(.*))?$/s, (source) => ({ kind: 'build', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
-  [/^#\/handout(?:\/(.*))?$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
+  // Earlier versions called this page the handout.
+  [/^#\/(?:print|handout)(?:\/(.*))?$/s, (path) => ({ kind: 'print', source: nestedFragment(path) })],
   [
     /^(#(?:\/scenario\/|[^/]).*)$/s,
     (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
@@ -276,5 +277,5 @@ export const gradingUrlFragment = (source: string): string => `${GRADING_URL_FRA
 /** Returns the URL fragment of a presentation's speaker window. */
 export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
-/** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/handout/learn/two-leaders`. */
-export const handoutUrlFragment = (fragment: string): string => `#/handout/${nestedPath(fragment)}`
+/** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/print/learn/two-leaders`. */
+export const printUrlFragment = (fragment: string): string => `#/print/${nestedPath(fragment)}`

@@ -58,13 +58,13 @@ async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
 }
 
 /** Resolves to the URL fragment of the experiment or moment that a step shows, or to `null` for a text step. */
-async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
+export async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
   if (experiment !== undefined) return experimentUrlFragment(experiment)
   return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)
 }
 
 /**
  * Returns the absolute URL of the fragment `to` for a QR code. Unlike other shared
- * links, it keeps a `?lang=` parameter, so that the audience sees the same words as on the projector or handout.
+ * links, it keeps a `?lang=` parameter, so that the audience sees the same words as on the projector or on paper.
  */
 export const buildQrCodeUrl = (to: string): string => location.href.replace(/#.*$/s, '') + to

@@ -9,7 +9,7 @@ const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
 const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
-  /\/node_modules\/(d3|react-resizable-panels)\//,
+  /\/node_modules\/(d3|pptxgenjs|react-resizable-panels)\//,
   /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
   /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,

@@ -40,6 +40,8 @@ export interface FeatureSlotProps {
   remoteControl: object
   /** Slot for the tab of the Share dialog that exports an image or a video. */
   imageExport: object
+  /** Slot for the buttons that export slides. `getSource` returns the URL fragment of their lesson or scenario. */
+  slideExport: { getSource: () => string }
   /** Slot for overlays that work on every page. */
   pageOverlay: object
   /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */

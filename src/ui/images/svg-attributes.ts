@@ -2,7 +2,7 @@ const colorCache = new Map<string, readonly [color: string, opacity: number]>()
 let colorContext: CanvasRenderingContext2D | null = null
 
 /** Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. */
-function normalizeColor(color: string): readonly [color: string, opacity: number] {
+export function normalizeColor(color: string): readonly [color: string, opacity: number] {
   const cached = colorCache.get(color)
   if (cached !== undefined) return cached
   colorContext ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })
@@ -34,3 +34,7 @@ export const formatSvgNumber = (value: number, digits = 2): string => `${Number(
 /** Escapes text for use in XML content or a double-quoted attribute. */
 export const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
+
+/** Removes what XML cannot hold even when it is escaped: most control characters, lone surrogates, U+FFFE and U+FFFF. */
+export const removeInvalidXmlCharacters = (text: string): string =>
+  text.replace(/(?![\t\n\r])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')

@@ -1,7 +1,7 @@
 import { ChevronDown, Ellipsis } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
-import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
-import { handoutUrlFragment, lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -10,7 +10,7 @@ import { useLessonState } from '../hooks/use-lesson-state.ts'
 interface Props {
   /** Whether the step shows a cluster rather than an experiment or only text. */
   readonly hasCluster: boolean
-  /** Whether to offer what would show the solutions, such as a handout. */
+  /** Whether to offer what would show the solutions, such as printing. */
   readonly allowsSolutions: boolean
   /** Opens the step's subject on its own page. A large screen has a button for this instead. */
   readonly open: { readonly label: string; readonly onSelect: () => void } | null
@@ -42,13 +42,9 @@ export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
           <Menu.Separator className="menu-separator" />
         </>
       )}
+      {allowsSolutions && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
       <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
       {hasCluster && allowsSolutions && <CommandMenuItem command="dialog.export" />}
-      {allowsSolutions && (
-        <Menu.Item className="menu-item" onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}>
-          {t('Print as a handout')}
-        </Menu.Item>
-      )}
       {allowsSolutions && lessonId !== '' && (
         <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>
           {isOwn ? t('Edit') : t('Edit a copy')}

@@ -21,8 +21,10 @@ import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
 import {
   activeComparison,
+  closeDialog,
   endComparison,
   isPresenting,
+  openDialog,
   showToast,
   stopPresenting,
   useUiState,
@@ -32,7 +34,7 @@ import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { DEBUGGER_BINDINGS, DebuggerPane } from '../debugger/DebuggerPane.tsx'
-import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
@@ -66,6 +68,11 @@ import { useOpenInSimulator } from './use-open-in-simulator.ts'
 
 const Timeline = lazyComponent(() =>
   import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
+)
+
+const ShareDialog = lazyComponent(
+  () => import('./ShareLessonDialog.tsx').then((module) => module.ShareLoadedLessonDialog),
+  { onCancel: closeDialog },
 )
 
 interface Props {
@@ -171,6 +178,8 @@ const TEXT_COMMANDS = {
 
 const EXPERIMENT_COMMANDS = { ...TEXT_COMMANDS, focusOwnsKey: experimentControlOwnsKey }
 
+const SHARE_BINDING = { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') } as const
+
 /** In a lesson that is scored, going past the last step shows the score. */
 function createScoredLessonCommands(commands: KeyboardOptions, requiresAnswer: boolean): KeyboardOptions {
   const next = (run: Run) => {
@@ -214,9 +223,13 @@ function LessonView(props: ActiveLessonProps) {
     : experiment === undefined
       ? TEXT_COMMANDS
       : EXPERIMENT_COMMANDS
+  const allowsSolutions = !requiresAnswer && !props.exercise
+  const keys: KeyboardOptions =
+    summary || (exercise && requiresAnswer) ? createScoredLessonCommands(commands, requiresAnswer) : commands
   useKeyboardCommands(
-    summary || (exercise && requiresAnswer) ? createScoredLessonCommands(commands, requiresAnswer) : commands,
+    allowsSolutions ? { ...keys, bindings: [...(keys.bindings ?? []), SHARE_BINDING] } : keys,
   )
+  const isSharing = useUiState(({ dialog }) => dialog === 'shareLesson')
   // Discard any edits that were made in present mode.
   const isSuspended = useIsLessonSuspended()
   useEffect(() => {
@@ -240,11 +253,7 @@ function LessonView(props: ActiveLessonProps) {
         !(exercise && requiresAnswer) && (
           <>
             <BackToExperimentButton />
-            <LessonMenu
-              hasCluster={hasCluster}
-              allowsSolutions={!requiresAnswer && !props.exercise}
-              open={open}
-            />
+            <LessonMenu hasCluster={hasCluster} allowsSolutions={allowsSolutions} open={open} />
             {open && (
               <Button variant="quiet" onClick={open.onSelect}>
                 {open.label}
@@ -290,6 +299,11 @@ function LessonView(props: ActiveLessonProps) {
         </>
       )}
       <ActiveDialog />
+      {isSharing && allowsSolutions && (
+        <ToastErrorBoundary onError={closeDialog}>
+          <ShareDialog lesson={props.lesson} />
+        </ToastErrorBoundary>
+      )}
     </PlayerFrame>
   )
 }

@@ -29,7 +29,7 @@ export const listBrokenLinks = (text: string): LessonMistake[] =>
 /** Returns `null` if there is no such page, and otherwise the notice that it opens with, which is usually empty. */
 function findLinkNotice(address: string): string | null {
   const route = parseRoute(address)
-  if (route.kind === 'handout') return findLinkNotice(route.source)
+  if (route.kind === 'print') return findLinkNotice(route.source)
   if (route.kind === 'lesson') {
     const lesson = findLesson(route.id)
     if (lesson === undefined) return null

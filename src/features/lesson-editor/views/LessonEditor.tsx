@@ -26,7 +26,7 @@ import { EditorSession } from '../state/editor-session.ts'
 import { connectLiveCluster } from '../state/live-cluster.ts'
 import { EditorContext, useEditor, useEditorState } from './editor-context.ts'
 import { IncludeDialog } from './IncludeDialog.tsx'
-import { ShareLessonDialog } from './ShareLessonDialog.tsx'
+import { ShareDraftDialog } from './ShareDraftDialog.tsx'
 import { SlidePane } from './SlidePane.tsx'
 import { StepForm } from './StepForm.tsx'
 import { StepList } from './StepList.tsx'
@@ -93,7 +93,7 @@ function EditorPage() {
         )}
       </main>
       {dialog === 'includeSteps' && <IncludeDialog />}
-      {dialog === 'shareLesson' && <ShareLessonDialog />}
+      {dialog === 'shareLesson' && <ShareDraftDialog />}
       <DialogAndFileDropOverlays />
     </div>
   )

@@ -37,7 +37,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** Draws a ring scene. It depends only on its props, so the page, handouts and exports all use it. */
+/** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   const { layout, servers, sides, messages } = scene
   const selectedSite = interaction?.selectedSite ?? null

@@ -1,0 +1,203 @@
+import { readFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { SAMPLE_LESSON_TEXT } from '#features/slide-export/testing/sample-lesson.ts'
+import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { click, dialogByTitle, openApp, press, settled } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
+import { expect, test } from '../support/test.ts'
+
+const TITLES = [
+  'Week <3> & more',
+  'Agenda',
+  'Can the others elect a leader?',
+  'Two of three are a majority',
+  'What if S1 crashes?',
+  'Another server takes over',
+  'Who can win?',
+  expect.stringContaining('S2'),
+  'Do you vote for S2?',
+  'S3 has not voted yet',
+  'Elect two leaders.',
+  'Both got a majority',
+  'Named servers',
+]
+const ANSWER_COUNT = 5
+
+const dialog = (page: Page) => dialogByTitle(page, 'Share this lesson')
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const printedSlides = (page: Page) => page.locator('.print-slide')
+
+async function countPdfPages(page: Page, format: string): Promise<number | undefined> {
+  const pdf = await page.pdf({ format, preferCSSPageSize: true })
+  return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
+}
+
+/** Returns the fractions of a picture's pixels that are white and that are dark. */
+const measureInk = (page: Page, png: Uint8Array | undefined) =>
+  page.evaluate(
+    async (base64) => {
+      const image = await createImageBitmap(
+        new Blob([Uint8Array.from(atob(base64), (it) => it.charCodeAt(0))]),
+      )
+      const context = new OffscreenCanvas(image.width, image.height).getContext('2d')
+      context?.drawImage(image, 0, 0)
+      const reds =
+        context?.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0) ?? []
+      const share = (matches: (red: number) => boolean) => [...reds].filter(matches).length / reds.length
+      return { width: image.width, white: share((red) => red === 255), dark: share((red) => red < 100) }
+    },
+    Buffer.from(png ?? []).toString('base64'),
+  )
+
+test.use({ colorScheme: 'dark' })
+
+test('a lesson is saved as PowerPoint, with links to its live steps @journey', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await saveLesson(page, SAMPLE_LESSON_TEXT)
+  await click(button(page, 'Share'))
+  await expectNoAxeViolations(page, 'the Share dialog of a lesson', '[role=dialog]')
+  const saving = page.waitForEvent('download', { timeout: 60_000 })
+  await button(page, 'PowerPoint').click()
+  const download = await saving
+  expect(download.suggestedFilename()).toBe('week-3-more.pptx')
+  const { slides, sections, problems } = readPowerPoint(await readFile(await download.path()))
+  expect(problems).toEqual([])
+  expect(slides.map(({ title }) => title)).toEqual(TITLES)
+  expect(sections).toEqual([
+    [TITLES[0], 1],
+    ['Rules', 1],
+    ['Runs', 11],
+  ])
+
+  const [, agenda, question, answer, whatIf, outcome] = slides
+  expect(agenda?.paragraphs.slice(1, 8)).toEqual([
+    'Today:',
+    'Rule',
+    'Why',
+    'One vote',
+    'One leader',
+    'Elections',
+    'Logs',
+  ])
+  expect(agenda?.find('a:tr')).toHaveLength(2)
+  expect(agenda?.find('a:buAutoNum')).toHaveLength(2)
+  expect(agenda).toMatchObject({ notes: ['Start on time.'], picture: undefined })
+  expect(question?.paragraphs).toEqual(expect.arrayContaining(['S1 won a majority.', 'Yes', 'No']))
+  expect(question?.paragraphs.join()).not.toMatch(/✓|survived|Two of three/)
+  expect(answer?.paragraphs).toContain('✓ Yes')
+  expect(whatIf?.altText).toContain('S1, leader')
+  expect(outcome?.altText).toMatch(/S[23], leader/)
+  expect(slides[8]?.altText).not.toMatch(/S3, follower, voted/)
+  expect(slides[9]?.altText).toMatch(/S3, follower, voted/)
+  expect(slides.at(-1)?.altText).toContain('Ada, follower')
+
+  const { width, white, dark } = await measureInk(page, question?.picture)
+  expect(width).toBeGreaterThan(2000)
+  expect(white).toBeGreaterThan(0.8)
+  expect(dark).toBeGreaterThan(0.005)
+
+  const student = await newIsolatedPage()
+  await student.goto(whatIf?.links[0] ?? '')
+  await expect(stepPanel(student)).toContainText('What if S1 crashes?')
+})
+
+test('an export can be canceled, and ends with its dialog', async ({ page }) => {
+  const downloads: unknown[] = []
+  page.on('download', (download) => downloads.push(download))
+  await openApp(page, '#/teach')
+  for (const stop of [() => button(page, 'Cancel').click(), () => page.keyboard.press('Escape')]) {
+    if (!(await dialog(page).isVisible())) await click(button(page, 'Share').last())
+    await button(page, 'PowerPoint').click()
+    await expect(dialog(page).getByRole('progressbar')).not.toHaveAttribute('value', '0')
+    await stop()
+    await expect(page.locator('.export-offscreen')).toHaveCount(0)
+    await expect(page.getByRole('progressbar')).toHaveCount(0)
+  }
+  await expect(button(page, 'Share').last()).toBeFocused()
+  expect(downloads).toEqual([])
+})
+
+test.describe(() => {
+  test.use({ expectedErrors: /Failed to load resource/ })
+
+  test('an export that fails says so', async ({ page }) => {
+    await openApp(page, '#/learn/two-leaders')
+    await press(page, 'Control+k')
+    await page.keyboard.type('PowerPoint')
+    await click(page.getByRole('option', { name: 'Share this lesson' }))
+    await page.route('**/export-powerpoint-*.js', (route) => route.abort())
+    await button(page, 'PowerPoint').click()
+    await expect(dialog(page).getByRole('status')).toHaveText(sourceText('powerPointFailed'))
+    await expect(button(page, 'Print / PDF')).toBeVisible()
+  })
+})
+
+test('slides are printed one or several to a page, with or without answers', async ({ page }) => {
+  const id = await saveLesson(page, SAMPLE_LESSON_TEXT)
+  await openApp(page, `#/learn/${id}`)
+  await chooseLessonOption(page, 'Share…')
+  await button(page, 'Print / PDF').click()
+  await expect(button(page, 'Print')).toBeEnabled({ timeout: 60_000 })
+  expect(await printedSlides(page).locator('.slide-heading h2, .print-title h2').allTextContents()).toEqual(
+    TITLES,
+  )
+  await expect(printedSlides(page).last()).toContainText('Ada')
+  await expect(printedSlides(page).nth(2)).not.toContainText('Ada')
+  await expectNoAxeViolations(page, 'the options for printing', '.print-options')
+
+  const layout = page.getByLabel('Layout')
+  for (const [name, perPage] of [
+    ['one', 1],
+    ['two', 2],
+    ['six', 6],
+    ['notes', 1],
+  ] as const) {
+    await layout.selectOption(name)
+    for (const paper of ['A4', 'Letter'])
+      expect(await countPdfPages(page, paper), `${name} on ${paper}`).toBe(Math.ceil(TITLES.length / perPage))
+  }
+
+  const sheets = page.locator('.print-sheets')
+  await expect(sheets).toContainText('Most will say yes.')
+  await page.getByLabel('Include answers').uncheck()
+  expect(await countPdfPages(page, 'A4')).toBe(TITLES.length - ANSWER_COUNT)
+  await expect(sheets).toContainText('Start on time.')
+  // A slide keeps unseen room for its answer.
+  expect(await sheets.innerText()).not.toMatch(/Most will say yes|Two of three|survived|takes over|Both got/)
+
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.getByRole('banner')).toBeHidden()
+  await expect(layout).toBeHidden()
+})
+
+test('a printed slide is laid out alike on paper and screens of any size', async ({ page }) => {
+  const id = await saveLesson(page, SAMPLE_LESSON_TEXT)
+  await openApp(page, `#/print/learn/${id}`)
+  const measure = () =>
+    page
+      .locator('.slide :not(svg *)')
+      .evaluateAll((all) =>
+        all.map((it) => `${it.getAttribute('class')} ${it.clientWidth} ${it.clientHeight}`),
+      )
+  const onDesktop = await measure()
+  await page.setViewportSize({ width: 390, height: 844 })
+  await settled(page)
+  expect(await measure()).toEqual(onDesktop)
+})
+
+test('a scenario’s steps can be printed, and the address of a handout still opens', async ({ page }) => {
+  await openApp(page, '#/scenario/figure-8')
+  await click(button(page, 'Share'))
+  await click(button(page, 'Print / PDF'))
+  await expect(printedSlides(page).first()).toContainText('Figure 8')
+  await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
+
+  await openApp(page, '#/handout/learn/two-leaders/2')
+  await expect(button(page, 'Print')).toBeEnabled()
+  await button(page, 'Back').click()
+  await expect(page).toHaveURL(/#\/learn\/two-leaders\/2$/)
+})

@@ -1,0 +1,32 @@
+import { useEffect, useState } from 'react'
+import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { encodeLessonLink } from '#services/lessons/lesson-links.ts'
+import { ShareLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
+import { useEditor, useEditorState } from './editor-context.ts'
+
+/** Shares the lesson that is being edited, as it is now. */
+export function ShareDraftDialog() {
+  const session = useEditor()
+  const text = useEditorState((state) => state.text)
+  const mistake = useEditorState((state) => state.mistake)
+  const [link, setLink] = useState<string | null>()
+  useEffect(() => {
+    session.read()
+    void trackWork(encodeLessonLink(text)).then(setLink)
+  }, [session, text])
+  return (
+    <ShareLessonDialog
+      link={link}
+      getLocalId={() => session.save()}
+      text={text}
+      mistake={
+        mistake === null
+          ? undefined
+          : joinSentences(t('Correct the mistake first.'), describeLessonMistake(mistake))
+      }
+    />
+  )
+}

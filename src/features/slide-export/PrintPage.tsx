@@ -1,0 +1,129 @@
+import { ChevronLeft, Printer } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
+import { usePageTitle } from '#ui/hooks/browser.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { useNotice } from '#ui/hooks/use-notice.ts'
+import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
+import type { DeckSlide } from './deck.ts'
+import { type PrintedDeck, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
+import '#ui/components/field.css'
+import './print.css'
+
+const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
+  one: t('1 slide per page'),
+  two: t('2 slides per page'),
+  six: t('6 slides per page'),
+  notes: t('Slides with speaker notes'),
+}
+
+/** Previews and prints the slides of the lesson or scenario at a URL fragment. */
+export function PrintPage({ fragment }: { readonly fragment: string }) {
+  const state = usePrintedDeck(fragment)
+  const deck = state.kind === 'ready' ? state.deck : null
+  const [layout, setLayout] = useState<PrintLayout>('one')
+  const [hasAnswers, setHasAnswers] = useState(true)
+  useNotice(deck?.notice ?? '')
+  // Browsers name a PDF file after the page.
+  usePageTitle(deck?.lesson.title ?? t('Print / PDF'))
+  return (
+    <div className="print-page">
+      <SiteHeader
+        toolbar={
+          <>
+            <Button variant="quiet" onClick={() => navigate(fragment)}>
+              <ChevronLeft aria-hidden="true" /> {t('Back')}
+            </Button>
+            <h1>{t('Print / PDF')}</h1>
+            <Button variant="primary" disabled={deck === null} onClick={() => print()}>
+              <Printer aria-hidden="true" /> {t('Print')}
+            </Button>
+          </>
+        }
+      />
+      <main aria-busy={state.kind === 'loading'}>
+        <div className="print-options">
+          <select
+            className="field"
+            aria-label={t('Layout')}
+            value={layout}
+            onChange={({ target }) => setLayout(target.value as PrintLayout)}
+          >
+            {Object.entries(LAYOUT_LABELS).map(([value, label]) => (
+              <option key={value} value={value}>
+                {label}
+              </option>
+            ))}
+          </select>
+          <label>
+            <input
+              type="checkbox"
+              checked={hasAnswers}
+              onChange={({ target }) => setHasAnswers(target.checked)}
+            />
+            {t('Include answers')}
+          </label>
+          <p>{t('For a PDF, click Print and choose “Save as PDF” as the printer.')}</p>
+        </div>
+        {state.kind === 'loading' && (
+          <label className="print-status">
+            {t('Preparing the slides')} <progress value={state.done} />
+          </label>
+        )}
+        {state.kind === 'failed' && (
+          <p className="print-status" role="alert">
+            {state.message} <ReloadButton />
+          </p>
+        )}
+        {deck !== null && <PrintSheets deck={deck} layout={layout} hasAnswers={hasAnswers} />}
+      </main>
+    </div>
+  )
+}
+
+type DeckState =
+  /** `done` is a fraction from 0 to 1. */
+  | { readonly kind: 'loading'; readonly done: number }
+  | { readonly kind: 'failed'; readonly message: string }
+  | { readonly kind: 'ready'; readonly deck: PrintedDeck }
+
+function usePrintedDeck(fragment: string): DeckState {
+  const mainRun = useRun()
+  const [state, setState] = useState<DeckState>({ kind: 'loading', done: 0 })
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    const report = (next: DeckState) => signal.aborted || setState(next)
+    const prepare = async (): Promise<DeckState> => {
+      // The page shows its progress while the pictures' code downloads.
+      const [{ loadDeck }, { renderSlides }] = await Promise.all([
+        import('./deck.ts'),
+        import('./render-slides.tsx'),
+      ])
+      const deck = await loadDeck(fragment, mainRun)
+      if (typeof deck === 'string') return { kind: 'failed', message: deck }
+      const onProgress = (done: number) => report({ kind: 'loading', done })
+      const slides = await renderSlides(deck.lesson, copySlide, { signal, onProgress })
+      return { kind: 'ready', deck: { ...deck, slides } }
+    }
+    prepare().then(report, () =>
+      report({
+        kind: 'failed',
+        message: t('The slides could not be prepared. Reload the page to try again.'),
+      }),
+    )
+    return () => controller.abort()
+  }, [fragment, mainRun])
+  return state
+}
+
+/** The copy has no event handlers, so its controls are only illustrations. */
+function copySlide(drawn: HTMLElement, slide: DeckSlide): PrintedDeck['slides'][number] {
+  const element = drawn.cloneNode(true) as HTMLElement
+  for (const control of element.querySelectorAll('button, [tabindex]')) control.setAttribute('tabindex', '-1')
+  for (const region of element.querySelectorAll('[aria-live]')) region.removeAttribute('aria-live')
+  return { ...slide, element }
+}

@@ -1,0 +1,138 @@
+import { afterAll, describe, expect, test, vi } from 'vitest'
+import { WorkerStub } from '#app/testing/worker-stub.ts'
+import { findLesson } from '#content/built-in/find-lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
+import { parseRoute } from '#services/routing/routes.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
+import { type Deck, findStepLink, listDeckSlides, loadDeck, withRecapStep } from './deck.ts'
+import { freezeSlide, startSlideSimulator } from './freeze-slide.ts'
+import { SAMPLE_LESSON_TEXT } from './testing/sample-lesson.ts'
+
+function parse(text: string): Lesson {
+  const parsed = parseLessonFile(text)
+  return parsed.ok ? parsed.lesson : expect.fail(JSON.stringify(parsed))
+}
+
+async function load(fragment: string): Promise<Deck> {
+  const deck = await loadDeck(fragment, new Run())
+  return typeof deck === 'string' ? expect.fail(deck) : deck
+}
+
+const lesson = parse(SAMPLE_LESSON_TEXT)
+
+test('a question and its answer are two slides, and any other step is one', () => {
+  const slides = listDeckSlides(lesson).map(({ index, kind }) => `${lesson.steps[index]?.id} ${kind}`)
+  const questions = ['choice', 'what-if', 'winners', 'vote', 'goal']
+  expect(slides).toEqual([
+    'agenda plain',
+    ...questions.flatMap((id) => [`${id} question`, `${id} answer`]),
+    'named plain',
+  ])
+})
+
+test('the recap is the last slide, unless the lesson ends with text of its own', () => {
+  const recap = ['One.', 'Two.']
+  expect(withRecapStep({ ...lesson, recap }).steps.at(-1)).toMatchObject({
+    text: '- One.\n- Two.',
+    section: 'Runs',
+  })
+  expect(withRecapStep({ ...lesson, recap, steps: lesson.steps.slice(0, 1) }).steps).toHaveLength(1)
+  expect(withRecapStep(lesson)).toBe(lesson)
+})
+
+test('an address without a lesson gives a message', async () => {
+  expect(await loadDeck('#/scenario/no-such-scenario', new Run())).toBeTypeOf('string')
+})
+
+describe('the link of a slide', () => {
+  test.each(['#/learn/two-leaders/3', '#/learn/raft-in-90-minutes'])(
+    'opens its step in %s',
+    async (fragment) => {
+      const deck = await load(fragment)
+      for (const index of deck.lesson.steps.keys())
+        expect(await loadRouteContent(parseRoute(`${await findStepLink(deck, index, 2000)}`))).toMatchObject({
+          lesson: { id: deck.lesson.id },
+          stepNumber: index + 1,
+          notice: '',
+        })
+    },
+  )
+
+  test('names the step of a built-in lesson, whose number an update may change', async () => {
+    const id = findLesson('two-leaders')?.steps[1]?.id
+    expect(await findStepLink(await load('#/learn/two-leaders'), 1, 2000)).toBe(`#/learn/two-leaders/${id}`)
+  })
+
+  test('opens the step of a library scenario', async () => {
+    expect(await findStepLink(await load('#/scenario/figure-8/2'), 3, 2000)).toBe('#/scenario/figure-8/4')
+  })
+
+  test.each([null, `#/learn/m1.${'x'.repeat(2000)}`])(
+    'of a lesson that is too long opens what it can (%#)',
+    async (fragment) => {
+      const long = parse(`${SAMPLE_LESSON_TEXT}\n\`\`\`include\nscenario: figure-8\n\`\`\`\n`)
+      const deck = {
+        lesson: { ...long, id: fragment?.slice('#/learn/'.length) ?? 'saved' },
+        fragment,
+        notice: '',
+      }
+      expect(await findStepLink(deck, 0, 2000)).toBeNull()
+      expect(await loadRouteContent(parseRoute(`${await findStepLink(deck, 1, 2000)}`))).toMatchObject({
+        scenario: { servers: 3, view: { at: 90_000 } },
+      })
+      expect(await findStepLink(deck, lesson.steps.length + 1, 2000)).toBe('#/scenario/figure-8/2')
+    },
+  )
+})
+
+describe('the run of a slide', () => {
+  stubAnimationFrames()
+  vi.stubGlobal('Worker', WorkerStub)
+  const simulator = startSlideSimulator()
+  afterAll(() => simulator.close())
+
+  /** Freezes a step's question and then its answer. */
+  async function freezeBoth(id: string) {
+    const index = lesson.steps.findIndex((step) => step.id === id)
+    const read = async (kind: 'question' | 'answer') => {
+      const run = await freezeSlide(simulator, lesson, { index, kind })
+      const { frame, scenario } = run.state.getState()
+      const state = getLessonStore(run).getState()
+      expect(state.isAnswerRevealed).toBe(kind === 'answer')
+      const servers = frame?.servers ?? []
+      const leaders = servers.filter((it) => it.state === 'up' && it.role === 'leader').map((it) => it.id)
+      return { ...state, servers, leaders, script: scenario.script, isAtStep: isAtStep(run, state) }
+    }
+    return [await read('question'), await read('answer')] as const
+  }
+
+  test('shows the outcome of a what-if only in its answer, and leaves the next step alone', async () => {
+    const [question, answer] = await freezeBoth('what-if')
+    expect(question.leaders).toEqual([1])
+    expect(answer.servers[0]?.state).toBe('down')
+    expect(answer.leaders).toHaveLength(1)
+    expect((await freezeBoth('winners'))[0].leaders).toEqual([1])
+  })
+
+  test('knows who can win only in the answer', async () => {
+    const [question, answer] = await freezeBoth('winners')
+    expect(question.electionForecasts).toBeNull()
+    expect(answer.electionForecasts?.map(({ server }) => server)).toEqual([1, 2, 3])
+  })
+
+  test('plays a decision only in the answer', async () => {
+    const [question, answer] = await freezeBoth('vote')
+    expect(question).toMatchObject({ isAtStep: true, servers: [{}, {}, { votedFor: null }] })
+    expect(answer).toMatchObject({ isAtStep: true, servers: [{}, {}, { votedFor: 2 }] })
+  })
+
+  test('has a goal’s solution only in the answer', async () => {
+    const [question, answer] = await freezeBoth('goal')
+    expect(question).toMatchObject({ isAtStep: true, leaders: [], script: [] })
+    expect(answer).toMatchObject({ isAtStep: true, leaders: [1, 2] })
+  })
+})

@@ -1,0 +1,96 @@
+import { BLANK_STEP, hasLink, isTextStep, type Lesson } from '#content/lessons/lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
+import { getQrCodeTargetForRun, linkToPicture } from '#services/sharing/qr-target.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
+
+/** A lesson to be turned into still slides. */
+export interface Deck {
+  readonly lesson: Lesson
+  /** The URL fragment that opens the lesson in any browser, or `null` if it has none. */
+  readonly fragment: string | null
+  /** How the lesson may differ from what the link's author saw, or an empty string. */
+  readonly notice: string
+}
+
+/** One slide of a deck, other than its title slide. */
+export interface DeckSlide {
+  /** The index of the slide's step in the lesson. The recap comes after the last. */
+  readonly index: number
+  /** A step with a question has two slides, and a step without one has a `plain` slide. */
+  readonly kind: 'plain' | 'question' | 'answer'
+}
+
+/**
+ * Loads the lesson or the scenario's steps that a URL fragment names. The simulator's own address stands for the
+ * scenario in `mainRun`. Resolves to an error message if there is none, and rejects if a download fails.
+ */
+export async function loadDeck(fragment: string, mainRun: Run): Promise<Deck | string> {
+  const route = parseRoute(fragment)
+  if (route.kind === 'cluster' && route.link === null) {
+    // After a reload, the scenario may still be loading.
+    await new Promise((resolve) => mainRun.withSettledFrame(resolve))
+    return fromScenario(mainRun.state.getState().scenario, (await getQrCodeTargetForRun(mainRun)).to)
+  }
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  if (content.kind === 'scenario') return fromScenario(content.scenario, fragment, content.notice)
+  const { lesson, notice } = content
+  return { lesson, notice, fragment: hasLink(lesson) ? lessonUrlFragment(lesson.id) : null }
+}
+
+function fromScenario(scenario: Scenario, fragment: string | null, notice = ''): Deck | string {
+  if (scenario.steps.length === 0)
+    return t('This scenario has no steps to print. Make a lesson from it first.')
+  const lesson = toLesson(scenario)
+  return { lesson: { ...lesson, title: lesson.title || t('Untitled lesson') }, fragment, notice }
+}
+
+/** Adds the recap as a text step. As in present mode, a last step that is text counts as the summary instead. */
+export function withRecapStep(lesson: Lesson): Lesson {
+  const { steps, recap } = lesson
+  const last = steps.at(-1)
+  if (recap.length === 0 || last === undefined || isTextStep(last)) return lesson
+  const text = recap.map((line) => `- ${line}`).join('\n')
+  return { ...lesson, steps: [...steps, { ...BLANK_STEP, title: t('Recap'), section: last.section, text }] }
+}
+
+/** Lists a lesson's slides in order. */
+export const listDeckSlides = ({ steps }: Lesson): DeckSlide[] =>
+  steps.flatMap(({ question }, index): DeckSlide[] =>
+    question === null
+      ? [{ index, kind: 'plain' }]
+      : [
+          { index, kind: 'question' },
+          { index, kind: 'answer' },
+        ],
+  )
+
+/**
+ * Resolves to the best URL fragment of at most `maxLength` characters that shows a step live: the step in its lesson,
+ * in the lesson that it is included from, or else only its picture. Resolves to `null` if there is none.
+ */
+export async function findStepLink(deck: Deck, index: number, maxLength: number): Promise<string | null> {
+  const step = deck.lesson.steps[index]
+  if (step === undefined) return null
+  const { origin } = step
+  const toOrigin = origin?.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
+  const links = [linkToStep(deck, index), origin && toOrigin(origin.id, origin.stepNumber)]
+  const fits = (link: string | null | undefined) => link != null && link.length <= maxLength
+  return links.find(fits) ?? [await linkToPicture(step)].find(fits) ?? null
+}
+
+function linkToStep({ lesson, fragment }: Deck, index: number): string | null {
+  const route = parseRoute(fragment ?? '')
+  if (route.kind === 'cluster')
+    return route.link?.source.kind === 'library' ? scenarioUrlFragment(route.link.source.id, index + 1) : null
+  // A file outlives updates, which renumber the steps of a built-in lesson but keep their IDs.
+  const byId = `${fragment}/${lesson.steps[index]?.id}`
+  const named = parseRoute(byId)
+  const opensStep =
+    named.kind === 'lesson' && lesson.steps.findIndex(({ id }) => id === named.stepId) === index
+  return opensStep ? byId : lessonUrlFragment(lesson.id, index + 1)
+}

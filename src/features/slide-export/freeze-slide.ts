@@ -1,0 +1,66 @@
+import { completePicks } from '#analysis/decisions/majority-picks.ts'
+import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { FROZEN_LOG_WINDOW, freezeRun } from '#services/lesson-player/frozen-run.ts'
+import { attachStep, getLessonStore, getStepPosition } from '#services/lesson-player/lesson-state.ts'
+import type { DeckSlide } from './deck.ts'
+
+/** Starts a run in which `freezeSlide` can simulate one slide after another. Close it when done. */
+export function startSlideSimulator(): Run {
+  const run = new Run(DEFAULT_SCENARIO)
+  run.keepsLaterInterventions = true
+  run.player.setLogWindow(FROZEN_LOG_WINDOW)
+  run.start()
+  return run
+}
+
+/**
+ * Resolves to a read-only run in the state in which the live slide comes to rest. For an answer, that is after the
+ * decision, the goal's solution or the what-if run has played. Rejects if the simulation fails.
+ */
+export async function freezeSlide(simulator: Run, lesson: Lesson, { index, kind }: DeckSlide): Promise<Run> {
+  const step = lesson.steps[index]
+  const isAnswerRevealed = kind === 'answer'
+  if (!step?.scene) {
+    const blank = new Run(DEFAULT_SCENARIO, { isRecorded: true })
+    attachStep(blank, { lesson, index })
+    getLessonStore(blank).setState({ isAnswerRevealed })
+    return blank
+  }
+  await seekToSlide(simulator, step.scene, step, isAnswerRevealed)
+  const frozen = await freezeRun(simulator, { lesson, index })
+  const store = getLessonStore(frozen)
+  store.setState({ isAnswerRevealed })
+  const asks = isAnswerRevealed ? step.question?.kind : undefined
+  if (asks === 'majorities') store.setState({ chosenAnswers: completePicks([], step.scene.servers) })
+  if (asks === 'goal')
+    store.setState({ attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, resumeAt: null } })
+  if (asks === 'winners') {
+    const response = await simulator.request({ kind: 'winners', position: getStepPosition(step) })
+    if (!response) throw new Error('the simulation has failed')
+    store.setState({ electionForecasts: response.electionForecasts })
+  }
+  return frozen
+}
+
+async function seekToSlide(run: Run, scene: Scenario, step: LessonStep, isAnswer: boolean): Promise<void> {
+  const { question } = step
+  if (question?.kind === 'goal') {
+    // The scene itself continues with the solution.
+    const scenario = withGoalMoves(scene, step, isAnswer ? question.solution : [])
+    return seek(run, scenario, isAnswer ? findSolutionEnd(scene, step, question) : step)
+  }
+  await seek(run, scene, isAnswer && question?.kind === 'decide' ? question.until : step)
+  if (!isAnswer || question?.kind !== 'what if') return
+  addIntervention(run, question.act)
+  await run.player.seek({ kind: 'time', at: question.until, skip: null })
+}
+
+async function seek(run: Run, scenario: Scenario, { at, skip }: PlaybackTimePosition): Promise<void> {
+  if (run.state.getState().scenario !== scenario) await run.open(scenario)
+  await run.player.seek({ kind: 'time', at, skip })
+}

@@ -1,0 +1,79 @@
+import { escapeXml, removeInvalidXmlCharacters } from '#ui/images/svg-attributes.ts'
+import { svgToDataUrl } from '#ui/images/svg-image.ts'
+import type { Box } from './shapes.ts'
+
+/** Device pixels for each CSS pixel. A slide is then 2560 × 1440. */
+const SCALE = 2
+
+/**
+ * Takes pictures of slides by drawing their HTML, with the page's style sheets, inside an SVG image. `ImageRenderer`
+ * cannot, because it reads only SVG, and close-ups are partly HTML.
+ */
+export class SlideRasterizer {
+  private readonly styleSheets = new Map<Element, Promise<string>>()
+
+  /** Resolves to a PNG data URL of a part of a slide. Rejects if a style sheet or font cannot be downloaded. */
+  async rasterize(slide: HTMLElement, { x, y, width, height }: Box): Promise<string> {
+    const image = new Image()
+    image.src = svgToDataUrl(await this.toSvg(slide))
+    await image.decode()
+    const canvas = document.createElement('canvas')
+    canvas.width = width * SCALE
+    canvas.height = height * SCALE
+    const context = canvas.getContext('2d')
+    if (context === null) throw new Error('the browser has no canvas to spare')
+    context.scale(SCALE, SCALE)
+    context.drawImage(image, -x, -y)
+    return canvas.toDataURL('image/png')
+  }
+
+  private async toSvg(slide: HTMLElement): Promise<string> {
+    // A picture's styles load with its code, so there can be more for each slide.
+    const css = await Promise.all(
+      [...document.querySelectorAll('style, link[rel=stylesheet]')].map((element) =>
+        this.readStyleSheet(element),
+      ),
+    )
+    const markup = removeInvalidXmlCharacters(new XMLSerializer().serializeToString(slide))
+    return `<svg xmlns="http://www.w3.org/2000/svg" width="${slide.offsetWidth}" height="${slide.offsetHeight}">
+      <style>${escapeXml(css.join('\n'))}</style>
+      <foreignObject width="100%" height="100%">
+        <body xmlns="http://www.w3.org/1999/xhtml" lang="${document.documentElement.lang}">${markup}</body>
+      </foreignObject>
+    </svg>`
+  }
+
+  private readStyleSheet(element: Element): Promise<string> {
+    const css = this.styleSheets.get(element) ?? inlineStyleSheet(element)
+    this.styleSheets.set(element, css)
+    return css
+  }
+}
+
+const FONT_URL = /url\(["']?([^"')]+\.woff2)["']?\)/g
+
+/** Resolves to the text of a style sheet with its fonts in it, because an image cannot load anything. */
+async function inlineStyleSheet(element: Element): Promise<string> {
+  const base = element instanceof HTMLLinkElement ? element.href : null
+  let css = base === null ? element.textContent : await (await download(base)).text()
+  for (const [reference, path = ''] of css.matchAll(FONT_URL))
+    css = css.replace(
+      reference,
+      `url(${await toDataUrl(await download(new URL(path, base ?? location.href)))})`,
+    )
+  return css
+}
+
+async function download(url: string | URL): Promise<Blob> {
+  const response = await fetch(url)
+  if (!response.ok) throw new Error(`${url} could not be downloaded`)
+  return response.blob()
+}
+
+const toDataUrl = (blob: Blob): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(`${reader.result}`)
+    reader.onerror = () => reject(reader.error)
+    reader.readAsDataURL(blob)
+  })

@@ -1,0 +1,63 @@
+// What a PowerPoint slide is made of. All lengths are CSS pixels on a slide of 1280 × 720.
+
+export interface Box {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** A piece of text in one style. */
+export interface TextRun {
+  readonly text: string
+  readonly fontSize: number
+  /** As `#rrggbb`. It defaults to the text color of the presentation's theme. */
+  readonly color?: string | undefined
+  readonly isBold?: boolean
+  readonly isItalic?: boolean
+  readonly isCode?: boolean
+  readonly url?: string | undefined
+}
+
+export interface Paragraph {
+  readonly runs: readonly TextRun[]
+  /** Set for a list item. The outermost list is at level 0, and `indent` is where the item's text starts. */
+  readonly list?: {
+    readonly marker: 'number' | 'bullet' | 'none'
+    readonly level: number
+    readonly indent: number
+  }
+  readonly spaceBefore?: number
+}
+
+/** Editable text. `title` and `body` are placeholders, which PowerPoint's outline view and screen readers rely on. */
+export interface TextShape {
+  readonly kind: 'title' | 'body' | 'text' | 'code' | 'option' | 'correct option' | 'position'
+  readonly box: Box
+  readonly paragraphs: readonly Paragraph[]
+}
+
+/** A table whose first row is its header. */
+export interface TableShape {
+  readonly kind: 'table'
+  readonly box: Box
+  readonly columnWidths: readonly number[]
+  readonly rows: readonly { readonly height: number; readonly cells: readonly (readonly TextRun[])[] }[]
+}
+
+export interface PictureShape {
+  readonly kind: 'picture'
+  readonly box: Box
+  readonly pngDataUrl: string
+  readonly altText: string
+}
+
+export type Shape = TextShape | TableShape | PictureShape
+
+export interface PowerPointSlide {
+  /** In reading order. There is one title and at most one body. */
+  readonly shapes: readonly Shape[]
+  /** The title of the slide's section. */
+  readonly section: string
+  readonly notes: string
+}

@@ -1,0 +1,168 @@
+import PptxGenJS from 'pptxgenjs'
+import { repairPackage } from './repair-package.ts'
+import type { Box, Paragraph, PowerPointSlide, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
+
+/** Office cannot open a link of more than about 2,080 characters. */
+export const MAX_URL_LENGTH = 2000
+
+/** Whether a link works from a file that is passed on. One to a local copy of the app does not. */
+export const isUsableUrl = (url: string): boolean => /^https?:/.test(url) && url.length <= MAX_URL_LENGTH
+
+/** Every computer has Arial, and it is narrower than the app's font, so text fits the box that was measured for it. */
+const FONT = 'Arial'
+const CODE_FONT = 'Courier New'
+const PIXELS_PER_INCH = 96
+const POINTS_PER_PIXEL = 72 / PIXELS_PER_INCH
+
+/**
+ * Resolves to the bytes of a 16:9 `.pptx` file.
+ * @param language A BCP 47 tag. PowerPoint checks spelling by it, and picks the theme's font for Chinese.
+ */
+export async function writePowerPoint(
+  slides: readonly PowerPointSlide[],
+  { title, language }: { readonly title: string; readonly language: string },
+): Promise<Uint8Array<ArrayBuffer>> {
+  const pptx = new PptxGenJS()
+  Object.assign(pptx, { title, subject: '', author: '', company: '', layout: 'LAYOUT_WIDE' })
+  pptx.theme = { headFontFace: FONT, bodyFontFace: FONT }
+  pptx.defineSlideMaster({ title: 'Title only', objects: [definePlaceholder('title')] })
+  pptx.defineSlideMaster({
+    title: 'Title and text',
+    objects: [definePlaceholder('title'), definePlaceholder('body')],
+  })
+  const sections: string[] = []
+  for (const [i, { shapes, section, notes }] of slides.entries()) {
+    if (section !== slides[i - 1]?.section) {
+      // The library finds a section by its title.
+      sections.push(sections.includes(section) ? `${section} (${sections.length + 1})` : section)
+      pptx.addSection({ title: sections.at(-1) ?? '' })
+    }
+    const slide = pptx.addSlide({
+      masterName: shapes.some(({ kind }) => kind === 'body') ? 'Title and text' : 'Title only',
+      sectionTitle: sections.at(-1) ?? '',
+    })
+    for (const shape of shapes) addShape(slide, shape)
+    slide.addNotes(notes)
+  }
+  const file = (await pptx.write({ outputType: 'uint8array' })) as Uint8Array
+  return repairPackage(file, slides, language)
+}
+
+const PLACEHOLDERS = {
+  title: {
+    ...toPosition({ x: 52, y: 16, width: 1176, height: 80 }),
+    fontSize: 32,
+    bold: true,
+    valign: 'middle',
+  },
+  body: { ...toPosition({ x: 52, y: 112, width: 1176, height: 548 }), fontSize: 24, valign: 'top' },
+} as const
+
+function definePlaceholder(type: 'title' | 'body') {
+  const options = {
+    ...PLACEHOLDERS[type],
+    name: type,
+    objectName: type,
+    type,
+    align: 'left',
+    margin: 0,
+    fit: 'shrink',
+    color: 'tx1',
+  } as const
+  return { placeholder: { options, text: '' } }
+}
+
+const OPTION_STYLE = { shape: 'roundRect', rectRadius: 0.1, align: 'center', margin: 4 } as const
+const TEXT_STYLES: Readonly<Record<TextShape['kind'], PptxGenJS.TextPropsOptions>> = {
+  title: { placeholder: 'title' },
+  body: { placeholder: 'body', lineSpacingMultiple: 1.1 },
+  text: { isTextBox: true },
+  position: { isTextBox: true, align: 'right' },
+  code: { isTextBox: true, fill: { color: 'eef0f4' }, margin: [12, 12, 0, 0], lineSpacingMultiple: 1.1 },
+  option: { ...OPTION_STYLE, line: { color: '858e9e', width: 1 } },
+  'correct option': { ...OPTION_STYLE, line: { color: '0a6f44', width: 1 }, fill: { color: 'e3f5ec' } },
+}
+
+function addShape(slide: PptxGenJS.Slide, shape: Shape): void {
+  const frame = { ...toPosition(shape.box), objectName: shape.kind }
+  if (shape.kind === 'picture') slide.addImage({ ...frame, data: shape.pngDataUrl, altText: shape.altText })
+  else if (shape.kind === 'table') addTable(slide, shape)
+  else {
+    // The library writes into the options that it is given.
+    const style = structuredClone(TEXT_STYLES[shape.kind])
+    slide.addText(shape.paragraphs.flatMap(toTextProps), { ...frame, margin: 0, fit: 'shrink', ...style })
+  }
+}
+
+const CELL_GAP_INCHES = 0.3
+
+function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShape): void {
+  const none = { type: 'none' } as const
+  const cells = rows.map((row) =>
+    // PowerPoint rejects a row that is shorter than the others.
+    columnWidths.map(
+      (_, i): PptxGenJS.TableCell => ({
+        text: toTextProps({ runs: row.cells[i] ?? [] }),
+        options: {
+          margin: [0, CELL_GAP_INCHES, 0, 0],
+          valign: 'middle',
+          border: [none, none, { pt: 1, color: 'dfe3ea' }, none],
+        },
+      }),
+    ),
+  )
+  slide.addTable(cells, {
+    ...toPosition(box),
+    objectName: 'table',
+    colW: columnWidths.map((width) => width / PIXELS_PER_INCH),
+    rowH: rows.map(({ height }) => height / PIXELS_PER_INCH),
+  })
+}
+
+/** An item without a marker gets a no-break space, because only an item with one can be indented. */
+const MARKERS = { number: { type: 'number' }, bullet: {}, none: { characterCode: '00A0' } } as const
+
+/** The library takes a paragraph's style from its first run, and ends it after a run with `breakLine`. */
+function toTextProps({ runs, list, spaceBefore = 0 }: Paragraph, index = 0): PptxGenJS.TextProps[] {
+  const paragraphStyle = {
+    paraSpaceBefore: index === 0 ? 0 : spaceBefore * POINTS_PER_PIXEL,
+    ...(list && {
+      // The library indents once for each level.
+      bullet: { ...MARKERS[list.marker], indent: (list.indent * POINTS_PER_PIXEL) / (list.level + 1) },
+      indentLevel: list.level,
+    }),
+  }
+  const filled = runs.filter(({ text }) => text !== '')
+  if (filled.length === 0)
+    return [{ text: '', options: { ...(runs[0] && toRunStyle(runs[0])), breakLine: true } }]
+  return filled.map((run, i) => ({
+    text: run.text,
+    options: { ...(i === 0 && paragraphStyle), ...toRunStyle(run), breakLine: i === filled.length - 1 },
+  }))
+}
+
+const toRunStyle = ({
+  fontSize,
+  color,
+  isBold,
+  isItalic,
+  isCode,
+  url = '',
+}: TextRun): PptxGenJS.TextPropsOptions => ({
+  // PowerPoint rejects text below one point.
+  fontSize: Math.max(1, Math.round(fontSize * POINTS_PER_PIXEL * 2) / 2),
+  color: color?.slice(1) ?? 'tx1',
+  ...(isBold && { bold: true }),
+  ...(isItalic && { italic: true }),
+  ...(isCode && { fontFace: CODE_FONT }),
+  ...(isUsableUrl(url) && { hyperlink: { url } }),
+})
+
+function toPosition({ x, y, width, height }: Box) {
+  return {
+    x: x / PIXELS_PER_INCH,
+    y: y / PIXELS_PER_INCH,
+    w: width / PIXELS_PER_INCH,
+    h: height / PIXELS_PER_INCH,
+  }
+}

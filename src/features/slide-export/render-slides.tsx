@@ -1,0 +1,107 @@
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { getServerNames, setServerNames } from '#core/base/ids.ts'
+import { listServerNames } from '#core/scenario/scenario.ts'
+import { hasPendingWork } from '#engine/client/pending-work.ts'
+import { RunContext } from '#ui/hooks/run-context.ts'
+import { Slide } from '#ui/slide/Slide.tsx'
+import { type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
+import { freezeSlide, startSlideSimulator } from './freeze-slide.ts'
+import '#ui/images/offscreen.css'
+import './still-slide.css'
+
+/** How a long export reports its progress, as a fraction from 0 to 1, and is canceled. */
+export interface ExportProgress {
+  readonly signal: AbortSignal
+  readonly onProgress: (done: number) => void
+}
+
+/**
+ * Draws a lesson's slides off screen in the light theme, and resolves to what `read` makes of each finished one. They
+ * are drawn one at a time, because each scene can name its servers differently. Rejects if that fails or is canceled.
+ * @param read The element that it gets is 1280 × 720 pixels, and is removed afterward.
+ */
+export async function renderSlides<Result>(
+  lesson: Lesson,
+  read: (element: HTMLElement, slide: DeckSlide) => Result | Promise<Result>,
+  { signal, onProgress }: ExportProgress,
+): Promise<Result[]> {
+  signal.throwIfAborted()
+  const container = document.createElement('div')
+  container.className = 'export-offscreen'
+  container.inert = true
+  document.body.append(container)
+  const failure = new AbortController()
+  const root = createRoot(container, { onUncaughtError: (error) => failure.abort(error) })
+  const simulator = startSlideSimulator()
+  const pageNames = getServerNames()
+  // At once, because the next page sets names of its own.
+  const restoreNames = () => setServerNames(pageNames)
+  signal.addEventListener('abort', restoreNames)
+  try {
+    const complete = withRecapStep(lesson)
+    const slides = listDeckSlides(complete)
+    const results: Result[] = []
+    for (const [i, slide] of slides.entries()) {
+      const run = await freezeSlide(simulator, complete, slide)
+      signal.throwIfAborted()
+      setServerNames(listServerNames(run.state.getState().scenario.initial))
+      flushSync(() =>
+        root.render(
+          <RunContext key={i} value={run}>
+            <div className="still-slide" data-theme="light">
+              <Slide />
+            </div>
+          </RunContext>,
+        ),
+      )
+      await waitUntilDrawn(container, signal)
+      failure.signal.throwIfAborted()
+      shrinkOverflowingText(container)
+      results.push(await read(container.firstElementChild as HTMLElement, slide))
+      signal.throwIfAborted()
+      onProgress((i + 1) / slides.length)
+    }
+    return results
+  } finally {
+    root.unmount()
+    container.remove()
+    simulator.close()
+    signal.removeEventListener('abort', restoreNames)
+    if (!signal.aborted) restoreNames()
+  }
+}
+
+/** A picture is measured in one frame and drawn in the next. */
+const QUIET_FRAMES = 2
+
+/** Resolves once a slide has its code, fonts and results, and has stopped changing. */
+async function waitUntilDrawn(container: HTMLElement, signal: AbortSignal): Promise<void> {
+  for (let quietFrames = 0, previous = ''; quietFrames < QUIET_FRAMES; ) {
+    await new Promise(requestAnimationFrame)
+    signal.throwIfAborted()
+    const isBusy =
+      hasPendingWork() || document.fonts.status === 'loading' || container.querySelector('[aria-busy=true]')
+    const markup = container.innerHTML
+    quietFrames = isBusy || markup !== previous ? 0 : quietFrames + 1
+    previous = markup
+  }
+}
+
+const MIN_TEXT_SCALE = 0.05
+const TEXT_SCALE_FACTOR = 0.9
+
+/** Shrinks text that would scroll on screen, since paper cannot. */
+function shrinkOverflowingText(container: HTMLElement): void {
+  for (const box of container.querySelectorAll<HTMLElement>('.text-slide, .slide-words .slide-caption')) {
+    let scale = Number(box.style.getPropertyValue('--fit') || 1)
+    while (
+      scale > MIN_TEXT_SCALE &&
+      (box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1)
+    ) {
+      scale *= TEXT_SCALE_FACTOR
+      box.style.setProperty('--fit', `${scale}`)
+    }
+  }
+}

@@ -1,0 +1,92 @@
+import { Download, Link } from 'lucide-react'
+import { useEffect } from 'react'
+import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
+import { onNavigation, toAbsoluteUrl } from '#services/routing/navigation.ts'
+import { lessonUrlFragment } from '#services/routing/routes.ts'
+import { copyTextToClipboard } from '#services/sharing/share.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '../components/Button.tsx'
+import { DialogFrame } from '../components/DialogFrame.tsx'
+import { FeatureSlot } from '../extensions/registry.ts'
+import './share-lesson-dialog.css'
+
+interface Props {
+  /** The ID that opens the lesson in any browser. It is `null` if the lesson is too long, and undefined until that is known. */
+  readonly link: string | null | undefined
+  /** Returns the ID that opens the lesson in this browser, with its speaker notes. */
+  readonly getLocalId: () => string
+  /** The Markdown of one of the user's own lessons. */
+  readonly text?: string | undefined
+  /** Says what is wrong with `text`, which can then only be saved as a file. */
+  readonly mistake?: string | undefined
+}
+
+/** Offers a lesson as a link, as slides and, if it is the user's own, as a file. */
+export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
+  // The next page may not have this dialog.
+  useEffect(() => onNavigation(closeDialog), [])
+  const url = link && toAbsoluteUrl(lessonUrlFragment(link))
+  const showsLink = mistake === undefined && url !== null
+  return (
+    <DialogFrame
+      title={t('Share this lesson')}
+      description={mistake ?? describeLink(showsLink, text !== undefined)}
+      shape="small"
+    >
+      <div className="share-lesson">
+        {showsLink && (
+          <>
+            <input
+              className="field mono"
+              aria-label={t('Link')}
+              readOnly
+              value={url ?? t('Creating link…')}
+              onFocus={({ currentTarget }) => currentTarget.select()}
+            />
+            <Button variant="primary" disabled={url === undefined} onClick={() => void copyLink(url ?? '')}>
+              <Link aria-hidden="true" /> {t('Copy link')}
+            </Button>
+          </>
+        )}
+        {text !== undefined && (
+          <Button variant={showsLink ? 'plain' : 'primary'} singleClick onClick={() => downloadLesson(text)}>
+            <Download aria-hidden="true" /> {t('Save to file')}
+          </Button>
+        )}
+      </div>
+      {mistake === undefined && (
+        <FeatureSlot name="slideExport" getSource={() => lessonUrlFragment(getLocalId())} />
+      )}
+    </DialogFrame>
+  )
+}
+
+/** Shares a built-in lesson, a saved one or one from a link. */
+export function ShareLoadedLessonDialog({ lesson }: { readonly lesson: Lesson }) {
+  const { id, savedId } = lesson
+  return (
+    <ShareLessonDialog
+      link={hasLink(lesson) ? id : null}
+      getLocalId={() => savedId ?? id}
+      text={savedId === undefined ? undefined : findSavedLesson(savedId)?.text}
+    />
+  )
+}
+
+function describeLink(showsLink: boolean, isOwn: boolean): string {
+  if (!showsLink)
+    return t(
+      /* id: lessonTooLongForLink */ 'This lesson is too long for a link. Send it as a file, which opens under Teach.',
+    )
+  return isOwn
+    ? t('The link holds the lesson as it is now, without your speaker notes. The file has them too.')
+    : t('The link opens the lesson at its first step.')
+}
+
+async function copyLink(url: string): Promise<void> {
+  if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
+  else
+    showToast(t('The browser blocked access to the clipboard. Select the link and copy it manually.'), 'bad')
+}
