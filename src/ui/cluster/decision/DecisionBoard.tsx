@@ -159,6 +159,7 @@ const Heading = ({ title, fields }: Board) => (
 
 /** The smallest font's share of the width. The terms beside the names can decide the answer, and without entries they do. */
 const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, alone: 1 / 26 } as const
+const MAX_LOGS_ENLARGEMENT = { withEntries: MAX_ENLARGEMENT, alone: 2.2 } as const
 const FONT_SIZE_PX = { min: 12, max: 24 } as const
 
 /** The logs, as large as fits in the room that the rest of the board leaves them. */
@@ -166,11 +167,11 @@ function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
   const { logs, minFontSize: min } = props
-  const share = FONT_SIZE_PER_WIDTH[logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone']
+  const contents = logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone'
   const minFontSize =
     min === undefined
-      ? clamp(Math.round(share * width), FONT_SIZE_PX.min, FONT_SIZE_PX.max)
-      : fitStaticFontSize(logs, { width, height }, { min, max: MAX_ENLARGEMENT * min })
+      ? clamp(Math.round(FONT_SIZE_PER_WIDTH[contents] * width), FONT_SIZE_PX.min, FONT_SIZE_PX.max)
+      : fitStaticFontSize(logs, { width, height }, { min, max: MAX_LOGS_ENLARGEMENT[contents] * min })
   return (
     <div className="decision-logs" ref={box} style={{ '--rows': logs.length } as CSSProperties}>
       <StaticLogs {...props} minFontSize={minFontSize} maxHeight={height || undefined} startsAtEnd />

@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { cleanup, render, screen, within } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
+import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
@@ -23,6 +24,8 @@ const draw = (options: Partial<LogsSceneOptions> = {}, shown = moment) =>
 const cellsOf = (name: string) => within(screen.getByRole('row', { name })).queryAllByRole('gridcell')
 const namesOf = (elements: readonly Element[]) =>
   elements.map((element) => element.getAttribute('aria-label'))
+
+const SLIDE = { width: 1216, height: 490, minFontSize: 20, plannedLength: 2 }
 
 afterEach(cleanup)
 
@@ -59,6 +62,40 @@ test('what a trace does not record is not drawn', () => {
   const container = draw({ hasStateMachines: false }, { ...moment, frame: { ...moment.frame, servers } })
   expect(container.querySelector('.tally, .logs-machine')).toBeNull()
   expect(namesOf(cellsOf('S1'))[1]).toMatch(/commitIndex unknown$/)
+})
+
+test('without the ring, a row tells its server’s role and term, as far as they are not omitted', () => {
+  const [leader, second, third, ...others] = moment.frame.servers
+  if (!leader || !second || !third) expect.unreachable()
+  const servers = [
+    leader,
+    { ...second, role: 'candidate' } as const,
+    { ...third, state: 'down' } as const,
+    ...others,
+  ]
+  const readNames = (...omitted: OmittableDetail[]) =>
+    [
+      ...draw({ ...SLIDE, omitted }, { ...moment, frame: { ...moment.frame, servers } }).querySelectorAll(
+        '.logs-name',
+      ),
+    ]
+      .slice(0, 4)
+      .map((name) => [...name.querySelectorAll('text')].map(({ textContent }) => textContent).join(', '))
+  expect(readNames('ring')).toEqual([
+    'S1, leader, term 1',
+    'S2, candidate, term 1',
+    'S3, crashed, term 1',
+    'S4, term 1',
+  ])
+  expect(readNames('ring', 'terms', 'crown')).toEqual(['S1', 'S2', 'S3, crashed', 'S4'])
+})
+
+test('on a slide, the rows get the room of the title and the legend', () => {
+  const omitted = ['ring', 'stateMachines'] as const
+  const container = draw({ ...SLIDE, omitted })
+  expect(container.querySelector('.logs-machine, .logs-text.title')).toBeNull()
+  const heights = buildRunScene(run, moment, { ...SLIDE, omitted }).rows.map(({ nameBox }) => nameBox.height)
+  expect(Math.min(...heights)).toBeGreaterThan(60)
 })
 
 test('it uses only the elements that an export can copy', () => {

@@ -85,7 +85,8 @@ function EntryText(props: Props) {
     isStacked ? MIN_LABEL_WIDTH_EM.below : MIN_LABEL_WIDTH_EM.beside,
   )
   const hasRoom = room >= needed * minFontSize && height >= minFontSize + 3
-  if (label === '' || !hasRoom) return <CenteredText {...props} text={termText} share={0.56 * Math.min(1, (1.3 * width) / height)} />
+  if (label === '' || !hasRoom)
+    return <CenteredText {...props} text={termText} share={0.56 * Math.min(1, (1.3 * width) / height)} />
   const fitted = truncateLabel(label, minFontSize, room)
   const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height
   const size = Math.max(minFontSize, Math.min(largest, (0.92 * room) / estimateLabelWidth(fitted, 1)))

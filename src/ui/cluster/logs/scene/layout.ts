@@ -95,7 +95,9 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   }))
   const count = sum(requests.map(({ scale }) => scale))
   const { fontSize, minFontSize } = chooseFontSizes(options, count)
-  const [gaps, maxRowEm] = isSlide(options) ? [SLIDE.gap * count, SLIDE.maxRowEm] : [measureGaps(count), ROW_EM.max]
+  const [gaps, maxRowEm] = isSlide(options)
+    ? [SLIDE.gap * count, SLIDE.maxRowEm]
+    : [measureGaps(count), ROW_EM.max]
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
