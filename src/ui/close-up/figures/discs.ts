@@ -53,7 +53,12 @@ export function serverShape(
   })
   const name = formatServerName(server.id)
   const fontSize = Math.max(minFontSize, NAME_SIZE * radius)
-  const hasTerm = isDetailed && disc.term > 0 && disc.lines.length > 1 && !omitted.includes('terms')
+  const hasTerm =
+    isDetailed &&
+    disc.term > 0 &&
+    disc.state !== 'down' &&
+    disc.lines.length > 1 &&
+    !omitted.includes('terms')
   const hasRole = !omitted.includes('crown')
   const timers = isDetailed && !omitted.includes('timers') ? listTimers(server, frame.settings, now) : []
   return {

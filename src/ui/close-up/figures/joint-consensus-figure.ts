@@ -164,6 +164,16 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
       wordsShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong' }),
       ...segment(startOf(created), startOf(committed), true),
       ...segment(startOf(committed), end, false),
+      ...fade(
+        [
+          wordsShape(
+            t('not committed'),
+            { x: startOf(created) - 0.4 * small, y, align: 'right' },
+            { fontSize: small, style: 'note' },
+          ),
+        ],
+        1 - presence(committed),
+      ),
     ]
     return fade(shapes, presence(created))
   }
@@ -184,16 +194,6 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
     ),
   ]
   const newStart = startOf('newCreated')
-  const buildStatus = (row: number, created: Stage, committed: Stage) =>
-    fitWords(
-      [t('not committed')],
-      {
-        x: (startOf(created) + startOf(committed)) / 2,
-        y: yOf(row) + (row === 0 ? 0.85 : -0.85) * small,
-        align: 'center',
-      },
-      { fontSize: small, minFontSize, maxWidth: startOf(committed) - startOf(created), style: 'note' },
-    )
   const stepDown = (server: ServerId): FigureShape[] => {
     const x = startOf('newCommitted')
     const text = t('{server} steps down', { server: formatServerName(server) })
@@ -222,14 +222,6 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
     ...buildLine(NAMES.old, 2, 'old', 'old', oldEnd),
     ...buildLine(NAMES.joint, 1, 'jointCreated', 'jointCommitted', startOf('newCommitted')),
     ...buildLine(NAMES.new, newRow, 'newCreated', 'newCommitted', right),
-    ...fade(
-      buildStatus(1, 'jointCreated', 'jointCommitted'),
-      presence('jointCreated') - presence('jointCommitted'),
-    ),
-    ...fade(
-      buildStatus(newRow, 'newCreated', 'newCommitted'),
-      presence('newCreated') - presence('newCommitted'),
-    ),
     ...(removedLeader === undefined
       ? []
       : fade(stepDown(removedLeader.server), progressOf(options, removedLeader))),

@@ -170,9 +170,15 @@ function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x'
   return { ...span, y: centerOf(row).y - height / 2, height }
 }
 
+/** Returns the least height of an entry that has its term above its command. */
+const measureTwoLines = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
+
 function cellBox(layout: Layout, server: number, index: number): Box {
-  const { log, pitch, scrolled } = layout
-  return boxInRow(layout, server, { x: log.x + (index - 1 - scrolled) * pitch, width: 0.93 * pitch })
+  const { options, log, pitch, scrolled } = layout
+  const box = boxInRow(layout, server, { x: log.x + (index - 1 - scrolled) * pitch, width: 0.93 * pitch })
+  // An entry's text grows with its height, and must leave a margin.
+  const height = Math.min(box.height, Math.max(0.78 * box.width, measureTwoLines(options)))
+  return boxAround(centerOf(box), { width: box.width, height })
 }
 
 /** Builds an entry, which fades as it scrolls away. Where commitment is omitted, all entries look alike. */
@@ -184,7 +190,7 @@ function buildEntry(
 ): FigureShape[] {
   const hasLook = look === 'erased' || !options.omitted.includes('commitment')
   const shape = entryShape(entry, { box, look: hasLook ? look : 'committed', opacity: 1, hasLabel: true })
-  const hasTerm = !options.omitted.includes('terms') && box.height >= 2 * options.minFontSize + 5
+  const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLines(options)
   return fade(
     [{ ...shape, term: colorTermOf(options, entry.term), hasTerm }],
     2 * (entry.index - scrolled) - 1,

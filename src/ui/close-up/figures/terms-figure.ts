@@ -152,7 +152,9 @@ export function buildTermsBar(options: FigureOptions, area: Box, fontSize: numbe
   const listTexts = (phase: PlacedPhase) =>
     isMain(phase, phase.term)
       ? [describeTerm(phase.term), nameTerm(phase.term), `T${displayTerm(phase.term.term)}`]
-      : []
+      : phase.kind === 'vacant'
+        ? [t('no leader')]
+        : []
   return {
     shapes: buildBar(options, phases, { ...area, fontSize }, listTexts),
     description: listShownTerms(phases).map(describeTerm),
