@@ -79,10 +79,12 @@ export function fitWords(
   return []
 }
 
-/** Breaks a text into lines of at most `maxWidth`, between words or Chinese characters. */
+/** Breaks a text into lines of at most `maxWidth`, between words. A long run of Chinese breaks anywhere. */
 export function wrapText(text: string, fontSize: number, maxWidth: number): string[] {
   const lines: string[] = []
-  for (const word of text.match(/(\p{Script=Han}|[^\s\p{Script=Han}]+)\s*/gu) ?? []) {
+  const isLongChinese = (word: string) => /^\p{Script=Han}/u.test(word) && estimateLabelWidth(word, fontSize) > maxWidth
+  const words = text.match(/(\p{Script=Han}+|[^\s\p{Script=Han}]+)\s*/gu) ?? []
+  for (const word of words.flatMap((word) => (isLongChinese(word) ? [...word] : word))) {
     const last = lines.at(-1)
     if (last !== undefined && estimateLabelWidth((last + word).trim(), fontSize) <= maxWidth)
       lines[lines.length - 1] = last + word

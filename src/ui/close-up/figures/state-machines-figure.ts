@@ -56,6 +56,8 @@ const COLUMN_EM = {
 } as const
 /** The width that the wide columns need. */
 const WIDTH_EM = 41
+/** The part of the disc's column that stays free for padding and for the ellipsis of a log that has scrolled. */
+const ELLIPSIS_EM = 1.4
 const HEADER_EM = 1.5
 /** The distance between two rows: what sets the font size, and the most that they get. */
 const ROW_EM = { fitted: 2.6, max: 4.6 } as const
@@ -238,7 +240,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     style: 'refused',
   } as const
   const crownRoom = ((rows[1]?.y ?? Infinity) - (rows[0] as Box).y) / (2.1 + CROWN_HEIGHT)
-  const radius = Math.max(MIN_RADIUS_EM * minFontSize, Math.min(0.4 * row.height, 1.3 * fontSize, crownRoom))
+  const radius = Math.max(MIN_RADIUS_EM * minFontSize, Math.min(0.4 * row.height, ((layout.columns.disc - ELLIPSIS_EM) * fontSize) / 2, crownRoom))
   const disc = serverShape(options, server, { x: (row.x + log.x - 0.6 * fontSize) / 2, y, radius })
   return [
     panelShape(isDown ? 'absent' : 'band', row),
