@@ -88,6 +88,16 @@ test('an action that has to wait for a leader plays the run, and one press drops
   expect(screen.queryByRole('button', { name: 'Crash the leader' })).not.toBeNull()
 })
 
+test('a figure stays on its slide and follows a crash', async () => {
+  await present('> at: 200 ms\n> focus: [roles, terms]')
+  const readFigure = () => document.querySelector('[data-close-up] [role=img]')?.getAttribute('aria-label')
+  await expect.poll(readFigure).toContain('Leader: S1')
+  await clickButton('Crash the leader')
+  await playUntil(() => readFigure()?.includes('crashed: S1') === true)
+  await press('{PageDown}')
+  expect(readFigure()).toContain('Leader: S1')
+})
+
 test('the title is never shown on the way to a question, or in place of it', async () => {
   await present(
     '> at: 200 ms\n> answer: [S1]\n\nTime has passed.\n\n### Who leads?\n\nS1 is still the leader.',

@@ -113,7 +113,9 @@ describe('a long history', () => {
           source.recording.statusChanges.findLast(
             (change) => change.server === server && change.event < position,
           )
-        expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
+        // These describe the event of the change, which a later recording has not seen.
+        const unseen = { at: 0, event: 0, votedFor: null, resetsTimer: false }
+        expect({ ...last(history), ...unseen }).toEqual({ ...last(whole), ...unseen })
       }
     },
   )

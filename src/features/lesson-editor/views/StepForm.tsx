@@ -4,7 +4,12 @@ import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import type { NodeId } from '#core/base/ids.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { type HighlightTarget, isFigureId, MAX_STEP_NOTES_LENGTH, type PictureId } from '#core/scenario/step.ts'
+import {
+  type HighlightTarget,
+  isFigureId,
+  MAX_STEP_NOTES_LENGTH,
+  type PictureId,
+} from '#core/scenario/step.ts'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { getSelected, toggleHighlight, updateStep } from '../model/edits.ts'

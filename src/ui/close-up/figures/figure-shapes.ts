@@ -82,7 +82,8 @@ export function fitWords(
 /** Breaks a text into lines of at most `maxWidth`, between words. A long run of Chinese breaks anywhere. */
 export function wrapText(text: string, fontSize: number, maxWidth: number): string[] {
   const lines: string[] = []
-  const isLongChinese = (word: string) => /^\p{Script=Han}/u.test(word) && estimateLabelWidth(word, fontSize) > maxWidth
+  const isLongChinese = (word: string) =>
+    /^\p{Script=Han}/u.test(word) && estimateLabelWidth(word, fontSize) > maxWidth
   const words = text.match(/(\p{Script=Han}+|[^\s\p{Script=Han}]+)\s*/gu) ?? []
   for (const word of words.flatMap((word) => (isLongChinese(word) ? [...word] : word))) {
     const last = lines.at(-1)

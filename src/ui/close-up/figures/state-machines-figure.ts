@@ -240,7 +240,10 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     style: 'refused',
   } as const
   const crownRoom = ((rows[1]?.y ?? Infinity) - (rows[0] as Box).y) / (2.1 + CROWN_HEIGHT)
-  const radius = Math.max(MIN_RADIUS_EM * minFontSize, Math.min(0.4 * row.height, ((layout.columns.disc - ELLIPSIS_EM) * fontSize) / 2, crownRoom))
+  const radius = Math.max(
+    MIN_RADIUS_EM * minFontSize,
+    Math.min(0.4 * row.height, ((layout.columns.disc - ELLIPSIS_EM) * fontSize) / 2, crownRoom),
+  )
   const disc = serverShape(options, server, { x: (row.x + log.x - 0.6 * fontSize) / 2, y, radius })
   return [
     panelShape(isDown ? 'absent' : 'band', row),
