@@ -30,7 +30,7 @@ export type HighlightTarget =
   | { readonly kind: 'stage'; readonly name: string }
 
 /** The close-ups that draw Figures 1, 4, 5 and 11 of the paper. They can show any moment of any run. */
-export const FIGURE_IDS = ['state-machines', 'roles', 'terms', 'joint-consensus'] as const
+const FIGURE_IDS = ['state-machines', 'roles', 'terms', 'joint-consensus'] as const
 /** One of `FIGURE_IDS`. */
 export type FigureId = (typeof FIGURE_IDS)[number]
 

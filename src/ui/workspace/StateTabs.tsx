@@ -11,7 +11,7 @@ import { STATE_TABS } from './panel-names.ts'
 
 const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   variables: VariablesTable,
-  roles: lazyComponent(() => import('../close-up/figures/Figure.tsx').then((module) => module.RolesPanel)),
+  roles: lazyComponent(() => import('../close-up/Figure.tsx').then((module) => module.RolesPanel)),
   clients: ClientsPanel,
 }
 

@@ -26,6 +26,7 @@ export function FigureDrawing({ scene, width, height, minFontSize, interaction }
   const { shapes, description } = scene
   return (
     <svg className="logs-drawing figure" width={width} height={height} role="presentation">
+      {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive */}
       <g role="img" aria-label={description.join('. ')}>
         {shapes.map(
           (shape, i) => shape.kind !== 'server' && <Shape key={i} shape={shape} minFontSize={minFontSize} />,

@@ -102,16 +102,16 @@ export function packDiscs(
   limits: { readonly minRadius: number; readonly maxRadius: number; readonly hasCrowns?: boolean },
 ): Spot[] {
   const headroom = limits.hasCrowns ? CROWN_HEIGHT : 0
-  const fit = (rows: number) =>
+  const radiusFor = (rows: number) =>
     Math.min(
       limits.maxRadius,
       area.width / Math.ceil(count / rows) / PITCH,
       area.height / rows / (PITCH + headroom),
     )
   let rows = 1
-  for (let more = 2; more <= count; more++) if (fit(more) > fit(rows)) rows = more
+  for (let more = 2; more <= count; more++) if (radiusFor(more) > radiusFor(rows)) rows = more
   const columns = Math.ceil(count / rows)
-  const radius = Math.max(limits.minRadius, fit(rows))
+  const radius = Math.max(limits.minRadius, radiusFor(rows))
   const pitchX = Math.min(PITCH * radius, (area.width - 2 * radius) / Math.max(1, columns - 1))
   const pitchY = Math.min((PITCH + headroom) * radius, area.height / rows)
   const center = centerOf(area)

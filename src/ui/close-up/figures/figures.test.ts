@@ -14,7 +14,11 @@ import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/p
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { centerOf, inflate, rightOf } from '../../cluster/logs/scene/shapes.ts'
 import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
-import { createRandomScenario, stepThrough } from '../../cluster/stage/testing/ring-runs.ts'
+import {
+  createEditedScenario,
+  createRandomScenario,
+  stepThrough,
+} from '../../cluster/stage/testing/ring-runs.ts'
 import { buildEventfulRun, buildRun, JOINT_CHANGE } from '../testing/figure-runs.ts'
 import { buildFigure } from './build-figure.ts'
 import type { FigureOptions, FigureScene } from './figure.ts'
@@ -330,6 +334,22 @@ describe('Figure 11', () => {
     }
     expect(committed).toBeGreaterThanOrEqual(4)
   })
+})
+
+test('every figure can draw random and edited runs in motion, also in a tiny box', { tags: 'slow' }, () => {
+  const runs = [
+    JOINT_CHANGE,
+    ...[1, 2, 3].flatMap((seed) => [createRandomScenario(seed), createEditedScenario(seed)]),
+  ]
+  const isBroken = (value: unknown): boolean =>
+    typeof value === 'number'
+      ? !Number.isFinite(value)
+      : typeof value === 'object' && value !== null && Object.values(value).some(isBroken)
+  for (const run of runs)
+    for (const moment of playMoments(run, { stepMs: 450, until: millis(1000), window: WINDOW }))
+      for (const ids of FIGURES)
+        for (const size of [SIZES.slide, { width: 60, height: 40, minFontSize: 11 }])
+          expect(draw(ids, moment, { ...size, isStill: false }).shapes.filter(isBroken)).toEqual([])
 })
 
 describe.each(Object.entries(SIZES))('on a %s', (_, size) => {

@@ -23,9 +23,12 @@ import {
   type FigureShape,
   fade,
   fitWords,
+  LINE_HEIGHT_EM,
   lineShape,
   panelShape,
+  stackWords,
   wordsShape,
+  wrapText,
 } from './figure-shapes.ts'
 
 const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
@@ -122,110 +125,128 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
   }
 }
 
-/** Builds a line for each configuration, which is dashed until its entry is committed. The right edge is now. */
-function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
-  const { stages, removedLeader } = change
+/** The chart's scales. Its right edge is now. */
+interface Chart {
+  readonly area: Box
+  readonly fontSize: number
+  /** The font size of everything but the configurations' names. */
+  readonly small: number
+  readonly minFontSize: number
+  /** How far a stage has appeared, from 0 to 1. */
+  presence(stage: Stage): number
+  /** Where a stage starts. One that has not been reached starts at the right edge. */
+  xOf(stage: Stage): number
+  /** The middle of a row, counted from the bottom. */
+  yOf(row: number): number
+}
+
+function layOutChart(options: FigureOptions, { stages }: Change, area: Box, fontSize: number): Chart {
   const { minFontSize } = options
-  const small = Math.max(minFontSize, 0.85 * fontSize)
-  const [left, right] = [area.x + NAME_WIDTH_EM * fontSize, rightOf(area)]
   const presence = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
   const sumWidths = (some: readonly Stage[]) =>
     some.reduce((sum, stage) => sum + presence(stage) * STAGE_WIDTHS[stage], 0)
-  const startOf = (stage: Stage) =>
-    lerp(left, right, sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES))
-  const top = area.y + BAND_EM.title * fontSize
-  const pitch = (area.y + area.height - top) / 3
+  const shareBefore = (stage: Stage) => sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES)
+  const pitch = (area.height - BAND_EM.title * fontSize) / 3
+  return {
+    area,
+    fontSize,
+    small: Math.max(minFontSize, 0.85 * fontSize),
+    minFontSize,
+    presence,
+    xOf: (stage) => lerp(area.x + NAME_WIDTH_EM * fontSize, rightOf(area), shareBefore(stage)),
+    yOf: (row) => area.y + area.height - (row + 0.5) * pitch,
+  }
+}
+
+/** Builds the configurations over time, and the periods in which one of them can decide alone. */
+function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
+  const { stages, removedLeader } = change
+  const chart = layOutChart(options, change, area, fontSize)
+  const { xOf, presence, small } = chart
   const hasJoint = stages.has('jointCreated')
-  const newRow = hasJoint ? 0 : 1
-  const oldEnd = startOf(hasJoint ? 'jointCommitted' : 'newCommitted')
-  const yOf = (row: number) => top + (row + 0.5) * pitch
-  const buildLine = (
-    name: string,
-    row: number,
-    created: Stage,
-    committed: Stage,
-    end: number,
-  ): FigureShape[] => {
-    const y = yOf(row)
-    const segment = (from: number, to: number, isDashed: boolean) =>
-      to > from
-        ? [
-            lineShape(
-              [
-                { x: from, y },
-                { x: to, y },
-              ],
-              0.22 * fontSize,
-              { style: 'strong', hasHead: false, isDashed },
-            ),
-          ]
-        : []
-    const shapes = [
-      wordsShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong' }),
-      ...segment(startOf(created), startOf(committed), true),
-      ...segment(startOf(committed), end, false),
-      ...fade(
-        [
-          wordsShape(
-            t('not committed'),
-            { x: startOf(created) - 0.4 * small, y, align: 'right' },
-            { fontSize: small, style: 'note' },
-          ),
-        ],
-        1 - presence(committed),
-      ),
-    ]
-    return fade(shapes, presence(created))
-  }
-  /** Shades the time in which a configuration can decide alone. Its title keeps to the part from `from` to `to`. */
-  const buildPeriod = (
-    name: string,
-    [start, end]: readonly [number, number],
-    [from, to] = [start, end],
-  ): FigureShape[] => [
-    panelShape('band', { ...area, x: start, width: end - start }),
-    ...fitWords(
-      [
-        t('{configuration} can decide alone', { configuration: name }),
-        t('{configuration} alone', { configuration: name }),
-      ],
-      { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize, align: 'center' },
-      { fontSize: small, minFontSize, maxWidth: to - from, style: 'note' },
-    ),
-  ]
-  const newStart = startOf('newCreated')
-  const stepDown = (server: ServerId): FigureShape[] => {
-    const x = startOf('newCommitted')
-    const text = t('{server} steps down', { server: formatServerName(server) })
-    return [
-      lineShape(
-        [
-          { x, y: yOf(2) + 0.5 * small },
-          { x, y: yOf(newRow) + 0.3 * fontSize },
-        ],
-        0.1 * fontSize,
-        { style: 'strong' },
-      ),
-      ...fitWords(
-        [text],
-        { x: x + 0.4 * small, y: yOf(2), align: 'left' },
-        { fontSize: small, minFontSize, maxWidth: right - x - 0.4 * small, style: 'strong' },
-      ),
-    ]
-  }
+  const newRow = hasJoint ? 2 : 1
+  const [left, right] = [xOf('old'), rightOf(area)]
+  const [oldEnd, newStart] = [xOf(hasJoint ? 'jointCommitted' : 'newCommitted'), xOf('newCreated')]
+  const newPeriod = buildPeriod(chart, NAMES.new, [newStart, right], [Math.max(oldEnd, newStart), right])
+  const stepDown = removedLeader === undefined ? [] : buildStepDown(chart, removedLeader.server, newRow)
+  const axisY = area.y + area.height + 0.45 * BAND_EM.axis * fontSize
   return [
-    ...buildPeriod(NAMES.old, [left, oldEnd], [left, Math.min(oldEnd, newStart)]),
-    ...fade(
-      buildPeriod(NAMES.new, [newStart, right], [Math.max(oldEnd, newStart), right]),
-      presence('newCreated'),
-    ),
-    ...buildLine(NAMES.old, 2, 'old', 'old', oldEnd),
-    ...buildLine(NAMES.joint, 1, 'jointCreated', 'jointCommitted', startOf('newCommitted')),
-    ...buildLine(NAMES.new, newRow, 'newCreated', 'newCommitted', right),
-    ...(removedLeader === undefined
-      ? []
-      : fade(stepDown(removedLeader.server), progressOf(options, removedLeader))),
-    ...buildTimeAxis({ x: left, y: area.y + area.height + 0.45 * BAND_EM.axis * fontSize }, right, small),
+    ...buildPeriod(chart, NAMES.old, [left, oldEnd], [left, Math.min(oldEnd, newStart)]),
+    ...fade(newPeriod, presence('newCreated')),
+    ...buildLine(chart, NAMES.old, 0, ['old', 'old'], oldEnd),
+    ...buildLine(chart, NAMES.joint, 1, ['jointCreated', 'jointCommitted'], xOf('newCommitted')),
+    ...buildLine(chart, NAMES.new, newRow, ['newCreated', 'newCommitted'], right),
+    ...fade(stepDown, progressOf(options, removedLeader)),
+    ...buildTimeAxis({ x: left, y: axisY }, right, small),
+  ]
+}
+
+/** Builds a configuration's name and its line up to `end`, which is dashed until its entry is committed. */
+function buildLine(
+  { area, fontSize, small, presence, xOf, yOf }: Chart,
+  name: string,
+  row: number,
+  [created, committed]: readonly [Stage, Stage],
+  end: number,
+): FigureShape[] {
+  const y = yOf(row)
+  const segment = (from: number, to: number, isDashed: boolean) => {
+    const points = [from, to].map((x) => ({ x, y }))
+    return to > from
+      ? [lineShape(points, 0.22 * fontSize, { style: 'strong', hasHead: false, isDashed })]
+      : []
+  }
+  const anchor = { x: xOf(created) - 0.4 * small, y, align: 'right' } as const
+  const note = wordsShape(t('not committed'), anchor, { fontSize: small, style: 'note' })
+  const shapes = [
+    wordsShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong' }),
+    ...segment(xOf(created), xOf(committed), true),
+    ...segment(xOf(committed), end, false),
+    ...fade([note], 1 - presence(committed)),
+  ]
+  return fade(shapes, presence(created))
+}
+
+type Span = readonly [from: number, to: number]
+
+/** Shades the time in which a configuration can decide alone. Its title keeps to the part that it does not share. */
+function buildPeriod(
+  chart: Chart,
+  configuration: string,
+  [start, end]: Span,
+  [from, to]: Span,
+): FigureShape[] {
+  const { area, fontSize, small, minFontSize } = chart
+  const texts = [
+    t('{configuration} can decide alone', { configuration }),
+    t('{configuration} alone', { configuration }),
+  ]
+  const anchor = { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize, align: 'center' } as const
+  return [
+    panelShape('band', { ...area, x: start, width: end - start }),
+    ...fitWords(texts, anchor, { fontSize: small, minFontSize, maxWidth: to - from, style: 'note' }),
+  ]
+}
+
+/** Points at the moment at which C_new, in `row`, is committed and a leader outside it steps down. */
+function buildStepDown(
+  { area, fontSize, small, xOf, yOf }: Chart,
+  server: ServerId,
+  row: number,
+): FigureShape[] {
+  // It keeps clear of the end of the line below.
+  const x = xOf('newCommitted') + 0.4 * small
+  const points = [yOf(0) + 0.5 * small, yOf(row) + 0.3 * fontSize].map((y) => ({ x, y }))
+  const left = x + 0.3 * small
+  const lines = wrapText(
+    t('{server} steps down', { server: formatServerName(server) }),
+    small,
+    rightOf(area) - left,
+  )
+  const y = yOf(0) - (lines.length - 1) * LINE_HEIGHT_EM * small
+  return [
+    lineShape(points, 0.1 * fontSize, { style: 'strong' }),
+    ...stackWords(lines, { x: left, y, align: 'left' }, { fontSize: small, style: 'strong' }),
   ]
 }
 
