@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test'
+import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
 import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep, saveLesson } from '../support/lessons.ts'
@@ -14,6 +15,10 @@ test.use({ viewport: { width: 1280, height: 720 } })
 const OWN = { ...DEFAULT_EXPERIMENT, title: 'My timeouts', runs: 20, vary: DEFAULT_EXPERIMENT.vary.slice(-2) }
 
 const plot = (page: Page) => page.getByRole('slider', { name: /^Plot/ })
+
+/** The first sentence of a step without a title heads its slide. */
+const expectSlideToSay = (page: Page, text: string) =>
+  expect(stepPanel(page)).toContainText(splitOffTitle(text).join(''))
 
 test('a lesson shows experiments and their runs with a clicker, in the speaker window and in print', async ({
   page,
@@ -42,16 +47,15 @@ test('a lesson shows experiments and their runs with a clicker, in the speaker w
   await page.bringToFront()
 
   await test.step('watch a run, and step off its end or its start to return', async () => {
+    const metric = 'Time without a leader'
     const typical = page.getByRole('button', { name: /^Typical run/ }).first()
     await typical.click()
-    await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
+    await expectSlideToSay(page, sourceText('measurementStarts', { metric }))
     await playToNextStep(page)
-    await expect(stepPanel(page)).toContainText(
-      sourceText('measurementEnds', { metric: 'Time without a leader', value: median }),
-    )
+    await expectSlideToSay(page, sourceText('measurementEnds', { metric, value: median }))
     await press(page, 'PageDown')
     await typical.click()
-    await expect(stepPanel(page)).toContainText(sourcePattern('measurementStarts'))
+    await expectSlideToSay(page, sourceText('measurementStarts', { metric }))
     await press(page, 'PageUp')
     await expect(slideCounter(page)).toContainText(' 1 / 3')
   })

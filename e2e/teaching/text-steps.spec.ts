@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { click, openApp, press, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
+import { chooseLessonOption, playToNextStep, saveLesson, stepPanel } from '../support/lessons.ts'
 import { encodeLessonId, openSpeakerWindow } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -71,6 +71,7 @@ for (const [screen, viewport] of [
 test('a lesson is presented from its title, and the speaker window shows no cluster beside text', async ({
   page,
 }) => {
+  await page.clock.install()
   await page.setViewportSize({ width: 1280, height: 720 })
   await saveLesson(page, LESSON)
   await openApp(page, '#/teach')
@@ -79,7 +80,7 @@ test('a lesson is presented from its title, and the speaker window shows no clus
   const speaker = await openSpeakerWindow(page)
   const advance = async () => {
     await page.bringToFront()
-    await press(page, 'PageDown')
+    await playToNextStep(page)
   }
   await expect(slide(speaker)).toHaveText('Week 3')
 

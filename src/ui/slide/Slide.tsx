@@ -90,7 +90,10 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
             <Caption {...text} />
           </div>
         ))}
-        <p className="slide-position">{shown.position}</p>
+        {/* The presenter's controls and the editor's list give a screen reader the position. */}
+        <p className="slide-position" aria-hidden="true">
+          {shown.position}
+        </p>
       </div>
     </div>
   )
