@@ -19,6 +19,7 @@ import {
   stepPanel,
 } from '../support/app.ts'
 import { playToNextStep } from '../support/lessons.ts'
+import { readSlide } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
 
@@ -134,20 +135,20 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await press(page, 'p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-  await expect(stepPanel(page)).toContainText(sourcePattern('foundAfter'))
+  const firstSlide = await readSlide(page)
   // The second press must come during the transition, which cannot end while the page's clock is paused.
   await page.clock.pauseAt(3_600_000)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: 'Skip ahead' })).toBeVisible()
   await page.keyboard.press('PageDown')
   await page.clock.resume()
-  await expect(stepPanel(page)).not.toContainText(sourcePattern('foundAfter'))
+  expect(await readSlide(page)).not.toEqual(firstSlide)
   await press(page, 'PageUp')
-  await expect(stepPanel(page)).toContainText(sourcePattern('foundAfter'))
-  const stepText = stepPanel(page).locator('.step-text')
+  expect(await readSlide(page)).toEqual(firstSlide)
+  const stepText = stepPanel(page).locator('.slide-text')
   const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   expect(size).toBeGreaterThanOrEqual(19)
-  const below = await stepPanel(page).boundingBox()
+  const below = await stepText.boundingBox()
   const stage = await clusterStage(page).boundingBox()
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
   await page.getByRole('button', { name: 'Leave present mode' }).click()
