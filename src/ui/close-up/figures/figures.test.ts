@@ -302,7 +302,7 @@ describe('Figure 11', () => {
       'C_old,new is committed',
       'C_new is committed',
       'S1 steps down',
-      'C_old: not needed, S1, S2 and S3',
+      'C_old: no longer needed, S1, S2 and S3',
       'C_new: 2 of 3 needed, S3, S4 and S5, 3 have entry 4',
     ])
     expect(listDashes(at(400))).toEqual([false, true, false, true, false])

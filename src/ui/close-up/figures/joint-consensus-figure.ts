@@ -301,9 +301,13 @@ function buildSet(
   const small = Math.max(minFontSize, 0.85 * fontSize)
   const line = 1.5 * fontSize
   const needed = quorumSize(ids, settings)
+  const idleTitle =
+    name === NAMES.old
+      ? t('{configuration}: no longer needed', { configuration: name })
+      : t('{configuration}: not needed yet', { configuration: name })
   const title = isNeeded
     ? t('{configuration}: {needed} of {size} needed', { configuration: name, needed, size: ids.length })
-    : t('{configuration}: not needed', { configuration: name })
+    : idleTitle
   const { x } = centerOf(box)
   const area = {
     x: box.x + 0.2 * fontSize,
