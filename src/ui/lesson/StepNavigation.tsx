@@ -58,7 +58,7 @@ export function StepNavigation({
   const isAtStep = useIsAtStep()
   const count = useLessonState((state) => state.lesson.steps.length)
   const isAnimating = useLessonState((state) => state.isAnimating)
-  const nextLabel = useNextButtonLabel()
+  const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
   const isFinished = useLessonState((state) => state.isFinished)
   const hasTask = useLessonState(hasUnrevealedAnswer)
   // The picture is then the thing to click.
@@ -115,13 +115,7 @@ export function StepNavigation({
   )
 }
 
-/** Returns the current label of the lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
-export function useNextButtonLabel(): string {
-  const isAtStep = useIsAtStep()
-  return useLessonState((state) => getNextLabel(state, isAtStep))
-}
-
-/** Returns the label that `useNextButtonLabel` has for a lesson in this state. */
+/** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   const { isAnimating, isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null

@@ -4,6 +4,7 @@ import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { serverId } from '#core/base/ids.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { getSlideText, type SlideState } from './slide-text.ts'
@@ -90,7 +91,7 @@ test('a decision is explained by its author, or else by the rule that the core a
   const [asked = expect.unreachable()] = state.lesson.steps
   if (asked.scene === null || asked.question?.kind !== 'decide') expect.unreachable()
   const decision = findNextDecision(asked.scene, asked, asked.question) ?? expect.unreachable()
-  expect(answer(state).join('. ')).toBe(explainDecision(decision))
+  expect(answer(state)).toEqual(splitOffTitle(explainDecision(decision)))
 })
 
 test('“who can win?” is explained by its author, or else by the simulated elections', () => {
