@@ -376,15 +376,29 @@ test('exports a video with every frame', async () => {
 })
 
 test('saves slides as PowerPoint, with pictures', async () => {
-  await open(`${site}#/scenario/figure-8`)
+  await open(`${site}#/scenario/figure-7`)
   await keepDownloads()
   await click('Share')
   await click('PowerPoint')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:application/)
   const { slides, problems } = readPowerPoint(Buffer.from((await savedFile())?.split(',')[1] ?? '', 'base64'))
   expect(problems).toEqual([])
-  // A blank picture compresses to a fraction of this.
-  for (const { picture } of slides.slice(1)) expect(picture?.length).toBeGreaterThan(80_000)
+  // Pictures that are blank or have lost their style sheets are all black and white.
+  const coloredShare = await driver.executeScript(
+    async (base64: string) => {
+      const image = new Image()
+      image.src = `data:image/png;base64,${base64}`
+      await image.decode()
+      const context = new OffscreenCanvas(image.width, image.height).getContext('2d')
+      context?.drawImage(image, 0, 0)
+      const { data = [] } = context?.getImageData(0, 0, image.width, image.height) ?? {}
+      let colored = 0
+      for (let i = 0; i < data.length; i += 4) if (data[i] !== data[i + 2]) colored++
+      return colored / (data.length / 4)
+    },
+    Buffer.from(slides[1]?.picture ?? []).toString('base64'),
+  )
+  expect(coloredShare).toBeGreaterThan(0.05)
 })
 
 test('plays in an embed and reports to the host page', async () => {

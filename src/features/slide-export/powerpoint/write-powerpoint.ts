@@ -94,17 +94,16 @@ function addShape(slide: PptxGenJS.Slide, shape: Shape): void {
   }
 }
 
-const CELL_GAP_INCHES = 0.3
-
 function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShape): void {
   const none = { type: 'none' } as const
+  const columnGap = (rows[0]?.height ?? 0) / 3 / PIXELS_PER_INCH
   const cells = rows.map((row) =>
     // PowerPoint rejects a row that is shorter than the others.
     columnWidths.map(
       (_, i): PptxGenJS.TableCell => ({
         text: toTextProps({ runs: row.cells[i] ?? [] }),
         options: {
-          margin: [0, CELL_GAP_INCHES, 0, 0],
+          margin: [0, columnGap, 0, 0],
           valign: 'middle',
           border: [none, none, { pt: 1, color: 'dfe3ea' }, none],
         },
