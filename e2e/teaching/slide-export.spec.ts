@@ -189,6 +189,22 @@ test('a printed slide is laid out alike on paper and screens of any size', async
   expect(await measure()).toEqual(onDesktop)
 })
 
+test('only text that would be cut off is shrunk', async ({ newIsolatedPage }) => {
+  const page = await newIsolatedPage({ hasTouch: true, isMobile: true })
+  const texts = ['Short.', '日志相同，状态就相同。（Figure 1）', `${'- An item\n'.repeat(30)}- The last`]
+  const id = await saveLesson(
+    page,
+    `---\ntitle: Sizes\n---\n${texts.map((text) => `\n## Step\n> at: 1 ms\n\n${text}\n`).join('')}`,
+  )
+  await openApp(page, `#/print/learn/${id}`)
+  const captions = page.locator('.slide-words .slide-text')
+  await expect(captions).toHaveCount(3)
+  const [short, chinese] = await captions.evaluateAll((all) => all.map((it) => getComputedStyle(it).fontSize))
+  expect(chinese).toBe(short)
+  await printedSlides(page).last().scrollIntoViewIfNeeded()
+  await expect(captions.getByText('The last')).toBeInViewport({ ratio: 0.9 })
+})
+
 test('a scenario’s steps can be printed, and the address of a handout still opens', async ({ page }) => {
   await openApp(page, '#/scenario/figure-8')
   await click(button(page, 'Share'))

@@ -96,12 +96,17 @@ const TEXT_SCALE_FACTOR = 0.9
 function shrinkOverflowingText(container: HTMLElement): void {
   for (const box of container.querySelectorAll<HTMLElement>('.text-slide, .slide-words .slide-caption')) {
     let scale = Number(box.style.getPropertyValue('--fit') || 1)
-    while (
-      scale > MIN_TEXT_SCALE &&
-      (box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1)
-    ) {
+    while (scale > MIN_TEXT_SCALE && overflows(box)) {
       scale *= TEXT_SCALE_FACTOR
       box.style.setProperty('--fit', `${scale}`)
     }
   }
+}
+
+/** `scrollHeight` would also count tall glyphs and a link's touch area, which stick out at any size. */
+function overflows(box: HTMLElement): boolean {
+  const getBottom = (element: Element) => Math.round(element.getBoundingClientRect().bottom)
+  return (
+    box.scrollWidth > box.clientWidth || [...box.children].some((child) => getBottom(child) > getBottom(box))
+  )
 }

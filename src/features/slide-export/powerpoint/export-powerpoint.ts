@@ -1,5 +1,5 @@
 import { parseMarkup } from '#content/narration/markup.ts'
-import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { activeCatalog, tInContext } from '#core/i18n/translate.ts'
 import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
 import { type Deck, findStepLink, withRecapStep } from '../deck.ts'
 import { type ExportProgress, renderSlides } from '../render-slides.tsx'
@@ -61,6 +61,6 @@ const createTitleSlide = ({ lesson: { title, description }, fragment }: Deck): P
 function createLink(fragment: string | null): TextShape[] {
   const url = fragment === null ? '' : buildQrCodeUrl(fragment)
   if (!isUsableUrl(url)) return []
-  const runs = [{ text: t('See it run'), fontSize: 20, color: GRAY, url }]
+  const runs = [{ text: tInContext('link', 'See it run'), fontSize: 20, color: GRAY, url }]
   return [{ kind: 'text', box: { x: 52, y: 672, width: 200, height: 48 }, paragraphs: [{ runs }] }]
 }
