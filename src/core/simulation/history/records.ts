@@ -142,7 +142,7 @@ export interface ServerStatusChange {
   readonly state: 'up' | 'down' | 'paused'
   /** The server's vote after the change. Absent in a recorded trace. */
   readonly votedFor?: ServerId | null
-  /** Whether the same event started the server's election timer anew. Absent in a recorded trace. */
+  /** Whether the same event reset the server's election timer. Absent in a recorded trace. */
   readonly resetsTimer?: boolean
 }
 

@@ -45,7 +45,7 @@ export interface TableShape {
   readonly rows: readonly { readonly height: number; readonly cells: readonly (readonly TextRun[])[] }[]
 }
 
-export interface PictureShape {
+interface PictureShape {
   readonly kind: 'picture'
   readonly box: Box
   readonly pngDataUrl: string

@@ -1,12 +1,12 @@
 import { parseMarkup } from '#content/narration/markup.ts'
 import { activeCatalog, tInContext } from '#core/i18n/translate.ts'
 import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
-import { type Deck, findStepLink, withRecapStep } from '../deck.ts'
-import { type ExportProgress, renderSlides } from '../render-slides.tsx'
-import { SlideRasterizer } from './rasterize-slide.ts'
-import { readSlide } from './read-slide.ts'
-import type { PowerPointSlide, TextShape } from './shapes.ts'
-import { isUsableUrl, MAX_URL_LENGTH, writePowerPoint } from './write-powerpoint.ts'
+import { type Deck, findStepLink, withRecapStep } from './deck.ts'
+import { SlideRasterizer } from './powerpoint/rasterize-slide.ts'
+import { readSlide } from './powerpoint/read-slide.ts'
+import type { PowerPointSlide, TextShape } from './powerpoint/shapes.ts'
+import { isUsableUrl, MAX_URL_LENGTH, writePowerPoint } from './powerpoint/write-powerpoint.ts'
+import { type ExportProgress, renderSlides } from './render-slides.tsx'
 
 /** Resolves to a deck as a `.pptx` file. Rejects if that fails or is canceled. */
 export async function exportPowerPoint(deck: Deck, progress: ExportProgress): Promise<Blob> {
