@@ -4,6 +4,7 @@
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { clickButton, queryServer, server } from './testing/controls.ts'
 import { click, playUntil, press, renderApp } from './testing/render-app.tsx'
 import { readTexts } from './testing/simulator.ts'
@@ -86,6 +87,30 @@ test('an action that has to wait for a leader plays the run, and one press drops
   await press('{PageDown}')
   expect(readSlide()).toEqual(before)
   expect(screen.queryByRole('button', { name: 'Crash the leader' })).not.toBeNull()
+})
+
+test('after a slide has played on, one press returns to its open question', async () => {
+  await present('> answer: [S1]\n\n### Who leads?\n\nS1 won the election.')
+  const before = readSlide()
+  await clickButton('Play')
+  await playUntil(() => readTitle() !== 'Who leads?')
+  await press('{PageDown}')
+  expect(readSlide()).toEqual(before)
+})
+
+test('a cut takes the ring to show it, in place of a close-up of variables', async () => {
+  await present('> at: 200 ms\n> focus: [variables]\n> highlight: [commitIndex]')
+  await expect.poll(() => document.querySelector('[data-close-up]')).not.toBeNull()
+  await clickButton('Split the network')
+  expect(document.querySelector('[data-close-up]')).toBeNull()
+})
+
+test('a scene that starts with a leader does not claim to need one', async () => {
+  await renderApp('#/learn/raft-in-90-minutes/heartbeats')
+  await press('p')
+  await clickButton('Play')
+  await playUntil(() => !readTitle().startsWith('Heartbeats'))
+  expect(readTitle()).toBe(sourceText('statusLeads', { server: 'S1' }))
 })
 
 test('a figure stays on its slide and follows a crash', async () => {

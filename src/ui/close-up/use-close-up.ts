@@ -24,7 +24,7 @@ interface CloseUpPlacement {
 }
 
 /** These close-ups are about one moment, whereas the others follow the run wherever it goes. */
-const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'stages']
+const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'history', 'stages']
 
 /**
  * Places the current step's close-up. Away from the step, it gives way to the ring and the logs, unless it can show
@@ -42,8 +42,8 @@ export function useCloseUp(): CloseUpPlacement {
     if ((id === undefined && !omitsRing) || tool !== 'select') return false
     if (frame === null || state.isAnimating || state.isSeeking) return true
     if (!isLessonSuspended(run, state)) return isAtOrSeekingStep(run, state)
-    // The logs do not show cut links.
-    return id === undefined ? frame.cuts.length === 0 : !MOMENTARY_CLOSE_UPS.includes(id)
+    // Neither the logs nor the variables show cut links.
+    return frame.cuts.length === 0 && (id === undefined || !MOMENTARY_CLOSE_UPS.includes(id))
   })
   if (!isShown) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }

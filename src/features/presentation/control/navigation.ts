@@ -62,14 +62,23 @@ export function getPresentationNextLabel(run: Run): string {
   return isTryingSomething(run) ? t('Back to the lesson') : getNextLabel(state, isAtStep(run, state))
 }
 
-/** Whether the presenter has acted on a slide's cluster, or has begun to. A clicker's two keys then both return. */
+/**
+ * Whether the presenter has acted on a slide's cluster, has begun to, or has played it to another moment. A clicker's
+ * two keys then both return, so that no slide is skipped.
+ */
 function isTryingSomething(run: Run): boolean {
   const state = getLessonStore(run).getState()
   const hasBegun =
     run.state.getState().tool !== 'select' || getWaitingActionsStore(run).getState().actions.length > 0
+  // A scenario's own steps are only marks in its run, which the presenter may leave behind.
+  const isElsewhere =
+    !explainsScenario(state.lesson) &&
+    !state.isAnimating &&
+    !state.isSeeking &&
+    !isAtOrSeekingStep(run, state)
   return (
     state.lesson.steps.length > 0 &&
-    (hasBegun || isLessonSuspended(run, state) || state.attempt?.phase === 'trying')
+    (hasBegun || isElsewhere || isLessonSuspended(run, state) || state.attempt?.phase === 'trying')
   )
 }
 

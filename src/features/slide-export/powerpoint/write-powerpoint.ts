@@ -75,7 +75,7 @@ function definePlaceholder(type: 'title' | 'body') {
 const OPTION_STYLE = { shape: 'roundRect', rectRadius: 0.1, align: 'center', margin: 4 } as const
 const TEXT_STYLES: Readonly<Record<TextShape['kind'], PptxGenJS.TextPropsOptions>> = {
   title: { placeholder: 'title' },
-  body: { placeholder: 'body', lineSpacingMultiple: 1.1 },
+  body: { placeholder: 'body' },
   text: { isTextBox: true },
   position: { isTextBox: true, align: 'right' },
   code: { isTextBox: true, fill: { color: 'eef0f4' }, margin: [12, 12, 0, 0], lineSpacingMultiple: 1.1 },

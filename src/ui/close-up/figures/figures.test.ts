@@ -290,12 +290,12 @@ describe('Figure 11', () => {
     listShapes(scene, 'line').flatMap(({ hasHead, isDashed }) => (hasHead ? [] : isDashed))
 
   test('it follows a change through joint consensus', () => {
-    expect(at(150).description).toEqual(['C_old: 2 of 3 needed, S1, S2 and S3, 3 have entry 2'])
+    expect(at(150).description).toEqual(['C_old: 2 of 3 needed, S1, S2 and S3, 3 copies of entry 2'])
     expect(listDashes(at(150))).toEqual([false])
     expect(at(255).description).toEqual([
       'C_old,new is not committed yet',
-      'C_old: 2 of 3 needed, S1, S2 and S3, 1 has entry 3',
-      'C_new: 2 of 3 needed, S3, S4 and S5, 0 have entry 3',
+      'C_old: 2 of 3 needed, S1, S2 and S3, 1 copy of entry 3',
+      'C_new: 2 of 3 needed, S3, S4 and S5, 0 copies of entry 3',
     ])
     expect(listDashes(at(255))).toEqual([false, true])
     expect(at(400).description).toEqual([
@@ -303,7 +303,7 @@ describe('Figure 11', () => {
       'C_new is committed',
       'S1 steps down',
       'C_old: no longer needed, S1, S2 and S3',
-      'C_new: 2 of 3 needed, S3, S4 and S5, 3 have entry 4',
+      'C_new: 2 of 3 needed, S3, S4 and S5, 3 copies of entry 4',
     ])
     expect(listDashes(at(400))).toEqual([false, true, false, true, false])
   })

@@ -339,7 +339,7 @@ function buildSet(
   ).length
   const tally = { voters: ids.length, granted, refused: 0, needed, term: colorTermOf(options, term) }
   const values = { count: granted, index: displayIndex(index) }
-  const count = t('{count, plural, one {# has} other {# have}} entry {index}', values)
+  const count = t('{count, plural, one {# copy} other {# copies}} of entry {index}', values)
   const size = measureTally(tally, fontSize)
   const y = box.y + box.height - 0.58 * line
   const [words] = fitWords(

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
-import { findRunningVoterShortage } from '#analysis/queries/cluster.ts'
+import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
+import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
@@ -74,7 +75,13 @@ function useCaptionOrOpening() {
   const { isRecorded } = useRun()
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
   const servers = useRunState(({ scenario }) => scenario.servers)
+  const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
   if (record !== null || (!isAtStart && isLoading)) return text
+  if (leader !== undefined && !isRecorded) {
+    // A scenario can start with a leader, which no event has made one.
+    const headline = t('{server} leads the cluster.', { server: formatNodeName(leader) })
+    return { headline, detail: '', event: null, rule: null, isIdle: false }
+  }
   const headline = isRecorded
     ? t('Play or step through your trace.')
     : servers === 5

@@ -1,4 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
@@ -125,7 +126,7 @@ function describeRefusal(refusal: VoteRefusal): Reason {
 }
 
 const describeFreeVote = (term: number, candidate: string): Reason => ({
-  comparison: [words(t('no other vote in term {term}', { term }))],
+  comparison: [words(t('no other vote in term {term}', { term: displayTerm(term) }))],
   results: [t('can vote for {candidate}', { candidate })],
 })
 
