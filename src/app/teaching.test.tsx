@@ -198,7 +198,10 @@ describe('the introduction', () => {
   /** Makes the moves of a goal's solution with one click each, or gives up on an impossible goal. */
   async function playGoal({ solution, buttons, isImpossible }: GoalQuestion): Promise<void> {
     await waitFor(() => expect(goalBar().dataset['phase']).toBe('ready'))
-    if (isImpossible) return clickButton('Give up', step())
+    if (isImpossible) {
+      await clickButton('Give up', step())
+      return playUntil(() => goalBar().dataset['phase'] === 'shown')
+    }
     for (const { act } of solution) {
       await playUntil(() => within(goalBar()).queryByRole('button', { name: /^Play/ }))
       const offered =
