@@ -145,6 +145,26 @@ test.for(Object.entries(SIZES))('on a %s, all text is inside, large enough and a
   expect(scenes.flatMap((scene) => findTextProblems(scene, size))).toEqual([])
 })
 
+test.for(Object.entries(SIZES))('on a %s, each heading is inside the frame of its storage', ([, size]) => {
+  for (const targets of [[], fields('currentTerm', 'votedFor', 'commitIndex', 'stateMachine')]) {
+    const scene = buildStorageScene(load(410, targets, size).options, TWO_WRITES.settings)
+    const [card] = scene.shapes.flatMap((shape) => (shape.kind === 'rect' ? [shape.box] : []))
+    const [disk] = scene.shapes.flatMap((shape) => (shape.kind === 'path' ? [shape.d] : []))
+    const { x: left, width } = card ?? expect.unreachable()
+    const split = Number(/H([\d.]+)/.exec(disk ?? '')?.[1])
+    for (const [heading, from, to] of [
+      ['currentTerm', left, split],
+      ['votedFor', left, split],
+      ['commitIndex', split, left + width],
+      ['state machine', split, left + width],
+    ] as const) {
+      const { box } = listTexts(scene).find(({ text }) => text === heading) ?? expect.unreachable(heading)
+      expect(box.x, heading).toBeGreaterThan(from)
+      expect(box.x + box.width, heading).toBeLessThan(to)
+    }
+  }
+})
+
 function findTextProblems(scene: CloseUpScene, { width, height, minFontSize }: Size): string[] {
   const texts = listTexts(scene)
   return texts.flatMap(({ text, box, fontSize }, i) => [

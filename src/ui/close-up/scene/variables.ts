@@ -144,6 +144,8 @@ export interface RowColumns {
 const PITCH_EM = { min: 1.6, wanted: 3.2, max: 4.6 } as const
 /** The least width of the boxes after the log, which may be headed “In memory”. */
 const MIN_AFTER_EM = 6.6
+/** The least width of a box under a staggered heading, as a share of that heading's. */
+const STAGGERED_HEADING_SHARE = 0.65
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
 /** The room for a label that ends at index 0. */
@@ -193,7 +195,11 @@ export function layOutRowColumns(
   const room = options.width / fontSize - 2 * MARGIN_EM
   const isStaggered =
     measureRows(options, contents) > room + 0.01 && contents.before.length + contents.after.length > 2
-  const { before, after, left, right, count } = measureColumns(options, contents, isStaggered ? 0.5 : 1)
+  const { before, after, left, right, count } = measureColumns(
+    options,
+    contents,
+    isStaggered ? STAGGERED_HEADING_SHARE : 1,
+  )
   const pitch = clamp((room - left - right) / count, PITCH_EM.min, PITCH_EM.max)
   const visible = clamp(Math.floor((room - left - right) / pitch + 0.01), 1, count)
   const first = Math.max(1, Math.min(count - visible + 1, ...contents.indexes))
@@ -232,11 +238,22 @@ export function buildHeadings(
   y: number,
   away: 1 | -1,
 ): Shape[] {
-  const { fontSize } = columns.grid
+  const { grid, nameX, right } = columns
+  const { fontSize } = grid
+  const logEnd = grid.x + (grid.last - grid.first + 1) * grid.pitch
+  const gap = BOX_GAP_EM * fontSize
   return columns.boxes.map(({ name, x, width }, i) => {
     const offset = columns.isStaggered && i % 2 === 1 ? away * 1.15 * fontSize : 0
     const style = isNamed(options, name) ? 'focus' : 'note'
-    const anchor = { x: x + width / 2, y: y + offset, align: 'center' } as const
+    // A heading that is wider than its box stays on its side of the log, which may have a frame around it.
+    const [from, to] =
+      x < grid.x ? [nameX + NAME_WIDTH_EM * fontSize, logEnd] : [logEnd + gap, right - gap / 2]
+    const half = estimateLabelWidth(formatHeading(name), fontSize) / 2
+    const anchor = {
+      x: clamp(x + width / 2, from + half, to - half),
+      y: y + offset,
+      align: 'center',
+    } as const
     return keepInside(textShape(formatHeading(name), anchor, { fontSize, style }), options)
   })
 }
