@@ -31,7 +31,7 @@ interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
   /** 0 for the original run, 1 for the what-if run. */
   readonly side: 0 | 1
   /** What to show below the stage. */
-  readonly shows: 'logs' | 'timeline' | 'both'
+  readonly shows: 'logs' | 'timeline' | 'both' | 'nothing'
   /** The scroll position that the logs of both runs share. */
   readonly logPosition: LogScrollPosition
 }
@@ -56,6 +56,7 @@ const PANE_LABELS = [
 export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const comparison = useRunComparison()
   const isVariant = side === 1
+  const hasLogs = shows === 'logs' || shows === 'both'
   const labels = PANE_LABELS[side]
   const { text, originalText } = useWhatIfChangeSummary()
   const marks = useCallback(
@@ -98,15 +99,15 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
         )}
       </header>
       <div className="what-if-stage">
-        <ClusterStage sideBySide={sideBySide} showsLogs={shows === 'timeline'} />
+        <ClusterStage sideBySide={sideBySide} showsLogs={!hasLogs} />
       </div>
       <div className="what-if-history">
-        {shows !== 'timeline' && (
+        {hasLogs && (
           <PanelErrorBoundary name={t('The log view')}>
             <ComparedLogs label={labels.logs} position={logPosition} />
           </PanelErrorBoundary>
         )}
-        {shows !== 'logs' && (
+        {(shows === 'timeline' || shows === 'both') && (
           <div className="what-if-time">
             <PanelErrorBoundary name={t('The timeline')}>
               <Timeline label={labels.timeline}>

@@ -26,6 +26,7 @@ import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { FeatureSlot, type FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { useMediaQuery } from '#ui/hooks/browser.ts'
 import { RunContext, useRunState } from '#ui/hooks/run-context.ts'
+import { useCurrentStep } from '#ui/hooks/use-lesson-state.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hooks.ts'
@@ -73,7 +74,10 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const logPosition = useState<number | null>(null)
   const hasRoomForBoth = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
-  const shows = hasRoomForBoth ? 'both' : prefersTimeline ? 'timeline' : 'logs'
+  // As on its slide, a step that is not about the logs leaves the room to the rings.
+  const stepShowsLogs = useCurrentStep()?.shows.includes('logs')
+  const history = prefersTimeline ? 'timeline' : question === null || stepShowsLogs ? 'logs' : 'nothing'
+  const shows = hasRoomForBoth ? 'both' : history
   return (
     <div
       className={presenting ? 'what-if presenting presentation' : 'what-if'}
