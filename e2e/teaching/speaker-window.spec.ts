@@ -21,9 +21,11 @@ import { expect, test } from '../support/test.ts'
 async function presentWithSpeakerWindow(page: Page): Promise<Page> {
   await page.getByRole('button', { name: 'Present', exact: true }).click()
   const speaker = await openSpeakerWindow(page)
-  await expect(serverButton(speaker, 1)).toBeVisible()
+  await expect(speaker.locator('.slide')).toBeVisible()
   return speaker
 }
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
 const LESSON = await encodeLessonId(`---
 title: Week 3
@@ -67,8 +69,44 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   await expectNoAxeViolations(speaker, 'the speaker window')
 
   await speaker.getByRole('button', { name: 'Show answer', exact: true }).click()
-  await expect(correctOptions).toHaveText(['S1', 'S2'])
+  for (const window of [page, speaker])
+    await expect(stepPanel(window).locator('[data-correct]')).toHaveText(['S1', 'S2'])
   await expect(answer).not.toContainText(sourceText('answerNotShown'))
+})
+
+test('the speaker sees the audience’s slide and the next title, and can choose an option', async ({
+  page,
+}) => {
+  const lesson = await encodeLessonId(`---
+title: Roles
+---
+
+\`\`\`scenario
+servers: 3
+\`\`\`
+
+## Three roles
+> at: 400 ms
+> focus: roles
+
+### How many lead?
+
+- [x] One
+- [ ] Two
+- [ ] Three
+
+## Terms are a clock
+> at: 500 ms
+
+They only grow.
+`)
+  await openApp(page, `#/learn/${lesson}`)
+  const speaker = await presentWithSpeakerWindow(page)
+  await expect(speaker.locator('[data-close-up=roles]')).toBeVisible()
+  await expect(stepPanel(speaker)).toHaveText((await stepPanel(page).textContent()) ?? '')
+  await expect(speaker.getByRole('region', { name: 'Next' })).toContainText('Terms are a clock')
+  await button(speaker, /^Two$/).click()
+  await expect(button(page, /^Two$/)).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('the speaker window shows the logs, and its commands act on the audience window', async ({ page }) => {
@@ -110,8 +148,6 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await speaker.getByRole('button', { name: 'Close the dialog on the projector' }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
 })
-
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
 test('a goal can be played from the speaker window, and the clicker takes back anything else', async ({
   page,

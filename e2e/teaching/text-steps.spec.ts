@@ -82,12 +82,12 @@ test('a lesson is presented from its title, and the speaker window shows no clus
     await page.bringToFront()
     await playToNextStep(page)
   }
-  await expect(slide(speaker)).toHaveText('Week 3')
+  await expect(speaker.locator('.title-slide')).toContainText('Week 3')
 
   await advance()
   await expectNoAxeViolations(page, 'a text step in present mode')
   await expectAgenda(page.locator('.slide'))
-  await expectAgenda(slide(speaker))
+  await expectAgenda(speaker.locator('.slide'))
   await advance()
   await expect(page.getByRole('heading', { name: 'A leader' })).toBeVisible()
   await expect(speaker.locator('.server')).toHaveCount(5)

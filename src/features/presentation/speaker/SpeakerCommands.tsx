@@ -8,6 +8,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { formatServerName } from '#ui/components/format.ts'
 import { executeUiCommand, findUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus } from './channel.ts'
 import '#ui/components/field.css'
 
@@ -19,10 +21,8 @@ export const runsInSpeakerWindow = (id: UiCommandId): boolean =>
   /^(tool\.|cluster\.|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
 
 /** A button for every command that works in the audience window, and for every action on a server. */
-export function SpeakerCommands({
-  commands,
-  hasServerActions,
-}: Pick<PresentationStatus, 'commands'> & { readonly hasServerActions: boolean }) {
+export function SpeakerCommands({ commands }: Pick<PresentationStatus, 'commands'>) {
+  const hasCluster = useLessonState(showsCluster)
   const run = useRun()
   const [query, setQuery] = useState('')
   const matches = matchSorter(commands, query, { keys: ['label', 'keywords'], sorter: (items) => items }).map(
@@ -39,7 +39,7 @@ export function SpeakerCommands({
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />
-      {query === '' && hasServerActions && <ServerActions />}
+      {query === '' && hasCluster && <ServerActions />}
       {groups.map((group) => (
         <CommandGroup
           key={group ?? ''}

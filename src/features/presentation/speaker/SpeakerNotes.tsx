@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import {
   describeElectionForecast,
   describeElectionWinners,
@@ -9,53 +10,51 @@ import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
+import { getCurrentStep, getStepPosition, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { getStepLabel } from '#services/lesson-player/outline.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 import type { PresentationStatus } from './channel.ts'
 
-/** Shows the presenter's private notes, the current step with its answer, and the next step. */
-export function SpeakerNotes({ status }: { status: PresentationStatus }) {
-  const { title, notes, text, question, next, isSuspended, stepCount, stepPosition } = status
+/** Shows the presenter's private notes, the answer to the current question, and the next slide's title. */
+export function SpeakerNotes({
+  status: { isSuspended, stepCount, stepNumber },
+}: {
+  status: PresentationStatus
+}) {
+  const state = useLessonState((state) => state)
   if (stepCount === 0)
     return (
       <div className="prompter">
         <h1>{t('This scenario has no steps or notes.')}</h1>
       </div>
     )
-  const isAsking = !isSuspended && question !== null
-  // The picture of a text step has its text already.
-  const hasText = text !== '' && text !== status.slide?.text
+  const step = state.isAtTitle ? undefined : getCurrentStep(state)
+  const question = isSuspended ? null : step?.question
+  const next = getNextStep(state)
   return (
     <div className="prompter">
-      <h1>{title}</h1>
-      {notes !== '' && <p className="prompter-notes">{notes}</p>}
-      {(isSuspended || isAsking || hasText) && (
+      <h1>{step?.section || state.lesson.title}</h1>
+      {step?.notes && <p className="prompter-notes">{step.notes}</p>}
+      {isSuspended && (
         <section aria-label={tInContext('heading', 'Now')}>
           <h2>{tInContext('heading', 'Now')}</h2>
-          {isSuspended ? (
-            <p>{t(/* id: speakerLeftLesson */ 'You have left the lesson. Next or Back returns to it.')}</p>
-          ) : (
-            hasText && (
-              <p>
-                <MarkupText text={text} />
-              </p>
-            )
-          )}
-          {isAsking && <p className="prompter-question">{question.text}</p>}
+          <p>{t(/* id: speakerLeftLesson */ 'You have left the lesson. Next or Back returns to it.')}</p>
         </section>
       )}
-      {isAsking && (
+      {step && question && (
         <section className="prompter-answer" aria-label={t('Answer')}>
           <h2>
-            {status.isAnswerRevealed
+            {state.isAnswerRevealed
               ? t('Answer')
               : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
           </h2>
-          {question.kind === 'winners' && stepPosition !== null && (
-            <ElectionWinners key={status.stepNumber} position={stepPosition} />
+          {question.kind === 'winners' && (
+            <ElectionWinners key={stepNumber} position={getStepPosition(step)} />
           )}
           {listAnswerParagraphs(question)
             .filter(Boolean)
@@ -68,10 +67,22 @@ export function SpeakerNotes({ status }: { status: PresentationStatus }) {
       )}
       <section aria-label={t('Next')}>
         <h2>{t('Next')}</h2>
-        <p>{next === '' ? t('This is the last step.') : <MarkupText text={next} />}</p>
+        <p>
+          {next === undefined ? (
+            t('This is the last step.')
+          ) : (
+            <MarkupText text={next.question?.text ?? getStepLabel(next)} />
+          )}
+        </p>
       </section>
     </div>
   )
+}
+
+/** Returns the step that follows. After the last one of a detour, that is the step that was left. */
+function getNextStep({ lesson, index, isAtTitle, detourFrom }: LessonState): LessonStep | undefined {
+  if (isAtTitle) return lesson.steps[index]
+  return lesson.steps[index + 1] ?? (detourFrom === null ? undefined : getCurrentStep(detourFrom))
 }
 
 /** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */
@@ -100,7 +111,7 @@ function listAnswerParagraphs(question: Question): string[] {
 
 /** Simulates each server's election in the speaker window's own run. */
 function ElectionWinners(props: { position: Position }) {
-  // Every status message brings a new copy.
+  // Every render brings a new copy.
   const position = useDeepValue(props.position)
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)

@@ -1,25 +1,21 @@
 import { ChevronLeft, ChevronRight, ListTree, MonitorOff } from 'lucide-react'
-import { Suspense, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
-import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { useClicker } from '../control/use-clicker.ts'
+import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
 import { mirrorPresentation } from './mirror.ts'
 import { SpeakerActions } from './SpeakerActions.tsx'
@@ -30,10 +26,9 @@ import './speaker.css'
 /** How long the speaker window waits for a status message before it treats the presentation as closed. */
 const DISCONNECT_TIMEOUT_MS = 4000
 
-/**
- * The speaker window: mirrors the cluster and its logs, shows notes, answers and the next step, and controls
- * the presentation.
- */
+const MIN_FONT_SIZE_PX = 11
+
+/** The speaker window: mirrors the slide, shows notes, answers and the next step, and controls the presentation. */
 export function SpeakerNotesPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
   const [channel, setChannel] = useState<SpeakerWindowChannel<PresenterCommand> | null>(null)
@@ -62,39 +57,21 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
   return (
     <RunContext value={run}>
       <div className="speaker">
-        {status.slide !== null ? (
-          <main className="speaker-text">
-            <TextSlide key={status.stepNumber} step={status.slide} />
-          </main>
-        ) : status.experiment !== null ? (
-          <main className="speaker-experiment">
-            <Suspense>
-              <FeatureSlot key={status.experiment} name="experimentFigure" source={status.experiment} />
-            </Suspense>
-          </main>
-        ) : (
-          <main className="speaker-cluster">
-            {/* Not around the whole page, because new names would restart the timer. */}
-            <WithServerNames>
-              <div className="speaker-stage">
-                <ClusterStage />
-              </div>
-              <PanelErrorBoundary name={t('The log view')}>
-                <LogsOrDecision hasAudience />
-              </PanelErrorBoundary>
-              <SpeakerActions send={channel.send} />
-            </WithServerNames>
-          </main>
-        )}
+        <main className="speaker-main">
+          {/* Not around the whole page, because new names would restart the timer. */}
+          <WithServerNames>
+            <div className="speaker-slide">
+              <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} />
+            </div>
+            <SpeakerActions send={channel.send} />
+          </WithServerNames>
+          <SpeakerCommands commands={status.commands} />
+        </main>
         <div className="speaker-side" data-side-dialog-container>
           <aside className="speaker-notes" aria-label={t('Notes')}>
             <SpeakerClock />
             <SpeakerNotes status={status} />
           </aside>
-          <SpeakerCommands
-            commands={status.commands}
-            hasServerActions={status.slide === null && status.experiment === null}
-          />
         </div>
         <SpeakerControls status={status} send={channel.send} />
         <ToastRegion />

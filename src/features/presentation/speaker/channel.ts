@@ -1,18 +1,10 @@
-import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Question } from '#core/scenario/step.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { OutlineSection } from '#services/lesson-player/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
-
-/** The audience's step, and how far the class is with it. */
-export interface MirroredStep
-  extends Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isAnimating' | 'attempt'> {
-  readonly step: Omit<LessonStep, 'scene' | 'origin'>
-}
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -21,32 +13,14 @@ export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
-  /** The title of the current section, or of the lesson. */
-  readonly title: string
-  /** The ID or encoding of the experiment that is shown in place of the scenario, if any. */
-  readonly experiment: string | null
-  /** The text that is shown in place of the scenario, at a text step or on the title slide. */
-  readonly slide: Pick<LessonStep, 'title' | 'text'> | null
+  /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
+  readonly lessonState: LessonState | null
   readonly outline: readonly OutlineSection[]
   /** The number of the current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly stepCount: number
-  /** The text of the current step. */
-  readonly text: string
-  readonly question: Question | null
-  /** The position that the current step shows, or `null` without a lesson. */
-  readonly stepPosition: Position | null
-  readonly isAnswerRevealed: boolean
-  /** What the picture needs of the current step, or `null` while there is none or the presenter has left the lesson. */
-  readonly current: MirroredStep | null
   /** What Next does at the current step, such as "Show me". */
   readonly nextLabel: string
-  readonly notes: string
-  /**
-   * A preview of the next step: its text, or the title of the section that it starts. Empty at the last
-   * step.
-   */
-  readonly next: string
   /** Whether the presenter has left the lesson to experiment. */
   readonly isSuspended: boolean
   readonly isBlank: boolean

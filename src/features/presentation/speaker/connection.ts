@@ -1,18 +1,16 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
-import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
-import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import {
   getCurrentStep,
   getLessonStore,
-  getStepPosition,
   isLessonSuspended,
   type LessonState,
   startDetour,
 } from '#services/lesson-player/lesson-state.ts'
-import { getStepLabel, presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { createRandomId } from '#services/persistence/random.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { createSafeStorage } from '#services/storage/safe-storage.ts'
@@ -71,20 +69,27 @@ const HEARTBEAT_INTERVAL_MS = 1000
 /** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
 function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   let isConnected = false
-  let lastSent: { status: unknown; at: number; scenario: PresentationStatus['scenario'] } | null = null
+  let lastSent: { status: Status; at: number; scenario: Scenario; lessonState: LessonState } | null = null
   const publish = () => {
     const { frame, scenario } = run.state.getState()
     if (!isConnected || frame === null) return
+    const lessonState = getLessonStore(run).getState()
     const status = getStatus(run, run.player.currentPosition(frame))
+    const changes = {
+      scenario: scenario === lastSent?.scenario ? null : scenario,
+      lessonState: lessonState === lastSent?.lessonState ? null : lessonState,
+    }
     const now = performance.now()
     if (
-      scenario === lastSent?.scenario &&
+      lastSent !== null &&
+      changes.scenario === null &&
+      changes.lessonState === null &&
       now - lastSent.at < HEARTBEAT_INTERVAL_MS &&
       dequal(status, lastSent.status)
     )
       return
-    channel.send({ ...status, scenario: scenario === lastSent?.scenario ? null : scenario })
-    lastSent = { status, at: now, scenario }
+    channel.send({ ...status, ...changes })
+    lastSent = { status, at: now, scenario, lessonState }
   }
   const channel = openSpeakerWindowChannel('speaker', getPresentationId(), (command) => {
     isConnected = true
@@ -127,61 +132,21 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
   }
 }
 
-function getMirroredStep(state: LessonState): PresentationStatus['current'] {
-  const { chosenAnswers, isAnswerRevealed, isAnimating, attempt } = state
-  const current = getCurrentStep(state)
-  if (current === undefined) return null
-  // The scene is sent on its own, and only when it changes.
-  const { scene: _, origin: __, ...step } = current
-  const omits = getOmittedDetails(state)
-  return { step: { ...step, omits }, chosenAnswers, isAnswerRevealed, isAnimating, attempt }
-}
+/** The part of the status that is small enough to send every time. */
+type Status = Omit<PresentationStatus, 'scenario' | 'lessonState'>
 
-function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
+function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
-  const { lesson, index, isAnswerRevealed, detourFrom } = state
-  const step = getCurrentStep(state)
-  const { question = null, notes = '', text = '' } = step ?? {}
-  const next = lesson.steps[index + 1] ?? (detourFrom === null ? undefined : getCurrentStep(detourFrom))
   const main = getMainLesson(state)
-  const isSuspended = isLessonSuspended(run, state) || activeComparison() !== null
-  const status = {
+  return {
     position,
-    title: step?.section || lesson.title,
-    experiment: step?.experiment ?? null,
-    slide: step !== undefined && isTextStep(step) && !isSuspended ? { title: step.title, text } : null,
     outline: presentedLessonStore.getState()?.sections ?? [],
-    stepNumber: main.index + 1,
+    stepNumber: state.isAtTitle ? 0 : main.index + 1,
     stepCount: main.lesson.steps.length,
-    text,
-    question,
-    stepPosition: step === undefined ? null : getStepPosition(step),
-    isAnswerRevealed,
-    current: isSuspended ? null : getMirroredStep(state),
     nextLabel: getPresentationNextLabel(run),
-    notes,
-    next: next === undefined ? '' : previewStep(next, step),
-    isSuspended,
+    isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run),
   }
-  if (!state.isAtTitle) return status
-  return {
-    ...status,
-    title: lesson.title,
-    experiment: null,
-    slide: { title: lesson.title, text: '' },
-    stepNumber: 0,
-    text: lesson.description,
-    question: null,
-    current: null,
-    next: step === undefined ? '' : previewStep(step, undefined),
-  }
-}
-
-/** Returns the title of the section that a step starts, or else the step's text. */
-function previewStep(step: LessonStep, previous: LessonStep | undefined): string {
-  if (step.section !== '' && step.section !== previous?.section) return `**${step.section}**`
-  return step.scene === null || step.text === '' ? `**${getStepLabel(step)}**` : step.text
 }

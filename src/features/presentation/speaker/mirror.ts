@@ -1,11 +1,9 @@
 import { dequal } from 'dequal'
-import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { resetStageTool, setSelection } from '#services/selection/selection.ts'
 import {
-  type MirroredStep,
   openSpeakerWindowChannel,
   type PresentationStatus,
   type PresenterCommand,
@@ -22,29 +20,35 @@ export function mirrorPresentation(
   onStatus: (status: PresentationStatus) => void,
 ): SpeakerWindowChannel<PresenterCommand> {
   const store = getLessonStore(run)
-  let mirrored: MirroredStep | null = null
+  let mirrored = store.getState()
+  let isSuspended = false
+  // The run's scenario is a copy, so it is never the one in `opened`, and a lesson that has that counts as suspended.
+  const showLesson = () => store.setState({ ...mirrored, opened: isSuspended ? mirrored.opened : null }, true)
   const channel = openSpeakerWindowChannel('audience', id, (status) => {
     if (status === 'ping') return channel.send({ kind: 'hello' })
-    mirrored = status.current
+    const { lesson, ...progress } = status.lessonState ?? mirrored
+    // Every change of the state brings a new copy of the lesson.
+    mirrored = { ...progress, lesson: dequal(lesson, mirrored.lesson) ? mirrored.lesson : lesson }
+    isSuspended = status.isSuspended
     showPosition(run, status)
-    showStep(run, mirrored)
+    showLesson()
     onStatus(status)
   })
   const stopForwardingEdits = run.state.subscribe(({ operations }, before) => {
     if (operations === before.operations) return
     // The lesson store has just started over with the new scenario.
-    showStep(run, mirrored)
+    showLesson()
     const step = operations.at(-1)
     if (step === undefined || operations.length <= before.operations.length) return
     channel.send({ kind: 'edit', step })
-    if (mirrored?.attempt == null) return
+    if (isSuspended || mirrored.attempt === null) return
     // As in the audience window, a move toward a goal uses up the selection.
     setSelection(run, null)
     resetStageTool(run)
   })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
     const isChange = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
-    if (isChange && chosenAnswers !== mirrored?.chosenAnswers)
+    if (isChange && chosenAnswers !== mirrored.chosenAnswers)
       channel.send({ kind: 'answer', chosenAnswers, isAnswerRevealed })
   })
   channel.send({ kind: 'hello' })
@@ -65,19 +69,6 @@ function showPosition(run: Run, { scenario, position }: PresentationStatus): voi
   if (isSame) return void run.player.seek(position)
   const { at, skip } = position
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
-}
-
-/** Gives the run a lesson of only the audience's step, so that the picture has the same marks and controls. */
-function showStep(run: Run, mirrored: MirroredStep | null): void {
-  const store = getLessonStore(run)
-  const rest = { opened: null, detourFrom: null }
-  if (mirrored === null) return store.setState({ ...rest, lesson: BLANK_LESSON, index: -1, attempt: null })
-  const { step, ...progress } = mirrored
-  const steps = [{ ...step, scene: run.state.getState().scenario }]
-  const { lesson } = store.getState()
-  // Every status message brings a new copy.
-  const shown = dequal(lesson.steps, steps) ? lesson : { ...BLANK_LESSON, steps }
-  store.setState({ ...rest, ...progress, lesson: shown, index: 0 })
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -1,0 +1,70 @@
+import type { ReactNode } from 'react'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { useEventHeadline } from '#ui/cluster/caption/EventCaption.tsx'
+import { useCurrentStep, useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { TextSlide } from '#ui/lesson/TextSlide.tsx'
+import { Slide } from '#ui/slide/Slide.tsx'
+import { TitleSlideView } from './TitleSlideView.tsx'
+
+const END_TITLE = t('The end')
+
+/** Whether the closing slide is shown. The user's own scenario has none, and stays in view to go on with. */
+const isAtEnd = ({ isFinished, lesson }: LessonState): boolean => isFinished && !explainsScenario(lesson)
+
+/** Whether the title slide or the closing slide takes the place of the current step. */
+export const isOutsideSteps = (state: LessonState): boolean => state.isAtTitle || isAtEnd(state)
+
+/** Whether the presented slide has a cluster to act on. */
+export const showsCluster = (state: LessonState): boolean =>
+  getCurrentStep(state)?.scene !== null && !isOutsideSteps(state)
+
+interface Props {
+  /** The size in CSS pixels below which text does not go. */
+  readonly minFontSize: number
+  /** The line of text while the picture shows another moment than the step's. */
+  readonly eventText?: ReactNode
+  /** Takes the place of the step's picture. */
+  readonly picture?: ReactNode
+  /** Further parts of the step's picture. */
+  readonly children?: ReactNode
+}
+
+/**
+ * The slide that the audience sees: the title, the current step or the end. Away from the steps, the latest event takes
+ * the place of the words.
+ */
+export function PresentedSlide({ eventText, ...slide }: Props) {
+  const state = useLessonState((state) => state)
+  const isAway = !useShowsStep() && !state.isSeeking
+  if (state.isAtTitle) return <TitleSlideView {...state.lesson} />
+  if (isAtEnd(state)) return <EndSlide minFontSize={slide.minFontSize} />
+  const replacement = isAway
+    ? { title: <EventTitle />, text: eventText }
+    : state.isFinished
+      ? { title: <h2>{END_TITLE}</h2>, text: null }
+      : undefined
+  return <Slide {...slide} replacement={replacement} />
+}
+
+function EventTitle() {
+  const headline = useEventHeadline()
+  return headline !== '' && <h2>{headline}</h2>
+}
+
+/** Follows the last step. It has the lesson's recap, unless that step is a summary of its own. */
+function EndSlide({ minFontSize }: Pick<Props, 'minFontSize'>) {
+  const { title, recap } = useLessonState((state) => state.lesson)
+  const step = useCurrentStep()
+  if (recap.length === 0 || (step !== undefined && isTextStep(step)))
+    return <TitleSlideView title={END_TITLE} description={title} />
+  return (
+    <Slide
+      minFontSize={minFontSize}
+      replacement={{ title: <h2>{END_TITLE}</h2>, text: null }}
+      picture={<TextSlide step={{ title: '', text: recap.map((line) => `- ${line}`).join('\n') }} />}
+    />
+  )
+}
