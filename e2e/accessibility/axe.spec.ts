@@ -42,7 +42,7 @@ test.describe('no axe violations in either theme', () => {
     await press(page, 'm')
     await expect(page.getByRole('button', { name: 'Add S6' })).toBeVisible()
     await press(page, '3')
-    await expectNoAxeViolations(page, 'members', '.stage, .action-bar')
+    await expectNoAxeViolations(page, 'members', '.ring-pane, .action-bar')
     await page.getByRole('button', { name: 'Close the tool' }).click()
     await page.getByRole('button', { name: 'More for S3' }).click()
     await page.getByRole('menuitem', { name: 'Disk latency' }).click()

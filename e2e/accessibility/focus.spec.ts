@@ -1,13 +1,13 @@
 import type { Locator, Page } from '@playwright/test'
 import {
   actionBar,
-  clusterStage,
   dialogByTitle,
   expectPaused,
   openPaused,
   playbackControls,
   press,
   quickActions,
+  ringPane,
   serverButton,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -48,7 +48,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
       await expect(apply).toBeDisabled()
       await activate(page, serverButton(page, 1))
       await activate(page, apply)
-      await expect(clusterStage(page).getByText('4 links cut')).toBeVisible()
+      await expect(ringPane(page).getByText('4 links cut')).toBeVisible()
     },
     (page) => serverButton(page, 1),
   ],
@@ -58,7 +58,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
       await activate(page, serverButton(page, 1))
       await press(page, 'i')
       await activate(page, actionBar(page).getByRole('button', { name: 'Heal all links' }))
-      await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
+      await expect(ringPane(page).getByText('4 links cut')).toBeHidden()
     },
     (page) => actionBar(page).getByRole('button', { name: 'Isolate S1' }),
   ],
@@ -66,7 +66,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
     'present mode, and leaving it',
     async (page) => {
       await activate(page, page.getByRole('button', { name: 'Present', exact: true }))
-      await expect(clusterStage(page)).toBeFocused()
+      await expect(ringPane(page)).toBeFocused()
       await activate(page, page.getByRole('button', { name: 'Leave present mode' }))
     },
     (page) => page.getByRole('button', { name: 'Present', exact: true }),

@@ -3,7 +3,6 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
-  clusterStage,
   currentEventRows,
   dialogByTitle,
   expectPaused,
@@ -19,6 +18,7 @@ import {
   readLeaderId,
   readTimeMs,
   reloadApp,
+  ringPane,
   runCommand,
   serverButton,
 } from '../support/app.ts'
@@ -96,13 +96,13 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     ).toBeVisible()
     await tabTo(page, actionBar(page).getByRole('button', { name: 'Partition', exact: true }))
     await press(page, 'Enter')
-    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await expect(ringPane(page).getByText('6 links cut')).toBeVisible()
     await press(page, 'h')
-    await expect(clusterStage(page).getByText('6 links cut')).toBeHidden()
+    await expect(ringPane(page).getByText('6 links cut')).toBeHidden()
     await press(page, 'Control+z')
-    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await expect(ringPane(page).getByText('6 links cut')).toBeVisible()
     await press(page, 'Control+Shift+z')
-    await expect(clusterStage(page).getByText('6 links cut')).toBeHidden()
+    await expect(ringPane(page).getByText('6 links cut')).toBeHidden()
   })
   await test.step('a timeout, an isolation and a crash', async () => {
     await press(page, `${follower}`)
@@ -110,9 +110,9 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await press(page, 't')
     await expect(serverButton(page, follower, 'candidate')).toBeVisible()
     await press(page, 'i')
-    await expect(clusterStage(page).getByText('4 links cut')).toBeVisible()
+    await expect(ringPane(page).getByText('4 links cut')).toBeVisible()
     await press(page, 'i')
-    await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
+    await expect(ringPane(page).getByText('4 links cut')).toBeHidden()
     await press(page, 'x')
     await expect(serverButton(page, follower, 'crashed')).toBeVisible()
     await press(page, 'x')

@@ -118,18 +118,18 @@ test.describe('on a small phone', () => {
   })
 })
 
-/** Describes every stage element that is clipped or overlaps a server's disc or label. */
+/** Describes every ring element that is clipped or overlaps a server's disc or label. */
 async function findOverlaps(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const boxOf = (element: Element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect()
       return { name: element.textContent || element.getAttribute('class') || '', left, top, right, bottom }
     }
-    const all = (selector: string) => [...document.querySelectorAll(`.stage ${selector}`)].map(boxOf)
+    const all = (selector: string) => [...document.querySelectorAll(`.ring-pane ${selector}`)].map(boxOf)
     const discs = all('.server-disc')
     const labels = all('.server-role')
     const others = [...all('.status-chips .chip'), ...all('.client > rect')]
-    const [stage] = [...document.querySelectorAll('.stage')].map(boxOf)
+    const [ring] = [...document.querySelectorAll('.ring-pane')].map(boxOf)
     const intersects = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
       a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
     const found = [...discs, ...labels].flatMap((a) =>
@@ -137,11 +137,11 @@ async function findOverlaps(page: Page): Promise<readonly string[]> {
     )
     const outside = [...discs, ...labels, ...others].filter(
       ({ left, top, right, bottom }) =>
-        stage === undefined ||
-        left < stage.left ||
-        top < stage.top ||
-        right > stage.right ||
-        bottom > stage.bottom,
+        ring === undefined ||
+        left < ring.left ||
+        top < ring.top ||
+        right > ring.right ||
+        bottom > ring.bottom,
     )
     return [...found, ...outside.map(({ name }) => `${name} cut off`)]
   })
@@ -165,9 +165,9 @@ const SIZES = [
 ] as const
 
 for (const [count, cluster] of clusters) {
-  test(`stage elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
+  test(`ring elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
     await openApp(page, cluster)
-    // The stage has the least room beside the debugger.
+    // The ring has the least room beside the debugger.
     await openDebugger(page)
     for (const [width, height] of SIZES) {
       await test.step(`${width}×${height}`, async () => {

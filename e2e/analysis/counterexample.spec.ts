@@ -3,7 +3,6 @@ import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
   clickLastStep,
-  clusterStage,
   dialogByTitle,
   expectPaused,
   openApp,
@@ -13,6 +12,7 @@ import {
   readShareLink,
   readTimeMs,
   reloadApp,
+  ringPane,
   runEndAlert,
   scenarioWithServers,
   serverButton,
@@ -149,8 +149,8 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
   expect(size).toBeGreaterThanOrEqual(19)
   const below = await stepText.boundingBox()
-  const stage = await clusterStage(page).boundingBox()
-  expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
+  const ring = await ringPane(page).boundingBox()
+  expect((ring?.y ?? 0) + (ring?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
   await page.getByRole('button', { name: 'Leave present mode' }).click()
   await expect(stepPanel(page).getByRole('button', { name: 'Close the steps' })).toBeVisible()
 })

@@ -3,11 +3,11 @@ import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastStep,
-  clusterStage,
   openApp,
   openTool,
   press,
   reloadApp,
+  ringPane,
   serverButton,
   speedUp,
   stepPanel,
@@ -135,7 +135,7 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
   await expect(
     page.getByText(sourcePattern('simulatorNames', { names: /S1 for leader and Node0 for Node 0/ })),
   ).toBeVisible()
-  await expect(clusterStage(page).getByRole('button', { name: /^\(f\), follower/ })).toBeVisible()
+  await expect(ringPane(page).getByRole('button', { name: /^\(f\), follower/ })).toBeVisible()
 })
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {

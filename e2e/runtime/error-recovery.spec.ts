@@ -4,7 +4,6 @@ import {
   actionBar,
   click,
   clickPlay,
-  clusterStage,
   crashServers,
   debuggerPanel,
   expectPaused,
@@ -18,6 +17,7 @@ import {
   playbackControls,
   press,
   readTimeMs,
+  ringPane,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -222,7 +222,7 @@ test('playback continues after servers are added in quick succession', async ({ 
 
 test('a long seek shows its progress and pauses where it is canceled', async ({ page }) => {
   await page.goto(`/${await scenarioLinkAt({ ...scenarioWithServers(5), name: 'Far' }, 1e9)}`)
-  const panel = clusterStage(page).locator('div').filter({ hasText: 'Simulating…' }).last()
+  const panel = ringPane(page).locator('div').filter({ hasText: 'Simulating…' }).last()
   await expect(panel).toContainText('of 1,000,000 s')
   await panel.getByRole('button', { name: 'Stop' }).click()
   await expect(panel).toBeHidden()

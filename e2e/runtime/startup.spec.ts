@@ -108,7 +108,7 @@ test('the first menu takes the focus once it has loaded', async ({ page }) => {
 function recordCounts(): void {
   const counts: number[] = []
   new MutationObserver(() => {
-    const count = document.querySelectorAll('.stage-svg .server').length
+    const count = document.querySelectorAll('.ring-svg .server').length
     if (count > 0 && count !== counts.at(-1)) counts.push(count)
   }).observe(document, { childList: true, subtree: true })
   Object.assign(window, { counts })

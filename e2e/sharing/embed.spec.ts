@@ -127,7 +127,7 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   const stageCounts = await Promise.all(
     page.frames().map((frame) =>
       frame
-        .locator('.stage')
+        .locator('.ring-pane')
         .count()
         .catch(() => 0),
     ),
@@ -151,7 +151,7 @@ test('an embed that is scrolled away while it loads waits to be seen', async ({
   const embed = `<raft-scenario src="${link}" style="height: 600px; margin-bottom: 3000px" autoplay></raft-scenario>`
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${embed}`)
   const frame = page.frameLocator('iframe')
-  await expect(frame.locator('.stage')).toBeVisible()
+  await expect(frame.locator('.ring-pane')).toBeVisible()
   await page.evaluate(() => scrollTo(0, 2000))
   await frame.locator('html').evaluate(
     (root) =>

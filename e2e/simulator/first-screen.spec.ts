@@ -3,7 +3,6 @@ import { encodeScenarioLink } from '#core/scenario/link.ts'
 import {
   chooseClusterOption,
   clickPause,
-  clusterStage,
   debuggerPanel,
   debuggerToggle,
   dialogByTitle,
@@ -16,6 +15,7 @@ import {
   quickActions,
   readShareLink,
   reloadApp,
+  ringPane,
   runCommand,
   runEndAlert,
   scenarioLinkAt,
@@ -42,8 +42,7 @@ const SIZES = [
 const steady = await scenarioLinkAt(scenarioWithServers(5), 700)
 const sidePanel = (page: Page) => page.getByRole('complementary', { name: 'Side panel' })
 const logs = (page: Page) => page.getByRole('region', { name: 'Logs' })
-const measurePicture = (page: Page) =>
-  Promise.all([clusterStage(page).boundingBox(), logs(page).boundingBox()])
+const measurePicture = (page: Page) => Promise.all([ringPane(page).boundingBox(), logs(page).boundingBox()])
 
 const CONTROLS = [
   'a[href], button, input, select, textarea, summary, [tabindex="0"], .logs-scrollbar',
@@ -74,7 +73,7 @@ test(`a newcomer sees an election, and at most ${MAX_CONTROLS} controls at any s
 }) => {
   await page.clock.install()
   await openApp(page)
-  await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
+  await expect(ringPane(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
   await runClockUntilVisible(page, page.getByText('Term 1 · Leader S3', { exact: true }))
   await runClockUntilVisible(page, episodeMarks(page))
   await clickPause(page)
@@ -86,7 +85,7 @@ test(`a newcomer sees an election, and at most ${MAX_CONTROLS} controls at any s
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
     const actions = page.locator('.workbench-actions')
     const caption = page.getByRole('region', { name: 'Now' })
-    for (const part of [clusterStage(page), logs(page), actions, caption, playbackControls(page)])
+    for (const part of [ringPane(page), logs(page), actions, caption, playbackControls(page)])
       await expect(part).toBeInViewport({ ratio: 0.98 })
     await expect(page.getByRole('tab').or(page.locator('.timeline'))).toHaveCount(0)
   }
@@ -202,8 +201,8 @@ test('a broken rule and its violation stay visible later on, on a phone and when
 }) => {
   await openPaused(page, libraryScenarioWithoutSteps('stale-read'), 800)
   const [rule, violation] = [
-    clusterStage(page).getByText('1 rule broken'),
-    clusterStage(page).getByText('1 violated'),
+    ringPane(page).getByText('1 rule broken'),
+    ringPane(page).getByText('1 violated'),
   ]
   await expect(runEndAlert(page)).toBeHidden()
   for (const size of SIZES) {
@@ -230,6 +229,6 @@ test('in present mode, a violation fits its banner, and the majority chip gives 
     await resize(page, size)
     await expect(banner).toBeInViewport()
     await expect.poll(() => banner.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0)
-    await expect(clusterStage(page).locator('.chip.majority')).toBeHidden()
+    await expect(ringPane(page).locator('.chip.majority')).toBeHidden()
   }
 })

@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
 import {
-  clusterStage,
   debuggerToggle,
   jumpTo,
   libraryScenarioWithoutSteps,
@@ -13,6 +12,7 @@ import {
   press,
   readLeaderId,
   reloadApp,
+  ringPane,
   runCommand,
   scenarioLinkAt,
   scenarioWithServers,
@@ -130,23 +130,23 @@ test('panes resize and collapse, and a reload keeps the layout', async ({ page }
   await openApp(page, await busyCluster(5))
   await openDebugger(page)
   await expect(page.locator('.timeline')).toHaveCount(0)
-  const before = await widthOf(clusterStage(page))
+  const before = await widthOf(ringPane(page))
   const handle = await page.getByRole('separator', { name: 'Resize the logs and variables' }).boundingBox()
   if (handle === null) throw new Error('the separator is not visible')
   await page.mouse.move(handle.x, handle.y + 100)
   await page.mouse.down()
   await page.mouse.move(handle.x + 120, handle.y + 100, { steps: 4 })
   await page.mouse.up()
-  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
+  await expect.poll(() => widthOf(ringPane(page))).toBeCloseTo(before + 120, -1)
   await openTimeline(page)
 
   await reloadApp(page)
-  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
+  await expect.poll(() => widthOf(ringPane(page))).toBeCloseTo(before + 120, -1)
   await expect(page.locator('.timeline')).toBeVisible()
   await expectNoAxeViolations(page, 'resized panes')
 
   await runCommand(page, 'Reset the layout')
-  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before, -1)
+  await expect.poll(() => widthOf(ringPane(page))).toBeCloseTo(before, -1)
   await expect(page.locator('.timeline')).toHaveCount(0)
   await page.getByRole('separator', { name: 'Resize the logs and variables' }).press('End')
   await page.getByRole('button', { name: 'Show the logs and variables' }).click()

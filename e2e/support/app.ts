@@ -9,8 +9,8 @@ import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { hasSettled } from './settled.ts'
 import { expect } from './test.ts'
 
-/** Locates the stage, which shows the servers and in-flight messages. */
-export const clusterStage = (page: Page): Locator => page.getByRole('region', { name: 'Cluster' })
+/** Locates the ring, which shows the servers and in-flight messages. */
+export const ringPane = (page: Page): Locator => page.getByRole('region', { name: 'Cluster' })
 /** Locates the bar with the play, step and speed controls. */
 export const playbackControls = (page: Page): Locator => page.getByRole('region', { name: 'Playback' })
 /** Locates a dialog by its title. */
@@ -39,15 +39,15 @@ export const quickActions = (page: Page): Locator => page.getByRole('toolbar', {
 export const currentEventRows = (page: Page): Locator => eventList(page).locator('[aria-current=step]')
 
 /**
- * Locates a server on the stage. `labelPattern` is a regular expression that its label must contain, such as
+ * Locates a server on the ring. `labelPattern` is a regular expression that its label must contain, such as
  * `leader` or `term 2`.
  */
 export const serverButton = (page: Page, id: number, labelPattern = ''): Locator =>
-  clusterStage(page).getByRole('button', { name: new RegExp(`^S${id},.*${labelPattern}`) })
+  ringPane(page).getByRole('button', { name: new RegExp(`^S${id},.*${labelPattern}`) })
 
-/** Locates every server on the stage that is in the leader role. */
+/** Locates every server on the ring that is in the leader role. */
 export const leaderButton = (page: Page): Locator =>
-  clusterStage(page).getByRole('button', { name: /^S\d, leader, term/ })
+  ringPane(page).getByRole('button', { name: /^S\d, leader, term/ })
 
 /**
  * Waits until the page shows the result of everything done to it so far: code has loaded, links have opened, seeks
@@ -105,7 +105,7 @@ export const finishAnimations = (page: Page): Promise<void> =>
     for (const animation of document.getAnimations()) animation.finish()
   })
 
-/** Waits until the stage shows a cluster and the page has settled. */
+/** Waits until the ring shows a cluster and the page has settled. */
 export async function waitForCluster(page: Page): Promise<void> {
   await expect(serverButton(page, 1)).toBeVisible()
   await settled(page)
@@ -188,7 +188,7 @@ export async function expectPaused(page: Page): Promise<void> {
 export const readTimeMs = async (page: Page): Promise<number> =>
   Number(await playheadSlider(page).getAttribute('aria-valuenow'))
 
-/** Returns the ID of the first leader on the stage, waiting for one if necessary. */
+/** Returns the ID of the first leader on the ring, waiting for one if necessary. */
 export async function readLeaderId(page: Page): Promise<number> {
   return Number(/^S(\d)/.exec((await leaderButton(page).first().getAttribute('aria-label')) ?? '')?.[1])
 }
@@ -205,7 +205,7 @@ export async function readDisplayedState(page: Page): Promise<readonly string[]>
     )
   const [time, servers, rows, cells, sentences] = await Promise.all([
     playheadSlider(page).getAttribute('aria-valuetext'),
-    labels(clusterStage(page).getByRole('button', { name: /^S\d,/ })),
+    labels(ringPane(page).getByRole('button', { name: /^S\d,/ })),
     labels(page.getByRole('region', { name: 'Logs' }).getByRole('button', { name: /^S\d.*entries/ })),
     labels(logGrid(page).getByRole('gridcell')),
     labels(currentEventRows(page)),

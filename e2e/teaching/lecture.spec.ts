@@ -8,11 +8,11 @@ import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/t
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   click,
-  clusterStage,
   dialogByTitle,
   openApp,
   press,
   reloadApp,
+  ringPane,
   runCommand,
   serverButton,
   stepPanel,
@@ -151,7 +151,7 @@ test('an earlier version’s files open: a lecture as a lesson, and a scenario w
   await openApp(page, '#/teach')
   await expect(lessonTitles(page)).toHaveText(['Raft: week 5'])
   await openFile(page, 'crash.whitewater.json', SAVED_WORK.scenarioFile)
-  await expect(clusterStage(page)).toBeVisible()
+  await expect(ringPane(page)).toBeVisible()
   await expect(stepPanel(page)).toContainText('Crash, week 5')
 })
 
@@ -224,7 +224,7 @@ test('an earlier version’s lecture opens at its address, is presented and is j
     await expect(stepPanel(phone)).toContainText('S1 has won the election')
     await stepPanel(phone).getByRole('button', { name: 'Back', exact: true }).click()
     await expect(stepPanel(phone)).toContainText('What if S1 crashes?')
-    await expect(clusterStage(phone)).toBeVisible()
+    await expect(ringPane(phone)).toBeVisible()
   })
 })
 

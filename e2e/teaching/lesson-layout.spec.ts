@@ -135,10 +135,10 @@ test('the rules that an answer reveals do not resize the ring', async ({ page })
   await openLesson(page, found.id, found.graded.stepIndex + 1)
   const rules = page.getByRole('region', { name: 'Algorithm' })
   await expect(rules).toHaveCount(0)
-  const before = await page.locator('.lesson-stage').boundingBox()
+  const before = await page.locator('.lesson-ring').boundingBox()
   await click(stepPanel(page).getByRole('button', { name: 'Show answer' }))
   await expect(rules).toBeVisible()
-  expect(await page.locator('.lesson-stage').boundingBox()).toEqual(before)
+  expect(await page.locator('.lesson-ring').boundingBox()).toEqual(before)
 })
 
 test('a step’s rules are marked on a laptop, on a phone and in present mode', async ({ page }) => {

@@ -80,7 +80,7 @@ Four servers are enough.
 That is all.
 `)
 
-/** Clicks the topmost vote request where it is drawn. The stage, and not the message, receives the click. */
+/** Clicks the topmost vote request where it is drawn. The ring, and not the message, receives the click. */
 async function clickVoteRequest(page: Page): Promise<void> {
   await finishAnimations(page)
   await settled(page)

@@ -13,7 +13,7 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import { choosePresentationTool, presentLesson } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
-// The pane beside the stage in present mode.
+// The pane beside the ring in present mode.
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
@@ -28,7 +28,7 @@ async function expectServersBeside(page: Page, pane: Locator, count: number): Pr
   await expect(pane).toBeInViewport({ ratio: 0.99 })
   const countUncovered = async () => {
     const edge = (await pane.boundingBox())?.x ?? 0
-    const servers = await page.locator('.stage-svg').getByRole('button', { name: /^S\d,/ }).all()
+    const servers = await page.locator('.ring-svg').getByRole('button', { name: /^S\d,/ }).all()
     const boxes = await Promise.all(servers.map((server) => server.boundingBox()))
     return boxes.filter((box) => box !== null && box.x >= 0 && box.x + box.width <= edge).length
   }
@@ -72,7 +72,7 @@ test('a lesson step without logs makes room for a dialog, and the keys keep work
   await press(page, 'Escape')
   await choosePresentationTool(page, 'Ask about this moment')
   await expectServersBeside(page, dialogByTitle(page, 'Ask about this moment'), 5)
-  await expectNoAxeViolations(page, 'questions beside the stage', '[role=dialog]')
+  await expectNoAxeViolations(page, 'questions beside the ring', '[role=dialog]')
   await press(page, 'x')
   await serverButton(page, 1).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()

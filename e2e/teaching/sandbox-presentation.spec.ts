@@ -2,12 +2,12 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
-  clusterStage,
   findTextSmallerThan,
   libraryScenarioWithoutSteps,
   openApp,
   openPaused,
   press,
+  ringPane,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -52,13 +52,13 @@ test('the simulator’s tools work in present mode', async ({ page }) => {
     await serverButton(page, 2).click()
     await expect(actionBar(page).getByText('S3 S4 S5 | S1 S2')).toBeVisible()
     await actionBar(page).getByRole('button', { name: 'Partition', exact: true }).click()
-    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await expect(ringPane(page).getByText('6 links cut')).toBeVisible()
     await press(page, 'h')
     await serverButton(page, 1).click()
     await actionBar(page).getByRole('button', { name: 'More for S1' }).click()
     await page.getByRole('menuitem', { name: 'Cut or restore links' }).click()
     await page.getByRole('menuitemcheckbox', { name: 'S1 → S4' }).click()
-    await expect(clusterStage(page).getByText('1 link cut one way')).toBeVisible()
+    await expect(ringPane(page).getByText('1 link cut one way')).toBeVisible()
     await press(page, 'Escape', 'Escape')
   })
 
@@ -67,9 +67,7 @@ test('the simulator’s tools work in present mode', async ({ page }) => {
     await actionBar(page).getByRole('button', { name: 'Send a command to S3' }).click()
     await actionBar(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
     await press(page, 'Enter')
-    await expect(
-      clusterStage(page).getByRole('button', { name: 'Client C1, 1 command pending' }),
-    ).toBeVisible()
+    await expect(ringPane(page).getByRole('button', { name: 'Client C1, 1 command pending' })).toBeVisible()
   })
 })
 

@@ -125,7 +125,7 @@ test('an embed and printed slides show text in place of a cluster', async ({ pag
   await click(page.getByRole('button', { name: 'Print / PDF' }))
   const slides = page.locator('.print-slide .slide')
   await expectAgenda(slides.first())
-  await expect(slides.locator('.stage')).toHaveCount(2)
+  await expect(slides.locator('.ring-pane')).toHaveCount(2)
   await expect(slides.getByRole('heading', { name: 'How many make a majority' })).toBeVisible()
   await expect(slides.getByRole('heading', { name: 'That is more than half' })).toBeVisible()
 })

@@ -84,7 +84,7 @@ describe('settings', () => {
     expect(field('RPC timeout').ariaInvalid).toBe('true')
   })
 
-  test('an unsafe option is flagged in the dialog and on the stage', async () => {
+  test('an unsafe option is flagged in the dialog and on the ring', async () => {
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Settings/)
     await clickButton('Raft options', settings())
@@ -176,14 +176,14 @@ describe('settings', () => {
     await press('{Escape}')
     expect(cell().value).toBe('')
     await press('25/40{Tab}')
-    expect(readTexts('.stage .link-latency')).toEqual(['S2→S3 25 msS3→S2 40 ms'])
+    expect(readTexts('.ring-pane .link-latency')).toEqual(['S2→S3 25 msS3→S2 40 ms'])
     await clickButton('Reset this page', settings())
     expect(cell().value).toBe('')
 
     await click(cell())
     for (const ms of latencies) await press(`${ms}{Enter}`)
     const run = await openSharedLink()
-    expect(readTexts('.stage .link-latency')).toEqual(latencies.map((ms) => `${ms} ms`))
+    expect(readTexts('.ring-pane .link-latency')).toEqual(latencies.map((ms) => `${ms} ms`))
     const link = { kind: 'SetLink', settings: { latencyMin: millis(20), latencyMax: millis(20), loss: 0 } }
     expect(run.state.getState().scenario.script.slice(-2)).toMatchObject([
       { act: { ...link, from: 4, to: 5 } },
@@ -278,8 +278,8 @@ describe('scenarios', () => {
     await renderDebugger(libraryScenario('split-vote'), 174, 'events')
     expect(server(1).ariaLabel).toContain('follower, voted for S5')
     expect(readTexts('[data-status-of="1"], [data-status-of="3"]')).toEqual(['voted for S5', 'voted for S2'])
-    expect(readTexts('.stage .tally')).toHaveLength(3)
-    expect(readTexts('.stage .tally.reached')).toEqual([])
+    expect(readTexts('.ring-pane .tally')).toHaveLength(3)
+    expect(readTexts('.ring-pane .tally.reached')).toEqual([])
     await expectText(caption, sourceText('votesFor', { server: 'S3', candidate: 'S2' }))
     const { href, target, rel } = within(caption()).getByRole<HTMLAnchorElement>('link', {
       name: /^§5\.2.*leader election/,

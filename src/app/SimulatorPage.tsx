@@ -5,7 +5,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useRunState } from '#ui/hooks/run-context.ts'
@@ -43,7 +43,7 @@ export function SimulatorPage() {
       <Workbench
         header={<Header />}
         note={<LinkNote />}
-        stage={<Stage />}
+        ring={<Ring />}
         actions={<ActionBar />}
         caption={<Caption hasSteps={hasSteps} />}
         layout={hasSteps ? LESSON_LAYOUT : undefined}
@@ -79,9 +79,9 @@ const ViolationBanner = lazyComponent(() =>
   import('#ui/cluster/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),
 )
 
-const Stage = () => (
+const Ring = () => (
   <>
-    <ClusterStage />
+    <RingPane />
     <RunEndBanner />
   </>
 )

@@ -50,8 +50,8 @@ export function stubBrowserApis(): void {
   for (const [name, value] of Object.entries(ELEMENT_SIZE))
     Object.defineProperty(Element.prototype, name, {
       get(this: Element) {
-        // The stage leaves out the labels that its status chips would cover.
-        return this.matches('.stage *') ? 0 : value
+        // The ring leaves out the labels that its status chips would cover.
+        return this.matches('.ring-pane *') ? 0 : value
       },
     })
 }

@@ -16,13 +16,13 @@ export const pageTitle = (): HTMLElement | null => document.querySelector('h1')
 export const button = (name: Name, container = document.body): HTMLElement =>
   within(container).getByRole('button', { name })
 
-/** Returns a server on the stage if its label goes on with `state`, such as `leader, term 2`. */
+/** Returns a server on the ring if its label goes on with `state`, such as `leader, term 2`. */
 export const queryServer = (id: number, state: string, container = document.body): HTMLElement | null =>
-  container.querySelector(`.stage [role=button][aria-label^="S${id}, ${state}"]`)
+  container.querySelector(`.ring-pane [role=button][aria-label^="S${id}, ${state}"]`)
 
-/** Returns a server on the stage. Throws if there is none. */
+/** Returns a server on the ring. Throws if there is none. */
 export const server = (id: number, container = document.body): HTMLElement =>
-  queryServer(id, '', container) ?? expect.unreachable(`S${id} is not on the stage.`)
+  queryServer(id, '', container) ?? expect.unreachable(`S${id} is not on the ring.`)
 
 /** Waits for a button, clicks it and waits for `settled`. */
 export const clickButton = async (name: Name, container = document.body): Promise<void> =>

@@ -167,7 +167,7 @@ const storesEntry = ({ entries }: ServerViewModel, item: LogEntry): boolean =>
 const isSameEntry = (a: LogEntry, b: LogEntryRef | null): boolean =>
   a.index === b?.index && a.term === b.term && isSamePayload(a.command, b.command ?? a.command)
 
-/** Dialog with questions about the current cluster state. In present mode, it opens beside the stage. */
+/** Dialog with questions about the current cluster state. In present mode, it opens beside the ring. */
 export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (

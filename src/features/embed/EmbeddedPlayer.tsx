@@ -6,7 +6,7 @@ import { needsCaption } from '#services/lesson-player/current-step.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerButton, DebuggerCaption, DebuggerPane, useDebuggerTab } from '#ui/debugger/DebuggerPane.tsx'
@@ -30,7 +30,7 @@ interface Props {
 }
 
 /**
- * The compact player in the embed iframe: the stage and a caption, with optional logs, debugger pane and
+ * The compact player in the embed iframe: the ring and a caption, with optional logs, debugger pane and
  * playback controls.
  */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
@@ -62,9 +62,9 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
           <SlideWithoutCluster step={step} />
         ) : (
           <>
-            <div className="embed-stage">
+            <div className="embed-ring">
               <PanelErrorBoundary name={t('The cluster')}>
-                <ClusterStage isLesson showsLogs={!options.hasLogs || hasDebugger} />
+                <RingPane isLesson showsLogs={!options.hasLogs || hasDebugger} />
               </PanelErrorBoundary>
             </div>
             <DebuggerPane hasControls={options.hasControls} />

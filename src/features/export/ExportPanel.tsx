@@ -28,7 +28,7 @@ import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './vid
 import '#ui/components/dialog.css'
 import './export-panel.css'
 
-const SECTION_LABELS = { stage: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
+const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
 const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
 const FORMATS = ['svg', 'png', 'video', 'gif'] as const
 const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
@@ -43,7 +43,7 @@ interface ExportOptions {
 }
 
 /** The most recently chosen export options, restored when the dialog reopens. */
-let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', format: 'svg', scale: 2 }
+let lastOptions: ExportOptions = { sections: ['ring', 'logs'], theme: 'light', format: 'svg', scale: 2 }
 
 /** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
 export function ExportPanel() {

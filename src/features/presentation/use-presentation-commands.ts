@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
-import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
+import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
@@ -75,7 +75,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       },
       {
         id: 'page.cancel',
-        enabled: () => hasLeftLesson() && !hasActiveStageToolOrSelection(run),
+        enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),
         run: returnToStep,
       },
     ],

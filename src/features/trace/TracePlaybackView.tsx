@@ -3,7 +3,7 @@ import { setServerNames } from '#core/base/ids.ts'
 import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { EventListPanel } from '#ui/cluster/events/EventListPanel.tsx'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
+import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
@@ -63,7 +63,7 @@ function TraceWorkbench() {
     <Workbench
       className="trace-workspace"
       header={<TraceHeader />}
-      stage={<ClusterStage safetyChip={<TraceOutcomeChip />} />}
+      ring={<RingPane safetyChip={<TraceOutcomeChip />} />}
       caption={
         <PanelErrorBoundary name={t('The caption')}>
           <TraceProblemBar />

@@ -7,9 +7,9 @@ import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import type { LogScrollPosition } from '#ui/cluster/logs/use-log-scroll.ts'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
-import { presentationMinFontSize } from '#ui/cluster/stage/layout/stage-layout.ts'
-import type { RingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
+import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
+import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
+import type { RingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -23,14 +23,14 @@ import {
   useRunDifferences,
   useWhatIfChangeSummary,
 } from './hooks.ts'
-import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
+import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
 import { discardWhatIfScenario, keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
 interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
   /** 0 for the original run, 1 for the what-if run. */
   readonly side: 0 | 1
-  /** What to show below the stage. */
+  /** What to show below the ring. */
   readonly shows: 'logs' | 'timeline' | 'both' | 'nothing'
   /** The scroll position that the logs of both runs share. */
   readonly logPosition: LogScrollPosition
@@ -59,10 +59,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const hasLogs = shows === 'logs' || shows === 'both'
   const labels = PANE_LABELS[side]
   const { text, originalText } = useWhatIfChangeSummary()
-  const marks = useCallback(
-    (scene: RingScene) => <StageDifferenceMarkers scene={scene} side={side} />,
-    [side],
-  )
+  const marks = useCallback((scene: RingScene) => <RingDifferenceMarkers scene={scene} side={side} />, [side])
   const sideBySide = useMemo(
     () => ({
       label: labels.cluster,
@@ -98,8 +95,8 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
           )
         )}
       </header>
-      <div className="what-if-stage">
-        <ClusterStage sideBySide={sideBySide} showsLogs={!hasLogs} />
+      <div className="what-if-ring">
+        <RingPane sideBySide={sideBySide} showsLogs={!hasLogs} />
       </div>
       <div className="what-if-history">
         {hasLogs && (

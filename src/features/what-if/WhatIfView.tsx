@@ -6,7 +6,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
-import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
+import { BUILT_IN_UI_COMMANDS, hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import {
   activeComparison,
@@ -45,7 +45,7 @@ import { cancelRunComparison, seekToDifference, stepComparedRunsByEvent } from '
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
 import '#ui/cluster/playback/playback-bar.css'
-import '#ui/presentation/presentation-stage.css'
+import '#ui/presentation/presentation-ring.css'
 import '#ui/presentation/presentation-dialogs.css'
 import './what-if.css'
 
@@ -268,7 +268,7 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   })),
   {
     id: 'page.cancel',
-    enabled: () => !hasActiveStageToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
+    enabled: () => !hasActiveRingToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
     run: () => cancelRunComparison(comparison),
   },
 ]

@@ -32,7 +32,7 @@ export type UiCommandId =
 export const UI_COMMAND_GROUP_LABELS = {
   time: t('Time'),
   servers: t('Servers'),
-  stage: t('Cluster'),
+  ring: t('Cluster'),
   page: t('Page'),
   presentation: t('Present mode'),
 } as const

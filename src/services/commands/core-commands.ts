@@ -26,12 +26,12 @@ import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actio
 import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
 import {
-  applyStageToolToServer,
+  applyRingToolToServer,
   getSelectedServerId,
   openClientCommandInput,
-  resetStageTool,
+  resetRingTool,
   setSelection,
-  toggleStageTool,
+  toggleRingTool,
 } from '../selection/selection.ts'
 import { requestLanguageSwitch } from '../ui-state/language-switch.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
@@ -103,14 +103,14 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: t('Crash or restart a server'),
       keys: ['x'],
       enabled: canEditRun,
-      run: (run) => toggleStageTool(run, 'crash'),
+      run: (run) => toggleRingTool(run, 'crash'),
     },
     {
       id: 'tool.timeout',
       label: t('Make a server time out and start an election'),
       keys: ['t'],
       enabled: canEditRun,
-      run: (run) => toggleStageTool(run, 'timeout'),
+      run: (run) => toggleRingTool(run, 'timeout'),
     },
     {
       id: 'cluster.isolate',
@@ -120,21 +120,21 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: isolateSelected,
     },
   ]),
-  ...inGroup('stage', [
-    { id: 'tool.select', label: t('Return to the Select tool'), keys: ['v'], run: resetStageTool },
+  ...inGroup('ring', [
+    { id: 'tool.select', label: t('Return to the Select tool'), keys: ['v'], run: resetRingTool },
     {
       id: 'tool.partition',
       label: t('Draw a partition'),
       keys: ['c'],
       enabled: canEditRun,
-      run: (run) => toggleStageTool(run, 'partition'),
+      run: (run) => toggleRingTool(run, 'partition'),
     },
     {
       id: 'tool.members',
       label: t('Change the members'),
       keys: ['m'],
       enabled: canEditRun,
-      run: (run) => toggleStageTool(run, 'members'),
+      run: (run) => toggleRingTool(run, 'members'),
     },
     createQuickCommand('send', t('Send a command')),
     createQuickCommand('crashLeader', t('Crash the leader')),
@@ -165,7 +165,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       keys: ['Enter'],
       enabled: canEditRun,
       run: (run, shortcut) =>
-        shortcut === undefined ? toggleStageTool(run, 'command') : openClientCommandInput(run),
+        shortcut === undefined ? toggleRingTool(run, 'command') : openClientCommandInput(run),
     },
   ]),
   ...inGroup('page', [
@@ -266,20 +266,20 @@ export function goToAdjacentStepOrEvent(run: Run, direction: 1 | -1): void {
 }
 
 /** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */
-export function hasActiveStageToolOrSelection(run: Run): boolean {
+export function hasActiveRingToolOrSelection(run: Run): boolean {
   const { tool, selection, selectedLink, selectedSite } = run.state.getState()
   return tool !== 'select' || selection !== null || selectedLink !== null || selectedSite !== null
 }
 
 function cancel(run: Run): void {
-  if (run.state.getState().tool !== 'select') resetStageTool(run)
-  else if (hasActiveStageToolOrSelection(run)) setSelection(run, null)
+  if (run.state.getState().tool !== 'select') resetRingTool(run)
+  else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
   else if (!cancelWaitingActions(run)) stopPresenting()
 }
 
 function selectByDigit(run: Run, digit?: string): void {
   if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0))
-    applyStageToolToServer(run, Number(digit))
+    applyRingToolToServer(run, Number(digit))
 }
 
 function isolateSelected(run: Run): void {

@@ -25,7 +25,7 @@ import {
   isLiveGoalStep,
 } from '../lesson-player/lesson-state.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
-import { resetStageTool, setSelection } from '../selection/selection.ts'
+import { resetRingTool, setSelection } from '../selection/selection.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
@@ -164,7 +164,7 @@ class GoalPlayer {
     if (question === undefined) return
     this.isChoosing = false
     setSelection(run, null)
-    resetStageTool(run)
+    resetRingTool(run)
     this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))

@@ -52,28 +52,28 @@ export function toggleAndSelectLink(run: Run, link: ServerPair): void {
  * Activates or deactivates a pointer tool of the cluster diagram. If a server is selected, the `crash` and
  * `timeout` tools are applied to that server immediately instead.
  */
-export function toggleStageTool(run: Run, tool: ClusterDiagramTool): void {
+export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
   const { frame, tool: current } = run.state.getState()
   const selected = getSelectedServerId(run)
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
   if (selected !== null && tool === 'timeout') return triggerElectionTimeout(run, selected)
-  if (tool === current) return resetStageTool(run)
+  if (tool === current) return resetRingTool(run)
   const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
   run.state.setState({ tool, draftPartition })
 }
 
-/** Shows the input for a client command. Unlike `toggleStageTool`, a second call leaves it open. */
+/** Shows the input for a client command. Unlike `toggleRingTool`, a second call leaves it open. */
 export function openClientCommandInput(run: Run): void {
   run.state.setState({ tool: 'command' })
 }
 
 /** Returns to the select tool and discards any draft partition. */
-export function resetStageTool(run: Run): void {
+export function resetRingTool(run: Run): void {
   run.state.setState({ tool: 'select', draftPartition: [] })
 }
 
 /** Handles a click on server `id` according to the active tool. */
-export function applyStageToolToServer(run: Run, id: number): void {
+export function applyRingToolToServer(run: Run, id: number): void {
   const { tool, selection, draftPartition } = run.state.getState()
   switch (tool) {
     case 'crash':
@@ -98,7 +98,7 @@ export function applyStageToolToServer(run: Run, id: number): void {
 }
 
 /** Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects it. */
-export function applyStageToolToSite(run: Run, name: string): void {
+export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
   if (frame === null || site === undefined) return
@@ -107,7 +107,7 @@ export function applyStageToolToSite(run: Run, name: string): void {
       const isUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')
       addIntervention(run, { kind: isUp ? 'CrashSite' : 'RestartSite', site: name })
     })
-  resetStageTool(run)
+  resetRingTool(run)
   setSelection(run, null)
   if (selection !== null || selectedSite !== name) run.state.setState({ selectedSite: name })
 }
@@ -133,7 +133,7 @@ export function applyDraftPartition(run: Run): void {
   const groups = toPartitionGroups(run.state.getState().draftPartition)
   if (groups === null) return showToast(t('First click the servers on one side of the partition.'))
   addIntervention(run, { kind: 'Partition', groups })
-  resetStageTool(run)
+  resetRingTool(run)
 }
 
 const getHighlightPicker = memoizePerRun((): { onPick: ((target: HighlightTarget) => void) | null } => ({

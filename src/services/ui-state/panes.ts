@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
-/** The panes of the workbench that can be resized and collapsed. The stage takes the remaining space. */
+/** The panes of the workbench that can be resized and collapsed. The ring takes the remaining space. */
 const PANE_IDS = ['state', 'side', 'timeline'] as const
 /** Identifies a pane: the logs and variables (`state`), the tabbed side panel, or the timeline. */
 export type PaneId = (typeof PANE_IDS)[number]

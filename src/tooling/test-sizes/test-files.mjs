@@ -27,7 +27,7 @@ export const LONG_TEST_PARTS = {
   logs: 'src/ui/cluster/logs/',
   variables: 'src/ui/cluster/variables/',
   captions: 'src/ui/cluster/caption/',
-  verdicts: 'src/ui/cluster/stage/',
+  verdicts: 'src/ui/cluster/ring/',
 }
 
 /** What marks a file as having tests for a size: a tag (see vite.config.ts), or a `long` value for `byTestSize`. */

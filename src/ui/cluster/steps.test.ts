@@ -6,10 +6,10 @@ import { CLOSE_UP_IDS } from '#core/scenario/step.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
 import { findEmptyBands, findProblemsAtRest } from './logs/testing/scene-problems.ts'
+import { listCards } from './ring/scene/decision-cards.ts'
+import { buildRingScene, type RingOptions, type RingScene } from './ring/scene/ring-scene.ts'
 import { type Box, boxesOverlap } from './scene/geometry.ts'
 import { isSameMessageId } from './selectors/messages.ts'
-import { listCards } from './stage/scene/decision-cards.ts'
-import { buildRingScene, type RingOptions, type RingScene } from './stage/scene/ring-scene.ts'
 import { BUILT_IN_LESSONS, listRestingPictures, type RestingPicture } from './testing/resting-pictures.ts'
 
 type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>

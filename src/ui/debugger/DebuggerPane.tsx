@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getCauseListStore } from '#services/actions/causes.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
-import { hasActiveStageToolOrSelection } from '#services/commands/core-commands.ts'
+import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { EventCaption } from '../cluster/caption/EventCaption.tsx'
 import { Button } from '../components/Button.tsx'
 import { Menu } from '../components/DropdownMenu.tsx'
@@ -102,7 +102,7 @@ export const DEBUGGER_BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'time.why', run: (run) => toggleDebuggerTab(run, 'causes') },
   {
     id: 'page.cancel',
-    enabled: (run) => getDebuggerTab(run) !== null && !hasActiveStageToolOrSelection(run),
+    enabled: (run) => getDebuggerTab(run) !== null && !hasActiveRingToolOrSelection(run),
     run: (run) => setDebuggerTab(run, null),
   },
 ]

@@ -58,7 +58,7 @@ export interface FeatureSlotProps {
   violationActions: { event: number }
 }
 
-/** An operation on one server, shown on the stage while that server is selected. */
+/** An operation on one server, shown on the ring while that server is selected. */
 export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import OUTLINES from '../fonts/outlines.json'
 
-const SCENE_FOLDERS = ['scene', 'stage/scene', 'stage/drawing', 'logs/scene'].map(
+const SCENE_FOLDERS = ['scene', 'ring/scene', 'ring/drawing', 'logs/scene'].map(
   (name) => `src/ui/cluster/${name}`,
 )
 const COMMENTS = /\/\*[\s\S]*?\*\/|\/\/.*/g

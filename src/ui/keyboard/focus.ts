@@ -10,7 +10,7 @@ interface FocusRecord {
 /** The number of previously focused elements to remember. */
 const MAX_HISTORY_LENGTH = 50
 
-const FALLBACK_SELECTOR = '.stage'
+const FALLBACK_SELECTOR = '.ring-pane'
 
 /** Previously focused elements, most recent last. */
 const focusHistory: FocusRecord[] = []
@@ -81,7 +81,7 @@ function recoverFocus(): void {
 
 /**
  * Returns the most recently focused element that is still available, else one with the same name, else the
- * stage.
+ * ring.
  */
 function findFocusTarget(): HTMLElement | null {
   const recent = focusHistory.toReversed()

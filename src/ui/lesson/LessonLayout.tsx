@@ -5,7 +5,7 @@ import { StepPicture, usePictureSubject } from './StepPicture.tsx'
 import './lesson-layout.css'
 
 interface Props {
-  /** Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator. */
+  /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
   readonly isLesson: boolean
   /** A bar below the ring and the logs, such as the timeline. */
   readonly footer?: ReactNode

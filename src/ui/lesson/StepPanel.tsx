@@ -42,7 +42,7 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
         {showsSummary ? (
           summary
         ) : isSeeking ? (
-          // The text refers to the stage, so after a jump it waits for the stage.
+          // The text refers to the ring, so after a jump it waits for the ring.
           <p className="step-loading">{t('Simulating…')}</p>
         ) : isReplaced ? (
           whileAway

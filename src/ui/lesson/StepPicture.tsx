@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
-import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { RingPane } from '../cluster/ring/RingPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRunState } from '../hooks/run-context.ts'
 import { useCurrentStep, useShowsDecisionBoard } from '../hooks/use-lesson-state.ts'
@@ -27,7 +27,7 @@ export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | '
 }
 
 interface Props {
-  /** Whether the run belongs to a lesson. Otherwise, the stage can be edited as in the simulator. */
+  /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
   readonly isLesson: boolean
   /** The smallest font size in CSS pixels, for a slide. */
   readonly minFontSize?: number
@@ -43,13 +43,13 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   return (
     <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
       {subject !== 'only-logs' && (
-        <div className="lesson-stage">
+        <div className="lesson-ring">
           {step?.scene === null ? (
             <TextSlide key={step.id} step={step} />
           ) : closeUp.ring ? (
             <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
           ) : (
-            <ClusterStage isLesson={isLesson} showsLogs={subject === 'ring'} minFontSize={minFontSize} />
+            <RingPane isLesson={isLesson} showsLogs={subject === 'ring'} minFontSize={minFontSize} />
           )}
         </div>
       )}

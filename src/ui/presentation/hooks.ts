@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
-import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts'
+import { presentationMinFontSize } from '../cluster/ring/layout/ring-layout.ts'
 
 /** The size of the smallest text in the dialogs and panels that present mode zooms. */
 const SMALLEST_PANEL_FONT_PX = 12

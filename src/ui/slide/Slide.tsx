@@ -7,7 +7,7 @@ import { getStepSources, isPredictionStep } from '#services/lesson-player/curren
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { chooseAnswer, hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { useCloseUp } from '../close-up/use-close-up.ts'
-import { getSlideFontSize } from '../cluster/stage/layout/stage-layout.ts'
+import { getSlideFontSize } from '../cluster/ring/layout/ring-layout.ts'
 import { FeatureSlot } from '../extensions/registry.ts'
 import { useElementSize } from '../hooks/browser.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -47,7 +47,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
   const titleBox = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(titleBox, MIN_TITLE_SCALE)
   const step = useCurrentStep()
-  const { shown, stages } = useSlideText()
+  const { shown, rings } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
   const isPlaying = useLessonState(({ isAnimating, attempt }) => isAnimating || attempt?.phase === 'showing')
   return (
@@ -85,7 +85,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
           {children}
         </div>
         {/* These keep room for the longest words, so that the picture never moves within a step. */}
-        {stages.map((text, i) => (
+        {rings.map((text, i) => (
           <div key={i} className="slide-spacer" aria-hidden="true">
             <Caption {...text} />
           </div>
@@ -100,7 +100,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
 }
 
 /** Returns the words to show, and those of the step's question before and after its answer. */
-function useSlideText(): { shown: SlideText; stages: readonly SlideText[] } {
+function useSlideText(): { shown: SlideText; rings: readonly SlideText[] } {
   const { lesson, index, chosenAnswers, electionForecasts, isAnimating, isSettled } = useLessonState(
     useShallow(
       ({ lesson, index, chosenAnswers, electionForecasts, isAnimating, isAnswerRevealed, attempt }) => ({
@@ -114,10 +114,10 @@ function useSlideText(): { shown: SlideText; stages: readonly SlideText[] } {
     const state = { lesson, index, chosenAnswers, electionForecasts }
     return [getSlideText(state), getSlideText({ ...state, isAnswerRevealed: true })]
   }, [lesson, index, chosenAnswers, electionForecasts])
-  if (!getCurrentStep({ lesson, index })?.question) return { shown: open, stages: [open] }
+  if (!getCurrentStep({ lesson, index })?.question) return { shown: open, rings: [open] }
   // The question is about the moment at which playback will stop, and the step's title may give away its answer.
   const shown = isAnimating ? { ...open, title: '', options: [] } : isSettled ? answered : open
-  return { shown, stages: [open, answered] }
+  return { shown, rings: [open, answered] }
 }
 
 function Picture({ fontSize }: { readonly fontSize: number }) {

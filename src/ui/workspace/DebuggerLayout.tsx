@@ -47,7 +47,7 @@ interface Props {
 /** The layout of a large screen with the debugger open. Dragging the side panel shut closes the debugger. */
 export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
   const run = useRun()
-  const { stage, logs, actions, caption, playback, timeline } = parts
+  const { ring, logs, actions, caption, playback, timeline } = parts
   // A short window has no room for the logs, the variables and the timeline above each other.
   const hasVariablesAside = useMediaQuery('(max-height: 820px)') && Boolean(timeline)
   const center = (
@@ -56,8 +56,8 @@ export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
         pane={STATE_PANE}
         isOpen={Boolean(logs)}
         neighbor={
-          <div className="workbench-picture" data-stage="alone">
-            {stage}
+          <div className="workbench-picture" data-ring="alone">
+            {ring}
             {!logs && actions}
           </div>
         }
@@ -106,7 +106,7 @@ export function DebuggerColumn({
   return (
     <main className="debugger-column">
       <div className="debugger-pinned">
-        {parts.stage}
+        {parts.ring}
         {parts.playback}
       </div>
       <div className="debugger-sections">

@@ -37,7 +37,7 @@ interface Props {
   readonly header: ReactNode
   /** A strip of text between the header and the picture. */
   readonly note?: ReactNode
-  readonly stage: ReactNode
+  readonly ring: ReactNode
   /** The bar below the logs. */
   readonly actions?: ReactNode
   readonly caption: ReactNode
@@ -57,7 +57,7 @@ export interface WorkbenchLayout {
 }
 
 /**
- * The layout shared by the simulator and the trace viewer: the stage beside the logs, above the caption and the
+ * The layout shared by the simulator and the trace viewer: the ring beside the logs, above the caption and the
  * playback bar. The debugger adds the variables and a side panel. It also installs the view's keyboard shortcuts.
  */
 export function Workbench(props: Props) {
@@ -78,7 +78,7 @@ export function Workbench(props: Props) {
     '--side-width': `clamp(${minPx}px, ${sidePercent}vw, 100vw - ${neighborMinPx}px)`,
   }
   const parts: WorkbenchParts = {
-    stage: <div className="app-stage">{props.stage}</div>,
+    ring: <div className="app-ring">{props.ring}</div>,
     logs: (hasLogs || isSmallScreen) && <Logs />,
     actions: props.actions && <div className="workbench-actions">{props.actions}</div>,
     caption: (
@@ -139,12 +139,12 @@ export function Workbench(props: Props) {
 
 /** The layout of a large screen while the debugger is closed. */
 function PictureLayout({ parts }: { parts: WorkbenchParts }) {
-  const { stage, logs, actions, caption, playback, timeline } = parts
+  const { ring, logs, actions, caption, playback, timeline } = parts
   const hasCauses = useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
   return (
     <div className="workbench-center" data-causes={hasCauses || undefined}>
-      <div className="workbench-picture" data-stage={logs ? 'normal' : 'alone'}>
-        {stage}
+      <div className="workbench-picture" data-ring={logs ? 'normal' : 'alone'}>
+        {ring}
         {logs}
         {actions}
       </div>
@@ -159,7 +159,7 @@ function PictureLayout({ parts }: { parts: WorkbenchParts }) {
 function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
   return (
     <div className="workbench-first-screen">
-      {parts.stage}
+      {parts.ring}
       {parts.logs}
       {parts.actions}
       {parts.caption}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 /** The views that every layout of the workbench arranges. A view that is closed or absent is falsy. */
 export type WorkbenchParts = Readonly<
-  Record<'stage' | 'logs' | 'actions' | 'caption' | 'playback' | 'timeline', ReactNode>
+  Record<'ring' | 'logs' | 'actions' | 'caption' | 'playback' | 'timeline', ReactNode>
 >
 
 /** The width of the side panel, which side dialogs share. The percentage is of the window's width. */

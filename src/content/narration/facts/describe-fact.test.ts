@@ -15,7 +15,7 @@ import {
   SAMPLE_UPDATES,
 } from './testing/claim-samples.ts'
 
-/** The number of characters that fit on one line below the stage. */
+/** The number of characters that fit on one line below the ring. */
 const MAX_SUMMARY_LENGTH = 70
 
 // testing/sentences.txt is the one place that pins the English of captions. Regenerate it with

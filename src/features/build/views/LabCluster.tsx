@@ -6,8 +6,8 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { PlaybackBar } from '#ui/cluster/playback/PlaybackBar.tsx'
-import { ClusterStage } from '#ui/cluster/stage/ClusterStage.tsx'
-import { presentationMinFontSize } from '#ui/cluster/stage/layout/stage-layout.ts'
+import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
+import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useElementSize } from '#ui/hooks/browser.ts'
@@ -41,8 +41,8 @@ export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
         </p>
       ) : (
         <div className="lab-picture" aria-busy={status === 'starting'}>
-          <div className="app-stage">
-            <ClusterStage showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
+          <div className="app-ring">
+            <RingPane showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
           </div>
           {hasVariables ? <Variables /> : hasLogs && <Logs />}
         </div>

@@ -8,8 +8,8 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
-import { RingDrawing } from '#ui/cluster/stage/drawing/RingDrawing.tsx'
-import { buildRingScene } from '#ui/cluster/stage/scene/ring-scene.ts'
+import { RingDrawing } from '#ui/cluster/ring/drawing/RingDrawing.tsx'
+import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
@@ -18,7 +18,7 @@ import '#ui/images/offscreen.css'
 import '#ui/images/black-theme.css'
 
 /** The views that an exported image can include, in layout order. */
-export const EXPORT_IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
+export const EXPORT_IMAGE_SECTIONS = ['ring', 'logs', 'timeline'] as const
 /** A view that an exported image or video can include. */
 export type ExportImageSection = (typeof EXPORT_IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
@@ -32,7 +32,7 @@ export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 const MARGIN_PX = 16
 /** Width of the ring, logs or timeline when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
-const SIDE_BY_SIDE_WIDTHS_PX = { stage: 460, logs: 620 }
+const SIDE_BY_SIDE_WIDTHS_PX = { ring: 460, logs: 620 }
 /** Exports end up on slides, where they are seen from afar or scaled down. */
 const MIN_FONT_SIZE_PX = 12
 
@@ -106,7 +106,7 @@ function Drawings({ boxes, moment, run }: Pick<ImageLayout, 'boxes'> & { moment:
   return boxes.map(({ section, width, height }) => {
     const size = { width, height, minFontSize: MIN_FONT_SIZE_PX }
     if (section === 'timeline') return null
-    return section === 'stage' ? (
+    return section === 'ring' ? (
       <RingDrawing key={section} scene={buildRingScene(moment, { ...size, showsLogs })} />
     ) : (
       <LogsDrawing key={section} scene={buildLogsScene(moment, { ...size, ...getRunLogsOptions(run) })} />

@@ -7,7 +7,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep, getStepPosition } from '#services/lesson-player/lesson-state.ts'
-import { resetStageTool, setSelection } from '#services/selection/selection.ts'
+import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { changeRun, getSelected } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
@@ -27,7 +27,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   function goTo(step: LessonStep): void {
     const { scene, at, skip } = step
     pausePlayback(run)
-    resetStageTool(run)
+    resetRingTool(run)
     setSelection(run, null)
     if (scene === null) return
     if (scene === openScene) return void run.player.seek(getStepPosition(step))

@@ -11,7 +11,7 @@ test('the logs of Figure 7 are reachable', () => {
   expect(isReachable(['1114455666', ...followers])).toBe(true)
 })
 
-test('every stage of Figure 8 is reachable', () => {
+test('every ring of Figure 8 is reachable', () => {
   expect(isReachable(['12', '12', '1', '1', '1'])).toBe(true)
   expect(isReachable(['12', '12', '1', '1', '13'])).toBe(true)
   expect(isReachable(['124', '12', '12', '1', '13'])).toBe(true)

@@ -68,7 +68,7 @@ const CommandGroup = ({ name, children }: { name: string; children: ReactNode })
   </>
 )
 
-/** A button for each server and, once one is selected, the same actions that its menu on the stage has. */
+/** A button for each server and, once one is selected, the same actions that its menu on the ring has. */
 function ServerActions() {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)

@@ -2,7 +2,7 @@ import { dequal } from 'dequal'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
-import { resetStageTool, setSelection } from '#services/selection/selection.ts'
+import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import {
   openSpeakerWindowChannel,
   type PresentationStatus,
@@ -44,7 +44,7 @@ export function mirrorPresentation(
     if (isSuspended || mirrored.attempt === null) return
     // As in the audience window, a move toward a goal uses up the selection.
     setSelection(run, null)
-    resetStageTool(run)
+    resetRingTool(run)
   })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
     const isChange = lesson === before.lesson && chosenAnswers !== before.chosenAnswers

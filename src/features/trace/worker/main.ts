@@ -18,7 +18,7 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
       respond({ kind: 'progress', fractionRead }),
     )
     const { names, events } = trace
-    // Larger clusters are still checked, but do not fit on the stage.
+    // Larger clusters are still checked, but do not fit on the ring.
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(trace), lines) : null
     if (session !== null && port !== undefined) {

@@ -69,7 +69,7 @@ export function buildTraceCheckResult(
   lines: TraceLineStore,
   positionOf: (line: number) => TraceLinePosition = () => START_POSITION,
 ): TraceCheckResult {
-  // Use the same server names as the stage.
+  // Use the same server names as the ring.
   const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
   const withEvents = <Note extends LineNote>(note: Note) => ({
     ...note,

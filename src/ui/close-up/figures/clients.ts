@@ -6,16 +6,16 @@ import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
 import { centerOf, labelShape, type Point, rightOf } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
-import { isStaleRead, messageProgressFraction } from '../../cluster/selectors/messages.ts'
-import { boxAround } from '../../cluster/stage/layout/glyph-metrics.ts'
+import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
 import {
   describeOperation,
   isOwnCommand,
   markIfStranded,
   pickShownOperation,
-} from '../../cluster/stage/scene/clients.ts'
-import { describeReplyToClient, formatCommand } from '../../cluster/stage/scene/message-labels.ts'
+} from '../../cluster/ring/scene/clients.ts'
+import { describeReplyToClient, formatCommand } from '../../cluster/ring/scene/message-labels.ts'
+import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
+import { isStaleRead, messageProgressFraction } from '../../cluster/selectors/messages.ts'
 import { formatServerName } from '../../components/format.ts'
 import { type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
 import {

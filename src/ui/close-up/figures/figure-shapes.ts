@@ -2,8 +2,8 @@
 
 import { t } from '#core/i18n/translate.ts'
 import { type Anchor, boxAt, type Point, type Shape } from '../../cluster/logs/scene/shapes.ts'
+import type { SceneCrown, SceneTimer, ServerDisc } from '../../cluster/ring/scene/servers.ts'
 import { type Box, estimateLabelWidth, lerp } from '../../cluster/scene/geometry.ts'
-import type { SceneCrown, SceneTimer, ServerDisc } from '../../cluster/stage/scene/servers.ts'
 
 interface Painted {
   readonly opacity: number

@@ -13,12 +13,12 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { centerOf, inflate, rightOf } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
 import {
   createEditedScenario,
   createRandomScenario,
   stepThrough,
-} from '../../cluster/stage/testing/ring-runs.ts'
+} from '../../cluster/ring/testing/ring-runs.ts'
+import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
 import { buildEventfulRun, buildRun, JOINT_CHANGE } from '../testing/figure-runs.ts'
 import { buildFigure } from './build-figure.ts'
 import type { FigureOptions, FigureScene } from './figure.ts'

@@ -18,11 +18,11 @@ import {
   rightOf,
 } from '../../cluster/logs/scene/shapes.ts'
 import { listStoreAbbreviations } from '../../cluster/logs/scene/state-machines.ts'
+import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
 import type { EntryLook } from '../../cluster/scene/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, smoothstep } from '../../cluster/scene/geometry.ts'
 import { messageProgressFraction } from '../../cluster/selectors/messages.ts'
 import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
-import { boxAround } from '../../cluster/stage/layout/glyph-metrics.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, rectShape } from '../scene/scene.ts'
 import { buildClients, JUST_LEFT } from './clients.ts'

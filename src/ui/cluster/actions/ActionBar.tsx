@@ -1,5 +1,5 @@
 import { canEditRun } from '#services/actions/edit.ts'
-import { resetStageTool } from '#services/selection/selection.ts'
+import { resetRingTool } from '#services/selection/selection.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { isMessageSelected } from '../selectors/messages.ts'
@@ -25,7 +25,7 @@ export function ActionBar({ hasDetails = true }: Props) {
   if (!canEditRun(run)) return null
   return (
     <div className="action-bar">
-      <ToastErrorBoundary key={tool} onError={() => resetStageTool(run)}>
+      <ToastErrorBoundary key={tool} onError={() => resetRingTool(run)}>
         {tool === 'select' ? (
           <SelectionOrQuickActions hasDetails={hasDetails} />
         ) : (

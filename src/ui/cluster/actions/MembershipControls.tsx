@@ -109,7 +109,7 @@ function useAddServer(servers: number): (as: 'voter' | 'learner') => void {
     before.current = Infinity
     // The new glyph appears only once the layout transition starts.
     return run.player.onTick(() => {
-      const glyph = document.querySelector<SVGElement>(`.stage-svg [data-server-id="${servers}"]`)
+      const glyph = document.querySelector<SVGElement>(`.ring-svg [data-server-id="${servers}"]`)
       glyph?.focus()
       return glyph === null ? requestRedraw() : 'done'
     })

@@ -28,7 +28,7 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** The row of actions that takes the place of the one-click actions while something on the stage is selected. */
+/** The row of actions that takes the place of the one-click actions while something on the ring is selected. */
 export function SelectionToolbar({ label, title, hasDetails = false, children }: Props) {
   const run = useRun()
   return (

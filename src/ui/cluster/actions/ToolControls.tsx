@@ -4,7 +4,7 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
-import { applyDraftPartition, resetStageTool, toPartitionGroups } from '#services/selection/selection.ts'
+import { applyDraftPartition, resetRingTool, toPartitionGroups } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -26,7 +26,7 @@ export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'sele
   return (
     <div className="action-row tool-controls" ref={row} tabIndex={-1}>
       {TOOL_CONTENT[tool]}
-      <Button variant="quiet" label={t('Close the tool')} hotkey="Esc" onClick={() => resetStageTool(run)}>
+      <Button variant="quiet" label={t('Close the tool')} hotkey="Esc" onClick={() => resetRingTool(run)}>
         <X aria-hidden="true" />
       </Button>
     </div>
@@ -70,7 +70,7 @@ function ClientCommand() {
       server={server ?? leader}
       name={t('Command')}
       submitLabel={submitLabel}
-      onEscape={() => resetStageTool(run)}
+      onEscape={() => resetRingTool(run)}
     />
   )
 }

@@ -76,7 +76,7 @@ const atWindowEdge = (button: HTMLElement) => ({
   },
 })
 
-/** The open list of causes as a panel, for views in which a popup would cover the stage. */
+/** The open list of causes as a panel, for views in which a popup would cover the ring. */
 export function CauseListPanel() {
   const { list } = useCauseList()
   return (

@@ -22,7 +22,7 @@ interface Props {
   readonly hasHeadline?: boolean
 }
 
-/** The caption below the stage. Describes the latest key event and offers a list of its causes. */
+/** The caption below the ring. Describes the latest key event and offers a list of its causes. */
 export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }: Props) {
   const hasLostQuorum = useRunState(({ frame }) => frame !== null && findRunningVoterShortage(frame) !== null)
   const isDebuggerOpen = useIsDebuggerOpen()

@@ -25,7 +25,7 @@ import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { groupSimilarFacts } from './group-facts.ts'
 
-/** The text of the caption below the stage. */
+/** The text of the caption below the ring. */
 export interface CaptionText {
   /** The main sentence. It is in the past tense if it may no longer be true. */
   readonly headline: string

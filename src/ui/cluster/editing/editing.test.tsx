@@ -21,7 +21,7 @@ import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { MessagePanel } from '../inspector/MessagePanel.tsx'
 import { ServerPanel } from '../inspector/ServerPanel.tsx'
-import { ClusterStatusChips } from '../stage/ClusterStatusChips.tsx'
+import { ClusterStatusChips } from '../ring/ClusterStatusChips.tsx'
 import { VariablesTable } from '../variables/VariablesTable.tsx'
 import { EntryList } from './EntryList.tsx'
 
@@ -102,7 +102,7 @@ test('a leader’s variable for a follower is edited in that follower’s row', 
   expect(server(3).peers.map(({ matchIndex }) => matchIndex)).toEqual([0, 2, 0, 0])
 })
 
-test('the stage marks an edit that Raft does not tolerate, until it is undone', async () => {
+test('the ring marks an edit that Raft does not tolerate, until it is undone', async () => {
   const { run, type, settle } = await renderAt(300, [
     <VariablesTable key="table" />,
     <ClusterStatusChips key="chips" isLesson={false} isSideBySide={false} />,

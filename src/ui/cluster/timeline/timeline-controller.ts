@@ -292,7 +292,7 @@ const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50
 
 /**
- * Limits the timeline to 20 fps when frames are late, so that the stage stays smooth. Without a GPU, a
+ * Limits the timeline to 20 fps when frames are late, so that the ring stays smooth. Without a GPU, a
  * scrolling timeline doubles the cost of a frame.
  */
 export class TimelineFrameRateLimiter {

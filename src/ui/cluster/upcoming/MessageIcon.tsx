@@ -1,7 +1,7 @@
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { RingLabelGlyph } from '../stage/drawing/RingLabelGlyph.tsx'
-import { type Label, layOutLabel } from '../stage/scene/label.ts'
-import { listMessageLabels } from '../stage/scene/message-labels.ts'
+import { RingLabelGlyph } from '../ring/drawing/RingLabelGlyph.tsx'
+import { type Label, layOutLabel } from '../ring/scene/label.ts'
+import { listMessageLabels } from '../ring/scene/message-labels.ts'
 
 const FONT_SIZE_PX = 10
 const HEARTBEAT: Label = { rows: [[{ kind: 'dot' }]] }

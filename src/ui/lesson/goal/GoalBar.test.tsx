@@ -29,7 +29,7 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
-import { applyStageToolToServer } from '#services/selection/selection.ts'
+import { applyRingToolToServer } from '#services/selection/selection.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { GoalBar } from './GoalBar.tsx'
@@ -87,7 +87,7 @@ async function renderGoal(
     onReached,
     perform,
     click: (name: string) => perform(() => fireEvent.click(screen.getByRole('button', { name }))),
-    clickServer: (id: number) => perform(() => applyStageToolToServer(run, id)),
+    clickServer: (id: number) => perform(() => applyRingToolToServer(run, id)),
   }
 }
 

@@ -12,7 +12,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import type { GoalAttempt } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
-import { setSelection, toggleStageTool } from '#services/selection/selection.ts'
+import { setSelection, toggleRingTool } from '#services/selection/selection.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
 import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
@@ -181,7 +181,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
         .map((act) => createGoalButton(run, frame, act))
         .map(renderAction)}
       {allow.includes('partition') && (
-        <Button className="goal-action" disabled={hasEnded} onClick={() => toggleStageTool(run, 'partition')}>
+        <Button className="goal-action" disabled={hasEnded} onClick={() => toggleRingTool(run, 'partition')}>
           {t('Split the network')}
         </Button>
       )}

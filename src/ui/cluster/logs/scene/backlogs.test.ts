@@ -3,7 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { Random } from '../../stage/testing/oracle-run.ts'
+import { Random } from '../../ring/testing/oracle-run.ts'
 import { buildRunScene, libraryRun, type NamedRun, PAGE_LOG_WINDOW, playRun } from '../testing/logs-runs.ts'
 
 const SLOW_NETWORK = {

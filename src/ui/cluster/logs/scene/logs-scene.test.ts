@@ -6,7 +6,7 @@ import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { REPLICATION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/replication.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { entriesOf } from '../../stage/testing/oracle-run.ts'
+import { entriesOf } from '../../ring/testing/oracle-run.ts'
 import { LogOracle } from '../testing/log-oracle.ts'
 import {
   ALL_LIBRARY_IDS,

@@ -3,7 +3,7 @@ import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { World } from '#core/simulation/world.ts'
-import { entriesOf } from '../../stage/testing/oracle-run.ts'
+import { entriesOf } from '../../ring/testing/oracle-run.ts'
 
 /** A request that reached a server, with the term that the server's log had at its prevLogIndex. */
 interface ReceivedRequest {

@@ -1,0 +1,258 @@
+import type { Page } from '@playwright/test'
+import { millis, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { partitionNetwork, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import {
+  actionBar,
+  expectPaused,
+  findTextSmallerThan,
+  finishAnimations,
+  libraryScenarioWithoutSteps,
+  openApp,
+  openPaused,
+  playbackControls,
+  press,
+  quickActions,
+  readTimeMs,
+  ringPane,
+  runCommand,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+const toolbar = (page: Page, name: string) => actionBar(page).getByRole('toolbar', { name })
+const site = (page: Page, name: string) => ringPane(page).getByRole('button', { name: `Site ${name}` })
+const cutLinks = (page: Page) => ringPane(page).locator('.link.cut')
+
+async function serverCenter(page: Page, id: number) {
+  await finishAnimations(page)
+  const box = await serverButton(page, id).locator('.server-disc').boundingBox()
+  if (box === null) throw new Error(`S${id} is not visible`)
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+}
+
+/** Returns the page coordinates of the point that is `fraction` of the way along a link. */
+async function pointOnLink(page: Page, from: number, to: number, fraction = 0.5): Promise<[number, number]> {
+  const [a, b] = [await serverCenter(page, from), await serverCenter(page, to)]
+  return [a.x + (b.x - a.x) * fraction, a.y + (b.y - a.y) * fraction]
+}
+
+/** Five servers, paused before any message is sent. */
+const quiet = await scenarioLinkAt(DEFAULT_SCENARIO, 50)
+
+test.describe('links', () => {
+  test('six clicks leave five servers connected only through a hub', async ({ page }) => {
+    await openApp(page, quiet)
+    const clicks = [
+      [2, 3],
+      [2, 4],
+      [2, 5],
+      [3, 4],
+      [3, 5],
+      [4, 5],
+    ] as const
+    for (const [i, [from, to]] of clicks.entries()) {
+      await page.mouse.click(...(await pointOnLink(page, from, to)))
+      await expect(toolbar(page, `Link between S${from} and S${to}`)).toBeVisible()
+      await expect(cutLinks(page)).toHaveCount(i + 1)
+    }
+    // The hub still joins all servers, so there are no sides to label.
+    await expect(ringPane(page).getByText(/Majority|Minority/)).toHaveCount(0)
+  })
+
+  test('a link is cut, made one-way, restored and undone', async ({ page }) => {
+    await openApp(page, quiet)
+    const point = await pointOnLink(page, 3, 4)
+    await page.mouse.move(...point)
+    await expect(ringPane(page)).toHaveAttribute('title', 'Cut the link between S3 and S4')
+    await page.mouse.click(...point)
+    const actions = toolbar(page, 'Link between S3 and S4')
+    await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut both')
+    await expectNoAxeViolations(page, 'a selected link', '.ring-pane, .action-bar')
+    await actions.getByRole('button', { name: 'Cut S4→S3' }).click()
+    await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut S4→S3')
+    await page.mouse.click(...point)
+    await expect(actions.getByRole('button', { name: 'Restore' })).toBeDisabled()
+    for (const state of [['Cut S4→S3'], ['Cut both'], []]) {
+      await press(page, 'Control+z')
+      await expect(actions.getByRole('button', { pressed: true })).toHaveText(state)
+    }
+    await press(page, 'Escape')
+    await expect(quickActions(page)).toBeVisible()
+  })
+
+  test('a click on the background only deselects, and one near a crossing cuts the nearer link', async ({
+    page,
+  }) => {
+    await openApp(page, quiet)
+    await serverButton(page, 2).click()
+    const [[x], [, y]] = [await pointOnLink(page, 3, 4), await pointOnLink(page, 2, 4)]
+    await page.mouse.click(x, y - 15)
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'false')
+    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toHaveCount(0)
+
+    // S1–S3 crosses S2–S5 a little more than a third of the way along.
+    const [s1, s2, s3] = [
+      await serverCenter(page, 1),
+      await serverCenter(page, 2),
+      await serverCenter(page, 3),
+    ]
+    await page.mouse.click(...(await pointOnLink(page, 1, 3, (s2.y + 5 - s1.y) / (s3.y - s1.y))))
+    await expect(toolbar(page, 'Link between S1 and S3')).toBeVisible()
+  })
+
+  test('the keyboard cuts a link from a server’s menu', async ({ page }) => {
+    await openApp(page, quiet)
+    await press(page, '1')
+    await toolbar(page, 'S1').getByRole('button', { name: 'More' }).press('Enter')
+    await expect(page.getByRole('menuitem', { disabled: false }).first()).toBeFocused()
+    await page.getByRole('menuitem', { name: 'Cut or restore links' }).press('ArrowRight')
+    await expect(page.getByRole('menuitemcheckbox').first()).toBeFocused()
+    for (const name of ['S1 → S2', 'S2 → S1'])
+      await page.getByRole('menuitemcheckbox', { name }).press('Enter')
+    await expect(cutLinks(page)).toHaveCount(1)
+  })
+})
+
+test.describe('messages', () => {
+  /** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
+  const election: Scenario = {
+    ...scenarioWithServers(3, { latencyMin: millis(20), latencyMax: millis(20) }),
+    script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
+  }
+
+  /** Returns a point on the message halfway from S1 to S2. */
+  const pointOnMessage = (page: Page) => pointOnLink(page, 1, 2)
+
+  test('a click pauses and offers the four actions once', async ({ page }) => {
+    await page.clock.install({ time: 0 })
+    await openPaused(page, election, 20)
+    const point = await pointOnMessage(page)
+    await page.clock.pauseAt(3_600_000)
+    await page.keyboard.press('Space')
+    await page.mouse.click(...point)
+    await page.clock.resume()
+    await expectPaused(page)
+    await expect(toolbar(page, 'Message')).toContainText('S1 → S2 RequestVote')
+    for (const name of ['Drop', 'Hold', 'Duplicate', 'Deliver'])
+      await expect(page.getByRole('button', { name, exact: true })).toHaveCount(1)
+    await expectNoAxeViolations(page, 'a selected message', '.ring-pane, .action-bar')
+    await toolbar(page, 'Message').getByRole('button', { name: 'Deliver' }).click()
+    await expect(serverButton(page, 2, 'voted for S1')).toBeVisible()
+    await expect(quickActions(page)).toBeVisible()
+  })
+
+  test('pointing slows time until the pointer leaves', async ({ page }) => {
+    await page.clock.install({ time: 0 })
+    await openPaused(page, election, 20)
+    const point = await pointOnMessage(page)
+    // The test drives the page's clock, so the result does not depend on the frame rate.
+    await page.clock.pauseAt(3_600_000)
+    await page.mouse.move(...point)
+    await page.keyboard.press('Space')
+    await page.clock.runFor(240)
+    await page.keyboard.press('Space')
+    await page.clock.resume()
+    // The message's 20 ms are stretched to 10 s, so 240 ms add 0.48 ms. The slider rounds down.
+    await expect.poll(() => readTimeMs(page)).toBe(20.4)
+    await page.mouse.move(0, 0)
+    await page.clock.pauseAt(7_200_000)
+    await page.keyboard.press('Space')
+    await page.clock.runFor(240)
+    expect(await readTimeMs(page)).toBeGreaterThan(21.5)
+  })
+})
+
+test('a whole site can be crashed and disconnected, by keyboard and in present mode', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPaused(page, libraryScenarioWithoutSteps('two-data-centers'), 1000)
+  await site(page, 'East').press('Enter')
+  const actions = page.getByRole('toolbar', { name: 'Site East' })
+  await actions.getByRole('button', { name: 'Restart East' }).press('Enter')
+  await expect(actions.getByRole('button', { name: 'Crash East' })).toBeFocused()
+  await press(page, 'Enter')
+  await expect(serverButton(page, 3)).toHaveAccessibleName(/down|crashed/i)
+  await press(page, 'Escape')
+  await expect(actions).toBeHidden()
+
+  await runCommand(page, 'Present')
+  await site(page, 'West').click()
+  await page.getByRole('button', { name: 'Disconnect West' }).click()
+  await expect(site(page, 'West')).toHaveAccessibleName(/disconnected$/)
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+  await runCommand(page, 'West: Reconnect')
+  await expect(site(page, 'West')).not.toHaveAccessibleName(/disconnected$/)
+})
+
+test('the sides of a partition are legible in present mode', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPaused(
+    page,
+    { ...DEFAULT_SCENARIO, script: [scriptItemAtMs(10, partitionNetwork([1, 2], [3, 4, 5]))] },
+    50,
+  )
+  await expectNoAxeViolations(page, 'partition sides', '.ring-pane')
+  await press(page, 'p')
+  await expect(ringPane(page).getByRole('img', { name: /ority/ })).toHaveText([/^Minority/, /^Majority/])
+  expect(await findTextSmallerThan(page, 19.9)).toEqual([])
+})
+
+test('servers do not animate into position when another scenario opens', async ({ page }) => {
+  await openPaused(page, scenarioWithServers(1), 1)
+  const positions = page.evaluate(async () => {
+    const seen = new Set<string>()
+    // Count from the first frame with nine servers, however long they take to appear.
+    for (let frames = 0; frames < 20; ) {
+      const all = [...document.querySelectorAll('.server')]
+      if (all.length === 9) seen.add(all.map((one) => one.getAttribute('transform')).join())
+      if (seen.size > 0) frames++
+      await new Promise(requestAnimationFrame)
+    }
+    return [...seen]
+  })
+  await page.goto(await scenarioLinkAt(scenarioWithServers(9), 1))
+  expect(await positions).toHaveLength(1)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('labeled server actions replace the one-click actions without moving the servers', async ({
+    page,
+  }) => {
+    await openApp(page, quiet)
+    expect((await playbackControls(page).boundingBox())?.height).toBeLessThanOrEqual(52)
+    const [tools, s4] = [await quickActions(page).boundingBox(), await serverCenter(page, 4)]
+    expect(tools?.height).toBeLessThanOrEqual(56)
+    await serverButton(page, 2).tap()
+    await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
+      'Crash',
+      'Pause',
+      'Time out',
+      'Isolate',
+      'Command',
+      'More',
+      'Details',
+      '',
+    ])
+    await expect(page.getByRole('button', { name: 'Crash' })).toHaveCount(1)
+    expect(await toolbar(page, 'S2').boundingBox()).toEqual(tools)
+    expect(await serverCenter(page, 4)).toEqual(s4)
+  })
+
+  test('a tap on a link deselects a server first, and then cuts', async ({ page }) => {
+    await openApp(page, quiet)
+    const point = await pointOnLink(page, 3, 4)
+    await serverButton(page, 2).tap()
+    await page.touchscreen.tap(...point)
+    await expect(quickActions(page)).toBeVisible()
+    await page.touchscreen.tap(...point)
+    await expect(cutLinks(page)).toHaveCount(1)
+    expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThanOrEqual(56)
+  })
+})

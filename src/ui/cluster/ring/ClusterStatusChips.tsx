@@ -1,0 +1,186 @@
+import { Check, Pencil, X } from 'lucide-react'
+import type { ReactNode, Ref } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { listLeaders, type ServerStatus } from '#analysis/queries/cluster.ts'
+import { displayTerm } from '#core/base/numbering.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { isAnyRuleBroken } from '#core/scenario/settings/unsafe-settings.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { formatServerName } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
+import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
+import { describeRequiredMajority } from '../selectors/members.ts'
+import { ChipWithDetails } from './ChipWithDetails.tsx'
+import './status-chips.css'
+
+const BrokenRulesChip = lazyComponent(() =>
+  import('./BrokenRulesChip.tsx').then((module) => module.BrokenRulesChip),
+)
+
+/** The number of safety properties in Figure 3 of the Raft paper. */
+export const SAFETY_PROPERTY_COUNT = 5
+
+interface Props {
+  readonly isLesson: boolean
+  readonly isSideBySide: boolean
+  /** Replaces the chip that counts the safety properties. */
+  readonly safetyChip?: ReactNode
+  readonly ref?: Ref<HTMLDivElement>
+}
+
+/**
+ * What the picture does not show, in the corner of the ring's pane: a violation, broken rules, unsafe edits, stalled
+ * disks and, outside lessons and questions, the required majority. "Safe" appears only in the debugger and in comparisons.
+ */
+export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
+  const run = useRun()
+  const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
+  const isBroken = useRunState(({ frame }) => describeSafety(frame).isBroken)
+  const stalled = useRunState(
+    useShallow(({ frame }) =>
+      (frame?.servers ?? []).flatMap(({ id, stalledUntil }) => (stalledUntil === null ? [] : [id])),
+    ),
+  )
+  const showsSafe = useIsDebuggerOpen() || isSideBySide
+  // A lesson may be asking what is about to go wrong.
+  const isAsking = useLessonState(hasUnrevealedAnswer)
+  const hidesWarnings = isAsking && isLesson
+  const hasBrokenRule = useRunState(({ frame, scenario }) =>
+    isAnyRuleBroken(
+      frame?.settings ?? scenario.settings,
+      frame?.servers.map(({ clockRate }) => clockRate) ?? [],
+    ),
+  )
+  const hasUnsafeEdit = useRunState(({ frame }) => frame?.safety.hasUnsafeEdit === true)
+  return (
+    <div ref={ref} className="status-chips">
+      {safetyChip ?? (!hidesWarnings && !run.hasProgram && (showsSafe || isBroken) && <SafetyChip />)}
+      {hasBrokenRule && !run.isRecorded && !hidesWarnings && <BrokenRulesChip />}
+      {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
+      {stalled.length > 0 && (
+        <span className="chip unsafe stalled">
+          {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
+        </span>
+      )}
+      {majority !== '' && !isLesson && !isAsking && (
+        <span className="chip majority">
+          {tRich('Majority <b>{majority}</b>', { majority: keepRangesWhole(majority) })}
+        </span>
+      )}
+      <ScreenReaderSummary />
+    </div>
+  )
+}
+
+/** Adds word joiners, so that a line does not break inside "S1–S3". */
+const keepRangesWhole = (text: string): string => text.replaceAll('–', '–\u2060')
+
+/** Tells a screen reader what the picture shows at a glance: the highest term, the leaders and the cut links. */
+function ScreenReaderSummary() {
+  const { term, leaders, cuts } = useRunState(
+    useShallow(({ frame }) =>
+      frame === null
+        ? { term: '–', leaders: '–', cuts: '' }
+        : { ...describeLeadership(frame.servers), cuts: describeCuts(frame) },
+    ),
+  )
+  return (
+    <>
+      <p className="visually-hidden">
+        {tRich('Term <b>{term}</b> · Leader <b>{leaders}</b>', { term, leaders })}
+      </p>
+      {cuts !== '' && <p className="visually-hidden">{cuts}</p>}
+    </>
+  )
+}
+
+/** Says whether the checkers have found a safety violation so far. */
+function SafetyChip() {
+  const { isBroken, short, full } = useRunState(useShallow(({ frame }) => describeSafety(frame)))
+  return (
+    <ChipWithDetails
+      className={`chip safety ${isBroken ? 'bad' : 'good'}`}
+      label={t('{status}: {details}', { status: short, details: full })}
+      onClick={() => openAndScrollToSidePanel('safety')}
+    >
+      {isBroken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
+      {short}
+    </ChipWithDetails>
+  )
+}
+
+/** Stays from an edit that Raft does not tolerate onward, because the caption soon moves on. */
+const UnsafeEditChip = () => (
+  <ChipWithDetails
+    className="chip unsafe"
+    label={t(/* id: unsafeEditChip */ 'Unsafe edit: Raft’s guarantees do not cover an edit made in this run')}
+    onClick={() => openAndScrollToSidePanel('safety')}
+  >
+    <Pencil size={13} aria-hidden="true" />
+    {t('Unsafe edit')}
+  </ChipWithDetails>
+)
+
+function describeSafety(frame: Frame | null): { isBroken: boolean; short: string; full: string } {
+  const held = frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT
+  const violated = frame?.safety.violatedProperties.length ?? 0
+  const counts = { held, total: SAFETY_PROPERTY_COUNT }
+  const figure3 = t('{held} of {total} safety properties hold', counts)
+  if (violated > 0) {
+    // Properties beyond Figure 3, such as linearizability.
+    const others = violated + held - SAFETY_PROPERTY_COUNT
+    const full = joinPhrases(figure3, others > 0 && t('{count} more violated', { count: others }))
+    return { isBroken: true, short: t('{count} violated', { count: violated }), full }
+  }
+  if (frame?.end != null) return { isBroken: true, short: t('Stopped'), full: t('The run cannot continue') }
+  // A note means that a command was applied twice without sessions, or that a check was inconclusive.
+  const hasNotes = frame !== null && frame.safety.notes.length > 0
+  return {
+    isBroken: false,
+    short: hasNotes ? t('{held} of {total} hold', counts) : t('Safe'),
+    full: figure3,
+  }
+}
+
+/** Returns the cluster's highest term and its leaders as text. A value that a trace omits is "?". */
+export function describeLeadership(servers: Frame['servers']): { term: string; leaders: string } {
+  const term = Math.max(...servers.map((server) => server.currentTerm))
+  const isTermUnknown = servers.every(({ unknown }) => unknown?.includes('term'))
+  const mayHideLeader = servers.some(
+    ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
+  )
+  return {
+    term: isTermUnknown ? '?' : `${displayTerm(term)}`,
+    leaders: mayHideLeader && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
+  }
+}
+
+/** Formats the leaders' names, highest term first, noting any term below `term`: `S5, S1 (term 1)`. */
+export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
+  const texts = listLeaders(servers).map(({ id, currentTerm }) =>
+    currentTerm < term
+      ? t('{server} (term {term})', { server: formatServerName(id), term: displayTerm(currentTerm) })
+      : formatServerName(id),
+  )
+  return texts.length === 0 ? t('none') : joinPhrases(...texts)
+}
+
+/** Summarizes the cuts: "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
+function describeCuts({ cuts }: Frame): string {
+  const oneWay = cuts.filter(([from, to]) => !cuts.some(([a, b]) => a === to && b === from)).length
+  const both = (cuts.length - oneWay) / 2
+  if (oneWay === 0)
+    return both === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: both })
+  return both === 0
+    ? t('{count, plural, one {# link} other {# links}} cut one way', { count: oneWay })
+    : t('{count, plural, one {# link} other {# links}} cut, {oneWay} more cut one way', {
+        count: both,
+        oneWay,
+      })
+}

@@ -1,0 +1,160 @@
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
+import {
+  getOpenGoal,
+  isAwaitingServerClick,
+  isServerChoiceQuestion,
+  pickServerAsAnswer,
+} from '#services/lesson-player/questions.ts'
+import {
+  applyRingToolToServer,
+  applyRingToolToSite,
+  isPickingHighlights,
+} from '#services/selection/selection.ts'
+import { reducedMotionQuery } from '../../hooks/browser.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { openAndScrollToStateTab } from '../panels/show-panel.ts'
+import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
+import { usePlaybackMoment } from '../scene/use-moment.ts'
+import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
+import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
+import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
+import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
+
+const StepMarks = lazyComponent(() => import('./drawing/StepMarks.tsx').then((module) => module.StepMarks))
+
+/** Configures a ring that is shown next to another for comparison. */
+export interface SideBySideRingOptions {
+  readonly label: string
+  /** Whether the user can intervene in this run. */
+  readonly isEditable: boolean
+  /** Renders SVG content over the ring. */
+  readonly marks: (scene: RingScene) => ReactNode
+}
+
+interface Props {
+  readonly options: RingOptions
+  readonly isLesson: boolean
+  readonly sideBySide?: SideBySideRingOptions | null
+  /** The link that a click would cut or restore. */
+  readonly hoveredLink?: ServerPair | null
+  /** Receives the scene on the screen, for finding what is under the pointer. */
+  readonly sceneRef?: RefObject<RingScene | null>
+}
+
+/** Draws the current run's ring in every animation frame, with its selection and highlights. */
+export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = null, sceneRef }: Props) {
+  const selection = useRunState((state) => state.selection)
+  const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
+  const runSubject = useSubject()
+  const ownSubject = usePointedSubject() ?? runSubject
+  // Side-by-side rings have no caption, so nothing is highlighted.
+  const subject = sideBySide === null ? ownSubject : NO_SUBJECT
+  const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
+  const question = useCurrentStep()?.question
+  const isAtRest = useIsAtRest()
+  const selectedServers = selection?.kind === 'server' ? [selection.server] : []
+  const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
+  const reducedMotion = useMemo(reducedMotionQuery, []).matches
+  const sceneOptions: RingOptions = {
+    ...options,
+    subject: {
+      ...subject,
+      servers: [...selectedServers, ...subject.servers],
+      messages: [...selected, ...subject.messages],
+    },
+    isAtRest,
+    showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
+    reducedMotion,
+    selected: selectedServers[0] ?? (question?.kind === 'decide' ? question.server : null),
+  }
+  const draw = (scene: RingScene) => {
+    const { layout } = scene
+    const underlay = (
+      <>
+        {subject.links.map(({ from, to }) => (
+          <LinkHighlight key={`${from}-${to}`} layout={layout} link={[from, to]} kind="step" />
+        ))}
+        {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
+        {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
+      </>
+    )
+    return (
+      <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
+        <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
+        <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
+        {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
+        {sideBySide?.marks(scene)}
+      </RingDrawing>
+    )
+  }
+  return <AnimatedRing options={sceneOptions} sceneRef={sceneRef} draw={draw} />
+}
+
+interface AnimatedRingProps {
+  readonly options: RingOptions
+  readonly sceneRef: Props['sceneRef']
+  readonly draw: (scene: RingScene) => ReactNode
+}
+
+/** Renders in every animation frame. */
+function AnimatedRing({ options, sceneRef, draw }: AnimatedRingProps) {
+  const moment = usePlaybackMoment()
+  const scene = moment && buildRingScene(moment, options)
+  useLayoutEffect(() => {
+    if (sceneRef !== undefined) sceneRef.current = scene
+  })
+  return scene && draw(scene)
+}
+
+const NO_SERVERS: readonly number[] = []
+
+/** Returns how the servers are marked, and what a click on one does. */
+export function useRingInteraction(
+  subject: Subject,
+  isLesson: boolean,
+  canPickSites: boolean,
+): RingInteraction {
+  const run = useRun()
+  const { count, selection, selectedSite, groups } = useRunState(
+    useShallow((state) => ({
+      count: state.frame?.servers.length ?? 0,
+      selection: state.selection,
+      selectedSite: state.selection === null ? state.selectedSite : null,
+      groups: state.draftPartition,
+    })),
+  )
+  const chosen = useLessonState((state) => (isServerChoiceQuestion(state) ? state.chosenAnswers : NO_SERVERS))
+  return useMemo(() => {
+    // The servers in the outcome of a goal get its labels, but they are too many to mark.
+    const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
+    const others = highlighted.length === 0 ? 'plain' : 'dimmed'
+    return {
+      emphasis: Array.from({ length: count }, (_, i) => ({
+        isSelected: (selection?.kind === 'server' && selection.server === i + 1) || chosen.includes(i + 1),
+        highlight: highlighted.includes(i + 1) ? 'highlighted' : others,
+        group: groups[i] === undefined ? null : 'ABC'.charAt(groups[i]),
+      })),
+      selectedSite,
+      onPickServer: (id) =>
+        (isLesson && getOpenGoal(getLessonStore(run).getState()) === null) ||
+        (isAwaitingServerAnswer(run) && !isPickingHighlights(run))
+          ? pickServerAsAnswer(run, id)
+          : applyRingToolToServer(run, id),
+      onPickClient: () => openAndScrollToStateTab('clients'),
+      onPickSite: canPickSites ? (site) => applyRingToolToSite(run, site) : undefined,
+    }
+  }, [run, subject, isLesson, canPickSites, count, selection, selectedSite, groups, chosen])
+}
+
+/** Whether clicking a server answers a quiz question. */
+function isAwaitingServerAnswer(run: Run): boolean {
+  const state = getLessonStore(run).getState()
+  return isAwaitingServerClick(state) && isAtStep(run, state) && run.state.getState().tool === 'select'
+}

@@ -1,0 +1,150 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { RunState } from '#engine/client/run/state.ts'
+import type { Position } from '#engine/protocol/protocol.ts'
+import { canEditRun } from '#services/actions/edit.ts'
+import { cancelSeekAndPause } from '#services/actions/playback.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
+import { getErrorMessage } from '#services/ui-state/errors.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatInteger } from '../../components/format.ts'
+import { RunErrorBoundary, ToastErrorBoundary } from '../../errors/boundaries.tsx'
+import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
+import { useElementSize } from '../../hooks/browser.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { ClusterStatusChips } from './ClusterStatusChips.tsx'
+import { LiveRing, type SideBySideRingOptions } from './LiveRing.tsx'
+import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
+import { presentationMinFontSize } from './layout/ring-layout.ts'
+import type { RingScene } from './scene/ring-scene.ts'
+import { useRingPointer } from './use-ring-pointer.ts'
+import './ring-pane.css'
+import './seek-progress.css'
+
+interface Props {
+  /** Whether the ring is in a lesson, where clicking a server answers a quiz question. */
+  readonly isLesson?: boolean
+  /** Draws the end of each server's log beside it. Set this where the logs are not shown next to the ring. */
+  readonly showsLogs?: boolean
+  /** Options for a ring shown beside another for comparison; `null` for a single ring. */
+  readonly sideBySide?: SideBySideRingOptions | null
+  /** Replaces the chip that counts the safety properties. */
+  readonly safetyChip?: ReactNode
+  /** The smallest font size in CSS pixels. By default, it suits the window and whether it is presented. */
+  readonly minFontSize?: number | undefined
+}
+
+/**
+ * The current run's ring of servers, with its status chips. Shows an error with recovery options if rendering or
+ * simulation fails.
+ */
+export function RingPane(props: Props) {
+  const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
+  return (
+    <>
+      <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
+        <RingPaneContent {...props} />
+      </RunErrorBoundary>
+      {failure !== null && <FatalErrorScreen message={failure} />}
+    </>
+  )
+}
+
+function RingPaneContent(props: Props) {
+  const { isLesson = false, showsLogs = false, sideBySide = null, safetyChip = null } = props
+  const run = useRun()
+  const box = useRef<HTMLDivElement>(null)
+  const { width, height } = useElementSize(box, {})
+  const chipsBox = useRef<HTMLDivElement>(null)
+  const chips = useElementSize(chipsBox, {})
+  const isFull = useRunState(({ scenario }) => scenario.servers > 5)
+  const presenting = useUiState(isPresenting)
+  const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
+  const scene = useRef<RingScene | null>(null)
+  const goalAllowsCuts = useLessonState(
+    (state) => isLesson && getOpenGoal(state)?.allow.includes('cut-link') === true,
+  )
+  const { hoveredLink, handlers } = useRingPointer(scene, {
+    pausesOnMessage: !isLesson || presenting,
+    canCutLinks: isLesson ? goalAllowsCuts : sideBySide?.isEditable !== false && canEditRun(run),
+  })
+  return (
+    <section
+      className={isFull ? 'ring-pane full' : 'ring-pane'}
+      ref={box}
+      data-invites-cuts={goalAllowsCuts || undefined}
+      aria-label={sideBySide?.label ?? t('Cluster')}
+      // Receives focus when the focused element is removed.
+      tabIndex={-1}
+      {...handlers}
+    >
+      {width > 0 && height > 0 && (
+        <LiveRing
+          options={{ width, height, minFontSize, showsLogs, chips: chips.height > 0 ? chips : null }}
+          isLesson={isLesson}
+          sideBySide={sideBySide}
+          hoveredLink={hoveredLink}
+          sceneRef={scene}
+        />
+      )}
+      <ToastErrorBoundary>
+        <ClusterStatusChips
+          ref={chipsBox}
+          isLesson={isLesson}
+          isSideBySide={sideBySide !== null}
+          safetyChip={safetyChip}
+        />
+      </ToastErrorBoundary>
+      <SeekProgressOverlay />
+    </section>
+  )
+}
+
+/** How long a seek must take before its progress overlay appears. */
+const PROGRESS_DELAY_MS = 300
+
+/** Shows the progress of a long seek, with a button to stop it. */
+function SeekProgressOverlay() {
+  const isSeeking = useRunState(
+    ({ status, seekProgress }) => status.kind !== 'failed' && seekProgress !== null,
+  )
+  const [isLong, setLong] = useState(false)
+  useEffect(() => {
+    if (!isSeeking) return
+    const timer = setTimeout(() => setLong(true), PROGRESS_DELAY_MS)
+    return () => {
+      clearTimeout(timer)
+      setLong(false)
+    }
+  }, [isSeeking])
+  return isSeeking && isLong ? <Progress /> : null
+}
+
+function Progress() {
+  const run = useRun()
+  const text = useRunState(({ seekProgress }) => progressText(run.player.seekTarget, seekProgress))
+  return (
+    <div className="simulating">
+      <p>
+        <b role="status">{t('Simulating…')}</b> <span className="tabular">{text}</span>
+      </p>
+      <Button small variant="primary" onClick={() => cancelSeekAndPause(run)}>
+        {t('Stop')}
+      </Button>
+    </div>
+  )
+}
+
+function progressText(target: Position | null, frame: RunState['seekProgress']): string {
+  if (target === null || frame === null) return ''
+  if (target.kind === 'events')
+    return t('{done} of {total} events', {
+      done: formatInteger(frame.events),
+      total: formatInteger(target.events),
+    })
+  return t('{done} of {total} s', { done: formatSeconds(frame.time), total: formatSeconds(target.at) })
+}
+
+const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

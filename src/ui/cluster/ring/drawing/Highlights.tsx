@@ -1,0 +1,61 @@
+import { Link2, Scissors } from 'lucide-react'
+import type { MessageId } from '#core/simulation/model/script.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { getLinkCut } from '#services/actions/cluster.ts'
+import { useRunState } from '../../../hooks/run-context.ts'
+import { isSameMessageId } from '../../selectors/messages.ts'
+import { growBox } from '../layout/glyph-metrics.ts'
+import type { RingLayout } from '../layout/ring-layout.ts'
+import type { SceneMessage } from '../scene/messages.ts'
+
+interface Props {
+  readonly layout: RingLayout
+  readonly link: ServerPair
+  /** `step` is a highlight in a step. `hovered` adds an icon for what a click would do. */
+  readonly kind: 'step' | 'selected' | 'hovered'
+}
+
+/** Emphasizes the link between two servers. Draws nothing if either server is not on the ring. */
+export function LinkHighlight({ layout, link, kind }: Props) {
+  const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
+  const [a, b] = link.map((id) => layout.servers[id - 1])
+  if (a === undefined || b === undefined) return null
+  const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
+  const along = (fraction: number) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
+  const [start, end, mark] = [along(trim), along(1 - trim), along(0.5)]
+  const Icon = isCut ? Link2 : Scissors
+  return (
+    <>
+      <line
+        className={kind === 'step' ? 'link-highlight' : `link-${kind}`}
+        x1={start.x}
+        y1={start.y}
+        x2={end.x}
+        y2={end.y}
+      />
+      {kind === 'hovered' && (
+        <g className="link-action" transform={`translate(${mark.x} ${mark.y})`}>
+          <circle r={12} />
+          <Icon x={-7} y={-7} size={14} />
+        </g>
+      )}
+    </>
+  )
+}
+
+interface OutlinesProps {
+  readonly messages: readonly SceneMessage[]
+  readonly names: readonly MessageId[]
+  readonly className: 'message-highlight' | 'message-selected'
+}
+
+/** Outlines the messages with the given names. */
+export function MessageOutlines({ messages, names, className }: OutlinesProps) {
+  return messages
+    .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
+    .map(({ flight, box, isShape }) => {
+      const outline = growBox(box, isShape ? 5 : 3)
+      const rx = Math.min(14, outline.height / 2)
+      return <rect key={flight.serial} className={className} {...outline} rx={rx} />
+    })
+}

@@ -1,0 +1,104 @@
+import { dequal } from 'dequal'
+import { memo } from 'react'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { RingPoint } from '../layout/glyph-metrics.ts'
+import { formatPath, slicePath } from '../layout/message-paths.ts'
+import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
+import { findWallCrossing, type Wall } from '../layout/wall.ts'
+import type { SceneLinkLabel } from '../scene/link-labels.ts'
+import type { SceneSide } from '../scene/partition-sides.ts'
+import { DECORATIVE } from './button-props.ts'
+import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'
+
+interface LinksProps {
+  readonly layout: RingLayout
+  /** The crashed servers. */
+  readonly down: readonly number[]
+  readonly cuts: Frame['cuts']
+  readonly wall: Wall | null
+}
+
+/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut elsewhere than at the wall. */
+export const Links = memo(function Links({ layout, down, cuts, wall }: LinksProps) {
+  const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
+  const pairs = layout.servers.flatMap((a, i) =>
+    layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
+  )
+  return (
+    <g className={cuts.length > 0 ? 'links has-cuts' : 'links'}>
+      {pairs.map(({ a, b, from, to }) => {
+        const [forward, backward] = [isCut(from, to), isCut(to, from)]
+        const state =
+          forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : 'working'
+        return (
+          <g key={`${from}-${to}`}>
+            <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+            {(forward || backward) && findWallCrossing(wall, { start: a, end: b }) === null && (
+              <CutMark
+                from={forward ? a : b}
+                to={forward ? b : a}
+                isOneWay={forward !== backward}
+                scale={Math.max(0.7, layout.scale)}
+              />
+            )}
+          </g>
+        )
+      })}
+    </g>
+  )
+}, dequal)
+
+/** Draws the latencies of single links, each in a gap in its line. */
+export const LinkLabels = ({ layout, labels }: { layout: RingLayout; labels: readonly SceneLinkLabel[] }) =>
+  labels.map((placed) => (
+    <g key={placed.ends.join()} className="link-latency" opacity={placed.opacity} {...DECORATIVE}>
+      <rect {...placed.box} rx={0.5 * layout.fontSize} />
+      <PlacedLabelGlyph placed={placed} layout={layout} />
+    </g>
+  ))
+
+/** Draws the wall between the two sides of a partition, up to `progress` (0 to 1) of its length. */
+export const PartitionWall = ({ wall, progress }: { readonly wall: Wall; readonly progress: number }) => (
+  <path className="partition" d={formatPath(slicePath(wall, 0, progress))} />
+)
+
+interface CutMarkProps {
+  readonly from: RingPoint
+  readonly to: RingPoint
+  readonly isOneWay: boolean
+  readonly scale: number
+}
+
+/** Draws a bar across the middle of a cut link. On a one-way cut, an arrowhead shows the direction that it stops. */
+function CutMark({ from, to, isOneWay, scale }: CutMarkProps) {
+  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  return (
+    <g
+      transform={`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2}) rotate(${angle}) scale(${scale})`}
+    >
+      <line className="partition" x1={0} x2={0} y1={isOneWay ? 0 : -11} y2={isOneWay ? 22 : 11} />
+      {isOneWay && <path className="partition-arrow" d="M-24 12h17m-5-4.5 5 4.5-5 4.5" />}
+    </g>
+  )
+}
+
+interface BandsProps {
+  readonly layout: RingLayout
+  /** The runs of neighbors on the ring that are on the same side of a partition. */
+  readonly arcs: SceneSide['arcs']
+}
+
+/** Shades the servers on each side of a partition. */
+export const PartitionBands = memo(function PartitionBands({ layout, arcs }: BandsProps) {
+  return arcs.map((arc) => {
+    const points = arc.map((id) => getNodePosition(layout, id))
+    return (
+      <path
+        key={arc[0]}
+        className="partition-side-band"
+        d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}l0 0.01`}
+        strokeWidth={2 * (layout.radius + 14 * layout.scale)}
+      />
+    )
+  })
+}, dequal)

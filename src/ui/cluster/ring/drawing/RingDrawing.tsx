@@ -1,0 +1,199 @@
+import { memo, type ReactNode } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { Box } from '../../scene/geometry.ts'
+import { getOuterRadius } from '../layout/glyph-metrics.ts'
+import { formatPath } from '../layout/message-paths.ts'
+import { directionTo, moveBy } from '../layout/polygon.ts'
+import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
+import { layOutLabel } from '../scene/label.ts'
+import { listFrontMessages } from '../scene/messages.ts'
+import type { RingScene, SceneServer } from '../scene/ring-scene.ts'
+import { buttonProps, DECORATIVE } from './button-props.ts'
+import { LinkLabels, Links, PartitionBands, PartitionWall } from './LinkGlyphs.tsx'
+import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
+import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
+import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
+import { SiteLabels, SiteOutlines } from './SiteGlyphs.tsx'
+import './ring.css'
+
+/** What the user has picked on the ring, and what a click does. */
+export interface RingInteraction {
+  /** How to draw each server, indexed by ID − 1. */
+  readonly emphasis: readonly ServerEmphasis[]
+  readonly selectedSite: string | null
+  readonly onPickServer: (id: number) => void
+  readonly onPickClient: () => void
+  /** Without it, the names of the sites are not buttons. */
+  readonly onPickSite: ((site: string) => void) | undefined
+}
+
+interface Props {
+  readonly scene: RingScene
+  /** Without it, the ring is only a picture. */
+  readonly interaction?: RingInteraction
+  /** SVG content drawn over the links, but under the servers and labels. */
+  readonly underlay?: ReactNode
+  /** SVG content drawn over everything. */
+  readonly children?: ReactNode
+}
+
+/** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
+export function RingDrawing({ scene, interaction, underlay, children }: Props) {
+  const { layout, servers, sides, messages } = scene
+  const selectedSite = interaction?.selectedSite ?? null
+  return (
+    <svg className="ring-svg" width={layout.width} height={layout.height}>
+      <title>{t('The servers and the links between them')}</title>
+      <SiteOutlines layout={layout} selected={selectedSite} />
+      <PartitionBands layout={layout} arcs={sides.flatMap(({ arcs }) => arcs)} />
+      <Links
+        layout={layout}
+        cuts={scene.cuts}
+        wall={scene.wall}
+        down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
+      />
+      {scene.wall !== null && <PartitionWall wall={scene.wall} progress={scene.wallProgress} />}
+      {underlay}
+      <LinkLabels layout={layout} labels={scene.linkLabels} />
+      <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
+      <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
+      {scene.clients.map(
+        ({ id, tether, opacity }) =>
+          tether && <path key={id} className="client-tether" opacity={opacity} d={formatPath(tether)} />,
+      )}
+      {servers.map(({ disc, timers, crown, opacity }) => (
+        <ServerGlyph
+          key={disc.id}
+          layout={layout}
+          center={getNodePosition(layout, disc.id)}
+          disc={disc}
+          timers={timers}
+          crown={crown}
+          opacity={opacity}
+          emphasis={interaction?.emphasis[disc.id - 1]}
+          onPick={interaction?.onPickServer}
+        />
+      ))}
+      <MessageGlyphs
+        messages={messages.filter(({ isShape, isRaised }) => isShape && !isRaised)}
+        layout={layout}
+      />
+      <SiteLabels layout={layout} selected={selectedSite} onPick={interaction?.onPickSite} />
+      {scene.clients.map((client) => (
+        <ClientGlyph key={client.id} client={client} layout={layout} onPick={interaction?.onPickClient} />
+      ))}
+      <Labels scene={scene} />
+      <MessageGlyphs messages={listFrontMessages(messages)} layout={layout} />
+      {children}
+    </svg>
+  )
+}
+
+/** Draws the labels that stand still. */
+function Labels({ scene: { layout, servers, clients, sides, decisions } }: { readonly scene: RingScene }) {
+  return (
+    <>
+      {sides.map(({ share, accessibleName, placed }) => (
+        <g
+          key={accessibleName}
+          className={`partition-side ${share}`}
+          {...buttonProps(undefined)}
+          aria-label={accessibleName}
+        >
+          <PlacedLabelGlyph placed={placed} layout={layout} />
+        </g>
+      ))}
+      <g className="ring-notes" {...DECORATIVE}>
+        {servers.map(({ disc, status, statusOpacity }) => (
+          <ServerStatus
+            key={disc.id}
+            disc={disc}
+            status={status}
+            statusOpacity={statusOpacity}
+            layout={layout}
+          />
+        ))}
+        {clients.map(({ id, status }) => (
+          <PlacedLabelGlyph key={id} placed={status} layout={layout} />
+        ))}
+        {decisions.map((decision) => (
+          <g key={decision.server} className="ring-decision" opacity={decision.opacity}>
+            <DecisionPointer
+              layout={layout}
+              server={decision.server}
+              color={getLabelColor(decision.label)}
+              {...decision.box}
+            />
+            <PlacedLabelGlyph placed={decision} layout={layout} />
+          </g>
+        ))}
+      </g>
+    </>
+  )
+}
+
+type StatusProps = Pick<SceneServer, 'disc' | 'status' | 'statusOpacity'> & { readonly layout: RingLayout }
+
+const ServerStatus = memo(function ServerStatus({ disc, status, statusOpacity, layout }: StatusProps) {
+  return (
+    <g
+      className="server-role"
+      data-status-of={disc.id}
+      data-down={disc.state === 'down' || undefined}
+      opacity={statusOpacity}
+    >
+      <PlacedLabelGlyph placed={status} layout={layout} />
+    </g>
+  )
+})
+
+interface PointerProps extends Box {
+  readonly layout: RingLayout
+  readonly server: number
+  readonly color: string
+}
+
+/** Joins a card to its server with the tail of a speech bubble. */
+const DecisionPointer = memo(function DecisionPointer({ layout, server, color, ...box }: PointerProps) {
+  const center = getNodePosition(layout, server)
+  const inset = Math.min(0.8 * layout.fontSize, box.height / 2)
+  const base = {
+    x: Math.max(box.x + inset, Math.min(box.x + box.width - inset, center.x)),
+    y: Math.max(box.y + inset, Math.min(box.y + box.height - inset, center.y)),
+  }
+  const along = directionTo(center, base)
+  const corners = [
+    moveBy(center, along, getOuterRadius(layout.radius)),
+    ...[-0.7, 0.7].map((side) => moveBy(base, { x: along.y, y: -along.x }, side * inset)),
+  ]
+  const d = `M${corners.map(({ x, y }) => `${x} ${y}`).join('L')}z`
+  return <path d={d} style={{ fill: color }} fillOpacity={0.55} />
+})
+
+interface ClientProps {
+  readonly client: RingScene['clients'][number]
+  readonly layout: RingLayout
+  readonly onPick: (() => void) | undefined
+}
+
+const ClientGlyph = memo(function ClientGlyph({
+  client: { box, label, accessibleName, isStale, opacity },
+  layout,
+  onPick,
+}: ClientProps) {
+  const { width, height } = layOutLabel(label, layout.fontSize)
+  return (
+    <g
+      className={isStale ? 'client stale' : 'client'}
+      transform={formatSvgTransform(box)}
+      opacity={opacity}
+      aria-label={accessibleName}
+      {...buttonProps(onPick)}
+    >
+      <rect width={box.width} height={box.height} rx={0.5 * layout.fontSize} />
+      <g transform={formatSvgTransform({ x: (box.width - width) / 2, y: (box.height - height) / 2 })}>
+        <RingLabelGlyph label={label} fontSize={layout.fontSize} minFontSize={layout.minFontSize} />
+      </g>
+    </g>
+  )
+})

@@ -1,0 +1,130 @@
+import { dequal } from 'dequal'
+import { memo } from 'react'
+import { termColor } from '../../../components/format.ts'
+import { EntryGlyph } from '../../scene/EntryGlyph.tsx'
+import { CROWN_SVG_PATH } from '../../scene/geometry.ts'
+import { LabelGlyph } from '../../scene/LabelGlyph.tsx'
+import { TallyGlyph } from '../../scene/TallyGlyph.tsx'
+import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
+import { type Label, LOG_CELL_EM, layOutLabel, type MeasuredLabel } from '../scene/label.ts'
+import type { PlacedLabel } from '../scene/label-space.ts'
+import './ring.css'
+
+interface Props {
+  readonly label: Label
+  /** In CSS pixels. */
+  readonly fontSize: number
+  readonly minFontSize: number
+}
+
+const OUTCOME_COLORS = { granted: 'var(--good)', refused: 'var(--bad)', warning: 'var(--warn)' } as const
+
+/** Returns the CSS color of a label's frame and strong words. */
+export const getLabelColor = ({ color }: { readonly color?: Label['color'] }): string =>
+  typeof color === 'string' ? OUTCOME_COLORS[color] : color ? termColor(color) : 'var(--ink-2)'
+
+/** Draws a label with its top left corner at the origin. */
+export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
+  const { label, fontSize } = props
+  const { width, height, parts } = layOutLabel(label, fontSize)
+  return (
+    <g
+      className={label.isHypothetical ? 'ring-label hypothetical' : 'ring-label'}
+      style={{ color: getLabelColor(label) }}
+    >
+      {label.isFramed && <rect className="ring-card" width={width} height={height} rx={0.55 * fontSize} />}
+      {parts.map((placed, i) => (
+        <g key={i} transform={formatSvgTransform(placed)}>
+          <Part {...props} placed={placed} />
+        </g>
+      ))}
+    </g>
+  )
+}, dequal)
+
+/** Draws a label in its box, or nothing if it found no room. */
+export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({
+  placed,
+  layout,
+}: {
+  placed: PlacedLabel | null
+  layout: RingLayout
+}) {
+  if (placed === null) return null
+  return (
+    <g transform={formatSvgTransform(placed.box)}>
+      <RingLabelGlyph label={placed.label} fontSize={layout.fontSize} minFontSize={layout.minFontSize} />
+    </g>
+  )
+})
+
+function Part({ placed, label, fontSize, minFontSize }: Props & { placed: MeasuredLabel['parts'][number] }) {
+  const { part, width, height } = placed
+  switch (part.kind) {
+    case 'text':
+      return (
+        <text
+          className={part.isStrong ? 'ring-text strong' : 'ring-text'}
+          style={part.color === undefined ? undefined : { color: getLabelColor(part) }}
+          x={width / 2}
+          y={height / 2 + 0.35 * fontSize}
+          fontSize={fontSize}
+        >
+          {part.text}
+        </text>
+      )
+    case 'pill': {
+      const color = part.tone === 'plain' ? getLabelColor(label) : undefined
+      return <LabelGlyph text={part.text} tone={part.tone} fontSize={fontSize} color={color} />
+    }
+    case 'entry': {
+      const smallest = part.label === '' ? fontSize : Math.max(minFontSize, 0.85 * fontSize)
+      return <EntryGlyph {...part} width={width} height={height} minFontSize={smallest} />
+    }
+    case 'tile':
+      return (
+        <EntryGlyph
+          look="stored"
+          term={part.term}
+          label=""
+          width={width}
+          height={height}
+          minFontSize={Infinity}
+        />
+      )
+    case 'tally':
+      return (
+        <g transform={part.isUpright && `translate(0 ${height}) rotate(-90)`}>
+          <TallyGlyph tally={part.tally} pitch={part.pitchEm * fontSize} />
+        </g>
+      )
+    case 'log':
+      return part.terms.map((term, i) => (
+        <g key={i} transform={`translate(${i * LOG_CELL_EM * fontSize} 0)`}>
+          <EntryGlyph
+            look={i < part.committed ? 'committed' : 'stored'}
+            term={term}
+            label=""
+            width={LOG_CELL_EM * fontSize - 1}
+            height={height}
+            minFontSize={minFontSize}
+          />
+        </g>
+      ))
+    case 'crown':
+      return (
+        <path className="ring-icon" transform={`scale(${width / 26}) translate(0 5)`} d={CROWN_SVG_PATH} />
+      )
+    case 'snapshot':
+      return (
+        <g className="ring-snapshot" transform={`scale(${width / 16})`}>
+          <rect x={1} y={1} width={14} height={14} rx={3} />
+          <path d="M4.5 4.8h7M4.5 8h7M4.5 11.2h7" />
+        </g>
+      )
+    case 'stretch':
+      return null
+    case 'dot':
+      return <circle className="ring-icon" cx={width / 2} cy={height / 2} r={width / 2} />
+  }
+}

@@ -1,0 +1,78 @@
+import { memo } from 'react'
+import { formatNodeList } from '#content/narration/sentence.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatRoundedPolygon } from '../layout/polygon.ts'
+import type { LayoutLabel, RingLayout } from '../layout/ring-layout.ts'
+import { buttonProps } from './button-props.ts'
+import './sites.css'
+
+interface Props {
+  readonly layout: RingLayout
+  /** The name of the selected site. */
+  readonly selected: string | null
+}
+
+/** Draws the area of each site, behind its servers. */
+export const SiteOutlines = memo(function SiteOutlines({ layout, selected }: Props) {
+  return layout.sites.map(({ name, outline, isDisconnected }) => (
+    <path
+      key={name}
+      className="site-outline"
+      data-selected={name === selected}
+      data-disconnected={isDisconnected}
+      d={formatRoundedPolygon(outline, 16)}
+    />
+  ))
+})
+
+/** Draws the name of each site and the latencies between sites. With `onPick`, the names are buttons. */
+export const SiteLabels = memo(function SiteLabels({
+  layout,
+  selected,
+  onPick,
+}: Props & { readonly onPick: ((site: string) => void) | undefined }) {
+  return (
+    <>
+      {layout.sites.map(({ name, servers, isDisconnected, label }) => (
+        <g
+          key={name}
+          className="site-label"
+          data-disconnected={isDisconnected}
+          aria-label={joinPhrases(
+            servers.length === 0
+              ? t('Site {site}, with no servers', { site: label.text })
+              : t('Site {site}, with {servers}', { site: label.text, servers: formatNodeList(servers) }),
+            isDisconnected && t('disconnected'),
+          )}
+          {...buttonProps(onPick && (() => onPick(name)), name === selected)}
+        >
+          <Label label={label} radius={6} />
+        </g>
+      ))}
+      {layout.latencyLabels.map((label) => (
+        <g key={label.description} className="site-latency">
+          <title>{label.description}</title>
+          <Label label={label} radius={label.height / 2} />
+        </g>
+      ))}
+    </>
+  )
+})
+
+function Label({
+  label: { x, y, width, height, text, fontSize },
+  radius,
+}: {
+  label: LayoutLabel
+  radius: number
+}) {
+  return (
+    <>
+      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={radius} />
+      <text x={x} y={y + 0.35 * fontSize} style={{ fontSize }}>
+        {text}
+      </text>
+    </>
+  )
+}

@@ -1,0 +1,75 @@
+import { splitPicks } from '#analysis/decisions/majority-picks.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { useRunState } from '../../../hooks/run-context.ts'
+import { useCurrentStep, useLessonState, useShowsStep } from '../../../hooks/use-lesson-state.ts'
+import { estimateLabelWidth } from '../../scene/geometry.ts'
+import type { RingPoint } from '../layout/glyph-metrics.ts'
+import { cornerAt, directionTo, moveBy } from '../layout/polygon.ts'
+import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
+import { DECORATIVE } from './button-props.ts'
+import './step-marks.css'
+
+/** Marks the server that the user is in the current step, or the two majorities that the user is picking. */
+export function StepMarks({ layout }: { readonly layout: RingLayout }) {
+  const question = useCurrentStep()?.question
+  const picks = useLessonState((state) => state.chosenAnswers)
+  const count = useRunState(({ scenario }) => scenario.servers)
+  if (!useShowsStep()) return null
+  if (question?.kind === 'decide')
+    return <ServerTag layout={layout} server={question.server} text={tInContext('marks a server', 'You')} />
+  const { first, second, shared } = splitPicks(picks, count)
+  return (
+    <>
+      <path className="majority-group first" d={outlineServers(layout, first, 1.24)} />
+      <path className="majority-group second" d={outlineServers(layout, second, 1.46)} />
+      {shared.map((server) => (
+        <ServerTag key={server} layout={layout} server={server} text={t('In both')} />
+      ))}
+    </>
+  )
+}
+
+/** Returns the path of a band stretched around some servers, at `margin` times their radius from their centers. */
+function outlineServers(layout: RingLayout, servers: readonly number[], margin: number): string {
+  const radius = margin * layout.radius
+  const centers = layout.ring.filter((id) => servers.includes(id)).map((id) => getNodePosition(layout, id))
+  const arcTo = ({ x, y }: RingPoint) => `A${radius} ${radius} 0 0 1 ${x} ${y}`
+  const [only] = centers
+  if (only === undefined) return ''
+  if (centers.length === 1) {
+    const [left, right] = [-radius, radius].map((dx) => ({ x: only.x + dx, y: only.y })) as [
+      RingPoint,
+      RingPoint,
+    ]
+    return `M${left.x} ${left.y}${arcTo(right)}${arcTo(left)}`
+  }
+  // The ring is convex and clockwise, so each side moves outward to its left.
+  const sides = centers.map((from, i) => {
+    const to = cornerAt(centers, i + 1)
+    const along = directionTo(from, to)
+    const outward = { x: along.y, y: -along.x }
+    return { start: moveBy(from, outward, radius), end: moveBy(to, outward, radius) }
+  })
+  const { x, y } = sides.at(-1)?.end ?? only
+  return `M${x} ${y}${sides.map(({ start, end }) => `${arcTo(start)}L${end.x} ${end.y}`).join('')}z`
+}
+
+/** A label on the upper edge of a server's disc, below any crown. */
+function ServerTag({ layout, server, text }: { layout: RingLayout; server: number; text: string }) {
+  if (server > layout.servers.length) return null
+  const { fontSize, radius } = layout
+  const { x, y } = getNodePosition(layout, server)
+  const [width, height] = [estimateLabelWidth(text, fontSize) + fontSize, 1.3 * fontSize]
+  return (
+    <g
+      className="server-tag"
+      transform={formatSvgTransform({ x, y: y - Math.max(0.95 * radius, 1.9 * fontSize) })}
+      {...DECORATIVE}
+    >
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+      <text y={0.35 * fontSize} fontSize={fontSize}>
+        {text}
+      </text>
+    </g>
+  )
+}

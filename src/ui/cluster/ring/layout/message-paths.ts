@@ -1,0 +1,110 @@
+import { boxesOverlap, lerp } from '../../scene/geometry.ts'
+import { boxAround, getCrownBox, type RingPoint, type Size } from './glyph-metrics.ts'
+import { distanceBetween } from './polygon.ts'
+import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
+import { distanceToNode } from './spots.ts'
+
+/** A quadratic Bézier curve between the centers of two nodes. It is straight between servers. */
+export interface MessagePath {
+  readonly start: RingPoint
+  readonly control: RingPoint
+  readonly end: RingPoint
+}
+
+/** Returns the path between two nodes. A client's path bends into the ring to get around other servers. */
+function getMessagePath(layout: RingLayout, from: number, to: number): MessagePath {
+  const [start, end] = [getNodePosition(layout, from), getNodePosition(layout, to)]
+  const middle = mixPoints(start, end, 0.5)
+  if (getClientBox(layout, Math.max(from, to)) === undefined) return { start, control: middle, end }
+  const others = layout.servers.filter((_, i) => i + 1 !== Math.min(from, to))
+  const room = layout.radius + 3 * layout.fontSize
+  const length = distanceBetween(start, end) || 1
+  // The same curve serves both directions.
+  const side = from < to ? 1 : -1
+  const normal = { x: (side * (start.y - end.y)) / length, y: (side * (end.x - start.x)) / length }
+  const paths = BENDS.map((bend) => {
+    const control = { x: middle.x + bend * length * normal.x, y: middle.y + bend * length * normal.y }
+    const path = { start, control, end }
+    const points = SAMPLES.map((fraction) => pointOnPath(path, fraction))
+    const gaps = points.flatMap((point) => [
+      ...others.map((at) => distanceBetween(point, at)),
+      ...[point.x, layout.width - point.x, point.y + layout.fontSize].map((gap) => gap + layout.radius),
+    ])
+    return { path, clearance: Math.min(room, ...gaps) }
+  })
+  return paths.reduce((best, other) => (other.clearance > best.clearance ? other : best)).path
+}
+
+/** How far a path's control point may lie to either side, as a fraction of its length, straightest first. */
+const BENDS = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6, 0.8, -0.8]
+const SAMPLES = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
+
+/** Returns the point that lies `fraction` of the way from `a` to `b`. */
+export const mixPoints = (a: RingPoint, b: RingPoint, fraction: number): RingPoint => ({
+  x: lerp(a.x, b.x, fraction),
+  y: lerp(a.y, b.y, fraction),
+})
+
+/** Returns the point at a fraction (0 to 1) of a path. */
+export const pointOnPath = ({ start, control, end }: MessagePath, fraction: number): RingPoint =>
+  mixPoints(mixPoints(start, control, fraction), mixPoints(control, end, fraction), fraction)
+
+/** Returns the part of a path between two fractions. */
+export const slicePath = (path: MessagePath, from: number, to: number): MessagePath => ({
+  start: pointOnPath(path, from),
+  control: mixPoints(mixPoints(path.start, path.control, from), mixPoints(path.control, path.end, from), to),
+  end: pointOnPath(path, to),
+})
+
+/** Returns a path as SVG path data. */
+export function formatPath({ start, control, end }: MessagePath): string {
+  const format = ({ x, y }: RingPoint) => `${x.toFixed(1)} ${y.toFixed(1)}`
+  return `M${format(start)}Q${format(control)} ${format(end)}`
+}
+
+/** The part of a path along which a box can move without covering either end. */
+export interface Track {
+  readonly path: MessagePath
+  /** The fraction of the path at which the box touches the sender. */
+  readonly first: number
+  /** The fraction at which it touches the receiver. It is below `first` if the box does not fit in between. */
+  readonly last: number
+}
+
+/** The two ends of a message's path, and which of them wear a crown. */
+export interface Route {
+  readonly from: number
+  readonly to: number
+  readonly crowned: readonly number[]
+}
+
+const trackCache = new WeakMap<RingLayout, Map<string, Track>>()
+const TRACK_STEP = 0.005
+
+/** Returns the track of a message of the given size. */
+export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size: Size): Track {
+  const cache = trackCache.get(layout) ?? new Map<string, Track>()
+  trackCache.set(layout, cache)
+  const key = [from, to, size.width, size.height, crowned.includes(from), crowned.includes(to)].join()
+  const cached = cache.get(key)
+  if (cached !== undefined) return cached
+  const path = getMessagePath(layout, from, to)
+  const findExit = (node: number, start: number, step: number) => {
+    const crown = crowned.includes(node) ? getCrownBox(getNodePosition(layout, node), layout.radius) : null
+    const covers = (fraction: number) => {
+      const box = boxAround(pointOnPath(path, fraction), size)
+      return distanceToNode(layout, node, box) < 1 || (crown !== null && boxesOverlap(box, crown))
+    }
+    let fraction = start
+    for (const stride of [8 * step, step])
+      while (Math.abs(fraction - start) < 1 && covers(fraction + stride)) fraction += stride
+    return Math.max(0, Math.min(1, fraction + step))
+  }
+  const track = { path, first: findExit(from, 0, TRACK_STEP), last: findExit(to, 1, -TRACK_STEP) }
+  cache.set(key, track)
+  return track
+}
+
+/** Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). */
+export const fractionOnTrack = ({ first, last }: Track, progress: number): number =>
+  first > last ? (first + last) / 2 : lerp(first, last, progress)

@@ -1,0 +1,256 @@
+import { type ServerId, serverId } from '#core/base/ids.ts'
+import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
+import { lerp } from '../../scene/geometry.ts'
+import {
+  boxAround,
+  type CenteredBox,
+  distanceToBox,
+  getCrownBox,
+  MIN_FONT_SIZE_PX,
+  type RingPoint,
+  SERVER_DISC_RADIUS,
+  type Size,
+} from './glyph-metrics.ts'
+import { cornerAt, distanceBetween } from './polygon.ts'
+
+/** The pane that the ring is drawn in, in CSS pixels. */
+export interface PaneSize extends Size {
+  /** No text is smaller than this. */
+  readonly minFontSize: number
+}
+
+/** The positions and sizes of everything that stands still on the ring, in CSS pixels. */
+export interface RingLayout extends PaneSize {
+  /** Server centers, indexed by ID − 1. */
+  readonly servers: readonly RingPoint[]
+  /** The boxes of clients C1 and C2. */
+  readonly clients: readonly CenteredBox[]
+  /** The scale factor at which servers are drawn; 1 is their natural size. */
+  readonly scale: number
+  /** The radius of a server's disc. */
+  readonly radius: number
+  /** The font size of labels. */
+  readonly fontSize: number
+  /** The server IDs in clockwise order. A site without servers leaves a gap, which is listed as 0. */
+  readonly ring: readonly number[]
+  readonly sites: readonly SiteRegion[]
+  /** The latencies between neighboring sites, each on their border. */
+  readonly latencyLabels: readonly (LayoutLabel & { readonly description: string })[]
+  /** The place of C1 and of C2, if it has one. */
+  readonly clientPlaces: readonly (ClientPlace | null)[]
+}
+
+/** A line of text in a box on the ring. */
+export interface LayoutLabel extends CenteredBox {
+  readonly text: string
+  readonly fontSize: number
+}
+
+/** The area of the ring's pane that shows a site. */
+export interface SiteRegion extends Site {
+  readonly isDisconnected: boolean
+  readonly outline: readonly RingPoint[]
+  readonly label: LayoutLabel
+}
+
+/** Text in present mode is no smaller than this, even on a phone. */
+export const MIN_PRESENTATION_FONT_SIZE_PX = 14
+
+/** Returns the smallest font size on a slide of this size, in CSS pixels: 20 at 1280×720. */
+export const getSlideFontSize = ({ width, height }: { width: number; height: number }): number =>
+  Math.min(width, (16 / 9) * height) / 64
+
+/**
+ * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
+ * presentation stylesheet.
+ */
+export const presentationMinFontSize = (): number =>
+  Math.max(
+    MIN_PRESENTATION_FONT_SIZE_PX,
+    getSlideFontSize({ width: window.innerWidth, height: window.innerHeight }),
+  )
+
+/** How large things are for up to so many servers, as shares of the pane. Fewer servers are drawn larger. */
+const PROPORTIONS = [
+  { maxServers: 1, radius: 0.2, fontSize: 0.052 },
+  { maxServers: 3, radius: 0.115, fontSize: 0.038 },
+  { maxServers: 6, radius: 0.09, fontSize: 0.028 },
+] as const
+const CROWDED_PROPORTIONS = { radius: 0.09, fontSize: 0.026 } as const
+const MAX_FONT_SIZE_PX = 20
+const MAX_RADIUS_PX = 70
+
+/** A ring that has a slide to itself is enlarged until the slide is this many lines of text high, up to a factor. */
+const SLIDE = { minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
+
+/** Returns the size of the smallest text, from which all other sizes follow on a slide. */
+function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSize): number {
+  if (minFontSize <= MIN_FONT_SIZE_PX || width < SLIDE.minAspect * height) return minFontSize
+  const filling = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
+  return Math.max(minFontSize, Math.min(filling, SLIDE.maxFactor * minFontSize))
+}
+
+/** Lays out `count` servers on an ellipse, without sites. See also `layOutRing`. */
+export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
+  const { width, height } = pane
+  const minFontSize = chooseMinFontSize(count, pane)
+  const extent = Math.min(height, 0.9 * width)
+  const shares = PROPORTIONS.find(({ maxServers }) => count <= maxServers) ?? CROWDED_PROPORTIONS
+  const fontSize = Math.max(minFontSize, Math.min(MAX_FONT_SIZE_PX, Math.round(shares.fontSize * extent)))
+  // Shrink the servers until the links between neighbors have room for a message.
+  let radius = Math.min(
+    Math.max(shares.radius * extent, 2.2 * minFontSize),
+    Math.max(MAX_RADIUS_PX, 3 * minFontSize),
+  )
+  let servers = placeServers(count, pane, radius, fontSize)
+  // On a wide pane, shorter links will do if that leaves a disc room for the word "term". Nine need more width,
+  // or their tallies would lie across the links.
+  const wordRadius = 1.9 * minFontSize
+  const keepsWord = () =>
+    width > (count < 9 ? 1.3 : 1.5) * height &&
+    radius >= wordRadius &&
+    0.96 * radius < wordRadius &&
+    getShortestLink(servers) > 3 * radius
+  while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius && !keepsWord()) {
+    radius *= 0.96
+    servers = placeServers(count, pane, radius, fontSize)
+  }
+  return {
+    width,
+    height,
+    minFontSize,
+    servers,
+    clients: placeClients(servers, radius, fontSize, pane),
+    scale: radius / SERVER_DISC_RADIUS,
+    radius,
+    fontSize,
+    ring: servers.map((_, i) => i + 1),
+    sites: [],
+    latencyLabels: [],
+    clientPlaces: [],
+  }
+}
+
+/** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
+function placeServers(count: number, { width, height }: Size, radius: number, em: number): RingPoint[] {
+  const top = 1.56 * radius + 6
+  const bottom = 1.1 * radius + (height > 30 * em ? 3.5 : 2) * em + 4
+  const freeHeight = Math.max(0, height - top - bottom)
+  const freeRadiusX = Math.max(0, width / 2 - 1.1 * radius - (count > 6 ? 1.6 : 2.6) * em)
+  if (count === 1) return [placeOnLongAxis({ width, height }, LONE_SERVER_PLACE)]
+  if (count === 2)
+    return [-1, 1].map((side) => ({
+      x: width / 2 + side * Math.min(freeRadiusX, 16 * em),
+      y: top + freeHeight / 2,
+    }))
+  const ring = Array.from({ length: count }, (_, i) => {
+    const angle = (2 * Math.PI * i) / count
+    return { x: Math.sin(angle), y: -Math.cos(angle) }
+  })
+  // An odd-sized ring has no server at the very bottom or sides, so it can use a larger radius.
+  const span = 1 + Math.max(...ring.map(({ y }) => y))
+  const maxRadiusX = freeRadiusX / Math.max(...ring.map(({ x }) => x))
+  const ry = Math.min(freeHeight / span, 1.2 * maxRadiusX)
+  const rx = Math.min(
+    maxRadiusX,
+    Math.max((count === 3 ? 1 : 1.15) * ry, (count > 5 ? 2.6 * count : 15) * em),
+  )
+  const cy = top + (freeHeight - span * ry) / 2 + ry
+  return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
+}
+
+/** A lone server faces its client across the pane. These are their places along it, from 0 to 1. */
+const [LONE_CLIENT_PLACE, LONE_SERVER_PLACE] = [0.22, 0.7]
+
+const placeOnLongAxis = ({ width, height }: Size, place: number): RingPoint =>
+  width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
+
+const getShortestLink = (servers: readonly RingPoint[]): number =>
+  servers.length < 2
+    ? Infinity
+    : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
+
+/** Whether the ring is large enough, for its text, to show several exchanges at once. */
+export const isRoomy = ({ width, height, fontSize }: RingLayout): boolean =>
+  width * height > 1400 * fontSize ** 2
+
+/** Returns the size of a client's box that holds only its name. */
+export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
+
+/**
+ * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. A box has
+ * room for a status unless a server is in the way.
+ */
+function placeClients(servers: readonly RingPoint[], radius: number, em: number, pane: Size): CenteredBox[] {
+  const margin = Math.min(12, 0.02 * pane.height)
+  const sizes = [...[10, 8].map((width) => ({ width: width * em, height: 3.3 * em })), getSmallClientSize(em)]
+  const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
+    ...size,
+    x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),
+    y: lerp(margin + size.height / 2, pane.height - margin - size.height / 2, down),
+  })
+  const hasRoom = (client: CenteredBox) => {
+    const box = boxAround(client, client)
+    const clearance = (at: RingPoint) =>
+      Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
+    return servers.every((at) => clearance(at) > 0.4 * radius + (client.height > 2 * em ? 2 * em : 0))
+  }
+  const first = sizes.map((size) =>
+    servers.length === 1 ? { ...size, ...placeOnLongAxis(pane, LONE_CLIENT_PLACE) } : inCorner(size, 0, 0),
+  )
+  const second = sizes.flatMap((size) => [inCorner(size, 0, 1), inCorner(size, 1, 1)])
+  return [first, second].map((boxes) => boxes.find(hasRoom) ?? (boxes.at(-1) as CenteredBox))
+}
+
+/**
+ * Interpolates from layout `a` (`fraction` 0) to `b` (1). Servers that exist only in `b` start at their final
+ * position.
+ */
+export function interpolateRingLayout(a: RingLayout, b: RingLayout, fraction: number): RingLayout {
+  const move = (from: RingPoint | undefined, to: RingPoint) =>
+    from === undefined ? to : { x: lerp(from.x, to.x, fraction), y: lerp(from.y, to.y, fraction) }
+  return {
+    ...b,
+    servers: b.servers.map((position, i) => move(a.servers[i], position)),
+    scale: lerp(a.scale, b.scale, fraction),
+    radius: lerp(a.radius, b.radius, fraction),
+  }
+}
+
+/** Returns an SVG `transform` value that translates to a point and then scales. */
+export const formatSvgTransform = ({ x, y }: RingPoint, scale = 1): string =>
+  `translate(${x.toFixed(1)} ${y.toFixed(1)})${scale === 1 ? '' : ` scale(${scale})`}`
+
+/** Returns the box of the client with the given address (11 and up), or `undefined` for a server's address. */
+export const getClientBox = (layout: RingLayout, address: number): CenteredBox | undefined =>
+  layout.clients[address - 11]
+
+/** Returns the center of a server or client, or the ring's center for an unknown address. */
+export const getNodePosition = (layout: RingLayout, address: number): RingPoint =>
+  layout.servers[address - 1] ??
+  getClientBox(layout, address) ?? { x: layout.width / 2, y: layout.height / 2 }
+
+/**
+ * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within
+ * `hitRadius` CSS pixels.
+ */
+export function findLinkAtPoint(
+  { servers }: RingLayout,
+  { x, y }: RingPoint,
+  hitRadius: number,
+): readonly [ServerId, ServerId] | null {
+  let minDistance = hitRadius
+  let found: readonly [ServerId, ServerId] | null = null
+  for (const [i, a] of servers.entries()) {
+    for (const [j, b] of servers.entries()) {
+      if (j <= i) continue
+      const length = Math.hypot(b.x - a.x, b.y - a.y)
+      const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
+      const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
+      if (along < 0 || along > 1 || distance >= minDistance) continue
+      minDistance = distance
+      found = [serverId(i + 1), serverId(j + 1)]
+    }
+  }
+  return found
+}

@@ -1,0 +1,225 @@
+// Where a label can go beside a server or client. The answers depend only on the layout, so a label stays put.
+
+import { type Box, boxesOverlap } from '../../scene/geometry.ts'
+import { overlapArea } from './free-space.ts'
+import {
+  boxAround,
+  type CenteredBox,
+  centerOfBox,
+  distanceToBox,
+  getCrownBox,
+  getOuterRadius,
+  growBox,
+  type RingPoint,
+  type Size,
+} from './glyph-metrics.ts'
+import { distanceBetween, moveBy } from './polygon.ts'
+import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
+
+/** A free box beside a node. A lower cost means a better place. */
+export interface Spot {
+  readonly box: Box
+  /** How far it is from the node, in CSS pixels. */
+  readonly gap: number
+  readonly cost: number
+}
+
+/**
+ * A server's `status` has a fixed home beside it. So has its `tally`, which leaves it rather than lie across the
+ * links on which its answers arrive. A `note` comes and goes, and stays out of every home.
+ */
+export type SpotPurpose = 'status' | 'tally' | 'note'
+
+const spotCache = new WeakMap<RingLayout, Map<string, readonly Spot[]>>()
+
+/** Lists the boxes of a given size beside a node that are on the ring and cover no server or site name, best first. */
+export function listSpots(
+  layout: RingLayout,
+  node: number,
+  size: Size,
+  purpose: SpotPurpose,
+): readonly Spot[] {
+  const cache = spotCache.get(layout) ?? new Map<string, readonly Spot[]>()
+  spotCache.set(layout, cache)
+  const key = [node, size.width, size.height, purpose].join()
+  const spots = cache.get(key) ?? rankSpots(layout, node, size, purpose)
+  cache.set(key, spots)
+  return spots
+}
+
+/** What it costs a tally to lie across a link of its server. This outweighs shortening it. */
+const TALLY_CROSSING_COST = 10
+
+function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPurpose): Spot[] {
+  const homes = getStatusHomes(layout)
+  const home = purpose === 'note' ? undefined : homes[node - 1]
+  const others = [...homes.filter((other) => other !== home), getChipCorner(layout)]
+  const center = getNodePosition(layout, node)
+  const ownLinks = purpose === 'tally' ? layout.servers.map((b) => ({ a: center, b })) : []
+  return listFreeSpots(layout, node, size)
+    .map(({ box, gap, cost }) => ({
+      box,
+      gap,
+      cost:
+        6 * sumCoveredShares(box, others) +
+        TALLY_CROSSING_COST * countCrossings(ownLinks, box) +
+        (home === undefined
+          ? cost
+          : (3 * distanceBetween(centerOfBox(box), centerOfBox(home)) + 5 * gap) / layout.radius),
+    }))
+    .sort((a, b) => a.cost - b.cost)
+}
+
+const homeCache = new WeakMap<RingLayout, readonly Box[]>()
+
+/** Returns the box that each server's status normally takes: below it, unless messages pass there. */
+export function getStatusHomes(layout: RingLayout): readonly Box[] {
+  const cached = homeCache.get(layout)
+  if (cached !== undefined) return cached
+  const { servers, fontSize, radius } = layout
+  const size = { width: 6.4 * fontSize, height: 1.6 * fontSize }
+  const homes: Box[] = []
+  for (const [i, at] of servers.entries()) {
+    const below = { x: at.x + 1, y: at.y + 1.5 * radius }
+    let best: Box | undefined
+    let lowestCost = Infinity
+    for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
+      const total =
+        cost + (0.5 * distanceBetween(centerOfBox(box), below)) / radius + 9 * sumCoveredShares(box, homes)
+      if (total >= lowestCost) continue
+      best = box
+      lowestCost = total
+    }
+    homes.push(best ?? boxAround(below, size))
+  }
+  homeCache.set(layout, homes)
+  return homes
+}
+
+/** The status chips appear in the top right corner. */
+export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
+  x: width - 11 * fontSize,
+  y: 0,
+  width: 11 * fontSize,
+  height: 3 * fontSize,
+})
+
+/** The chips' distance from the top and right edges of the ring's pane, at most. Must match `status-chips.css`. */
+const CHIP_INSET_PX = 10
+
+/** Returns the corner that the status chips cover when together they have the given size. */
+export const getChipsBox = ({ width }: RingLayout, chips: Size): Box => ({
+  x: width - CHIP_INSET_PX - chips.width,
+  y: 0,
+  width: CHIP_INSET_PX + chips.width,
+  height: CHIP_INSET_PX + chips.height,
+})
+
+const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
+  x: Math.sin(angle),
+  y: Math.cos(angle),
+}))
+const GAPS_EM = [0.3, 1.7]
+
+/** Tries boxes all around a node. They cost more the farther away they are, and the more links they are near. */
+function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
+  const { servers, fontSize, radius } = layout
+  const crowns = servers.map((at) => getCrownBox(at, radius))
+  const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b })))
+  const others = servers.filter((_, i) => i + 1 !== node)
+  const spots: Spot[] = []
+  for (const gapEm of GAPS_EM)
+    for (const direction of DIRECTIONS) {
+      const box = moveOut(layout, node, size, direction, gapEm * fontSize)
+      const gap = distanceToNode(layout, node, box)
+      if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
+        continue
+      // A label that is nearer to another server would be misread as that server's.
+      const isAmbiguous = others.some((at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + 4)
+      // A link that only passes close enough for its messages to touch the box counts half.
+      const crossings = countCrossings(links, box) + countCrossings(links, growBox(box, 1.2 * fontSize))
+      spots.push({ box, gap, cost: (0.5 * gap) / fontSize + (isAmbiguous ? 3 : 0) + 0.8 * crossings })
+    }
+  return spots
+}
+
+/** Moves a box away from a node's center until it is `gap` CSS pixels from the node, then back onto the ring. */
+function moveOut(layout: RingLayout, node: number, size: Size, direction: RingPoint, gap: number): Box {
+  const center = getNodePosition(layout, node)
+  const { width, height } = size
+  let distance = Math.min(width, height) / 2
+  // Moving by the missing gap never overshoots.
+  for (let missing = Infinity; missing > 0.5; distance += missing)
+    missing = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
+  const { x, y } = boxAround(moveBy(center, direction, distance), size)
+  // The outline of a site runs just inside the edge.
+  const margin = layout.sites.length > 0 ? 9 : Math.max(3, 0.3 * layout.fontSize)
+  const clamp = (value: number, max: number) => Math.max(margin, Math.min(max - margin, value))
+  return {
+    x: clamp(x, layout.width - width),
+    y: clamp(y, layout.height - height),
+    width,
+    height,
+  }
+}
+
+/** Returns the distance from a box to the edge of a server or client. It is at most 0 if they overlap. */
+export function distanceToNode(layout: RingLayout, node: number, box: Box): number {
+  const client = getClientBox(layout, node)
+  if (client === undefined)
+    return distanceToBox(getNodePosition(layout, node), box) - getOuterRadius(layout.radius)
+  const grown = { width: box.width + client.width, height: box.height + client.height }
+  return distanceToBox(client, boxAround(centerOfBox(box), grown))
+}
+
+/** Whether a box is on the ring, and covers no server and no label of a site. */
+export function isClearOfLayout(layout: RingLayout, box: Box): boolean {
+  const { servers, sites, latencyLabels, width, height } = layout
+  const radius = getOuterRadius(layout.radius)
+  return (
+    box.x >= 0 &&
+    box.y >= 0 &&
+    box.x + box.width <= width &&
+    box.y + box.height <= height &&
+    servers.every((at) => distanceToBox(at, box) >= radius) &&
+    !sites.some(({ label }) => boxesOverlap(box, boxAround(label, label))) &&
+    !latencyLabels.some((label) => boxesOverlap(box, boxAround(label, label)))
+  )
+}
+
+/** Counts the line segments that cross a box. */
+export function countCrossings(segments: readonly { a: RingPoint; b: RingPoint }[], box: Box): number {
+  const { width, height } = box
+  const { x, y } = centerOfBox(box)
+  let count = 0
+  for (const { a, b } of segments) {
+    const dx = b.x - a.x
+    const dy = b.y - a.y
+    // They cross unless they are apart along the x axis, the y axis or the segment's normal.
+    if (
+      Math.abs(a.x + b.x - 2 * x) < width + Math.abs(dx) &&
+      Math.abs(a.y + b.y - 2 * y) < height + Math.abs(dy) &&
+      2 * Math.abs((x - a.x) * dy - (y - a.y) * dx) < width * Math.abs(dy) + height * Math.abs(dx)
+    )
+      count++
+  }
+  return count
+}
+
+/** Adds up how much a box and each of the others cover of the smaller one, from 0 to 1. Any overlap counts for some. */
+function sumCoveredShares(box: Box, others: readonly Box[]): number {
+  let sum = 0
+  for (const other of others) {
+    if (!boxesOverlap(box, other)) continue
+    const area = overlapArea(toCenteredBox(box), toCenteredBox(other))
+    sum += 0.3 + (0.7 * area) / Math.min(box.width * box.height, other.width * other.height)
+  }
+  return sum
+}
+
+const toCenteredBox = ({ x, y, width, height }: Box): CenteredBox => ({
+  x: x + width / 2,
+  y: y + height / 2,
+  width,
+  height,
+})

@@ -1,0 +1,221 @@
+// Lays out a cluster with sites or placed clients. The servers stay on a ring, so that no two links overlap. Each
+// site takes one arc of the ring, and its outline is the sector of the ring's pane around that arc.
+
+import { formatSiteLatency } from '#content/narration/sites.ts'
+import type { ClientId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/model/topology.ts'
+import { estimateTextWidthEm } from '../../../components/text-width.ts'
+import { type Bounds, FreeSpace } from './free-space.ts'
+import {
+  type CenteredBox,
+  centerOfBox,
+  getCrownBox,
+  getOuterRadius,
+  MIN_FONT_SIZE_PX,
+  type RingPoint,
+} from './glyph-metrics.ts'
+import { cornerAt, directionTo, distanceBetween, insetPolygon, moveBy } from './polygon.ts'
+import {
+  computeRingLayout,
+  getSmallClientSize,
+  type LayoutLabel,
+  type PaneSize,
+  type RingLayout,
+  type SiteRegion,
+} from './ring-layout.ts'
+import { getChipCorner, getStatusHomes } from './spots.ts'
+
+/** The parts of a frame that determine where things are on the ring. */
+export interface RingContents {
+  readonly servers: number
+  readonly topology: Topology
+  /** The server IDs in clockwise order, by default ascending. Sites have an order of their own. */
+  readonly order?: readonly number[]
+}
+
+/** Lays out the servers, sites and clients in a pane. */
+export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
+  const { topology } = contents
+  const hasSites = topology.sites.length > 0
+  const { layout, slots, bounds } = layOutServers(contents, pane)
+  if (!hasSites && Object.keys(topology.clients).length === 0) return layout
+  const docked = layout.clients.filter((_, i) => topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
+  const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
+  const { sites, latencyLabels } = hasSites
+    ? layOutSites(topology, slots, bounds, space, pane.minFontSize)
+    : layout
+  const clients = CLIENT_IDS.map((id, i) => {
+    const place = topology.clients[id]
+    if (place === undefined) return layout.clients[i] as CenteredBox
+    const site = sites[findSiteIndex(topology, id)]
+    const neighbor = place.kind === 'server' ? layout.servers[place.server - 1] : undefined
+    const anchor = neighbor ?? site?.label ?? centerOf(slots)
+    // Leave room for messages between the client and its server, and stay out of the links inside the ring.
+    const gap = neighbor === undefined ? 0 : layout.radius + 7 * layout.fontSize
+    const cost = (at: RingPoint) =>
+      Math.abs(distanceBetween(at, anchor) - gap) - 0.4 * distanceBetween(at, centerOf(slots))
+    return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, site?.outline)
+  })
+  const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
+  return { ...layout, sites, latencyLabels, clients, clientPlaces }
+}
+
+/**
+ * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
+ * without a place go in a gutter, outside all sites.
+ */
+function layOutServers({ servers: count, topology, order }: RingContents, pane: PaneSize) {
+  const hasSites = topology.sites.length > 0
+  const ids = Array.from({ length: count }, (_, i) => i + 1)
+  const ring = hasSites
+    ? topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
+    : (order ?? ids)
+  const client = getSmallClientSize(computeRingLayout(ring.length, pane).fontSize)
+  const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
+  const gutter = hasGutter ? client.width + 6 : 0
+  const plain = computeRingLayout(ring.length, { ...pane, width: pane.width - gutter })
+  const slots = plain.servers.map(({ x, y }) => ({ x: x + gutter, y }))
+  const servers = ids.map((id) => cornerAt(slots, ring.indexOf(id)))
+  const xs = slots.map(({ x }) => x)
+  const margin = plain.radius + 12 * plain.fontSize
+  const bounds: Bounds = {
+    left: Math.max(gutter + 2, Math.min(...xs) - margin),
+    right: Math.min(pane.width - 2, Math.max(...xs) + margin),
+    top: 0,
+    bottom: pane.height,
+  }
+  const clients = hasGutter
+    ? [client.height, pane.height - client.height].map((y) => ({ ...client, x: 4 + client.width / 2, y }))
+    : plain.clients
+  return { layout: { ...plain, width: pane.width, servers, ring, clients }, slots, bounds }
+}
+
+/** Returns the boxes of the servers, their crowns and statuses, and the status chips. */
+function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
+  const { servers, radius } = layout
+  const diameter = 2 * getOuterRadius(radius)
+  const boxes = [
+    ...servers.map((at) => getCrownBox(at, radius)),
+    ...getStatusHomes(layout),
+    getChipCorner(layout),
+  ]
+  return [
+    ...servers.map((at) => ({ ...at, width: diameter, height: diameter })),
+    ...boxes.map((box) => ({ ...box, ...centerOfBox(box) })),
+  ]
+}
+
+/** Half the width of the gap between two sites, in CSS pixels. */
+const SITE_GAP_PX = 4
+const LABEL_FONT_SIZE_PX = 12
+
+function layOutSites(
+  { sites, latencies, disconnected }: Topology,
+  slots: readonly RingPoint[],
+  bounds: Bounds,
+  space: FreeSpace,
+  minFontSize: number,
+): Pick<RingLayout, 'sites' | 'latencyLabels'> {
+  const fontSize = Math.max(LABEL_FONT_SIZE_PX, minFontSize)
+  const measure = (text: string) => ({
+    width: (estimateTextWidthEm(text, 0.58) + 1.2) * fontSize,
+    height: Math.max(24, 1.5 * fontSize),
+  })
+  const center = centerOf(slots)
+  const sizes = sites.map(({ servers }) => Math.max(1, servers.length))
+  const firstSlots = sizes.map((_, i) => sizes.slice(0, i).reduce((sum, size) => sum + size, 0))
+  // Each site's border with the site before it.
+  const borders = firstSlots.map((first) =>
+    findBorder(cornerAt(slots, first - 1), cornerAt(slots, first), bounds),
+  )
+  const hasRoom =
+    minFontSize === MIN_FONT_SIZE_PX && bounds.right - bounds.left >= (slots.length > 5 ? 640 : 440)
+  const regions = sites.map(({ name, servers }, i): SiteRegion => {
+    const [from, to] = [borders[i], borders[(i + 1) % sites.length]] as [Border, Border]
+    const corners =
+      from === to
+        ? listCorners(bounds)
+        : [
+            center,
+            from.inner,
+            from.outer,
+            ...listCornersBetween(from.outer, to.outer, bounds),
+            to.outer,
+            to.inner,
+          ]
+    const outline = insetPolygon(corners, SITE_GAP_PX)
+    const own = slots.slice(firstSlots[i], (firstSlots[i] ?? 0) + (sizes[i] ?? 0))
+    const title = translateStoredName(name)
+    const text =
+      hasRoom && servers.length > 1 ? `${title} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : title
+    // Prefer the outer corners, where a label covers no links.
+    const cost = (at: RingPoint) => distanceBetween(at, centerOf(own)) - 1.6 * distanceBetween(at, center)
+    const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
+    return { name, servers, isDisconnected: disconnected.includes(name), outline, label }
+  })
+  // Two sites share both borders, and need only one label.
+  const labeled = sites.length > 2 ? borders.map((border) => [border]) : sites.length === 2 ? [borders] : []
+  const latencyLabels = labeled.map((shared, i): LayoutLabel & { description: string } => {
+    const before = (i + sites.length - 1) % sites.length
+    const text = formatSiteLatency(latencies[i]?.[before] ?? 0)
+    const spots = shared.flatMap(({ inner, outer }) => [
+      ...listPointsAlong(center, inner),
+      ...listPointsAlong(inner, outer),
+    ])
+    const cost = (at: RingPoint) =>
+      Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centerOf([inner, outer]))))
+    const description = t('Latency between {site} and {other}: {latency}', {
+      site: translateStoredName(sites[i]?.name ?? ''),
+      other: translateStoredName(sites[before]?.name ?? ''),
+      latency: text,
+    })
+    return { ...space.take(measure(text), spots, cost), text, fontSize, description }
+  })
+  return { sites: regions, latencyLabels }
+}
+
+/** The line between two sites. It runs from the ring's center through `inner` to `outer`, on the bounds. */
+interface Border {
+  readonly inner: RingPoint
+  readonly outer: RingPoint
+}
+
+/** Returns the border that passes halfway between two neighbors on the ring, the second clockwise from the first. */
+function findBorder(a: RingPoint, b: RingPoint, { left, right, top, bottom }: Bounds): Border {
+  const inner = centerOf([a, b])
+  const along = directionTo(a, b)
+  const outward = { x: along.y, y: -along.x }
+  const reach = Math.min(
+    Math.abs(((outward.x > 0 ? right : left) - inner.x) / outward.x),
+    Math.abs(((outward.y > 0 ? bottom : top) - inner.y) / outward.y),
+  )
+  return { inner, outer: moveBy(inner, outward, reach) }
+}
+
+const listCorners = ({ left, right, top, bottom }: Bounds): RingPoint[] => [
+  { x: left, y: top },
+  { x: right, y: top },
+  { x: right, y: bottom },
+  { x: left, y: bottom },
+]
+
+/** Lists the corners that lie clockwise between two points on the bounds. */
+function listCornersBetween(from: RingPoint, to: RingPoint, bounds: Bounds): RingPoint[] {
+  const corners = listCorners(bounds)
+  const center = centerOf(corners)
+  const angleOf = ({ x, y }: RingPoint) => Math.atan2(y - center.y, x - center.x)
+  const turnTo = (point: RingPoint) => (angleOf(point) - angleOf(from) + 2 * Math.PI) % (2 * Math.PI)
+  return corners.filter((corner) => turnTo(corner) < turnTo(to)).sort((a, b) => turnTo(a) - turnTo(b))
+}
+
+const listPointsAlong = (from: RingPoint, to: RingPoint): RingPoint[] =>
+  Array.from({ length: 1 + distanceBetween(from, to) / 4 }, (_, i) =>
+    moveBy(from, directionTo(from, to), 4 * i),
+  )
+
+const centerOf = (points: readonly RingPoint[]): RingPoint => ({
+  x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
+  y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
+})

@@ -1,0 +1,121 @@
+// The text below a server on the ring, and the server's accessible name.
+
+import type { ServerId } from '#core/base/ids.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { describeMembershipSource, type MembershipStatus } from '../../selectors/members.ts'
+import { ROLE_NAMES, ROLE_TITLES } from '../../selectors/roles.ts'
+
+/** A server and its standing in the cluster. */
+export interface ServerLabelSource {
+  readonly server: ServerViewModel
+  readonly membership: MembershipStatus
+  /** The servers that regard this one as a cluster member. Empty unless the servers disagree. */
+  readonly countedBy: readonly ServerId[]
+  /** Which round of replication the leader is in while it brings new servers up to date (Thesis §4.2.1). */
+  readonly round: number
+  /** The candidate that this server voted for, or `null` unless that election is still undecided. */
+  readonly vote: ServerId | null
+}
+
+/** Lists a running server's role and special conditions, most important first. */
+export function listServerStatusLabels(source: ServerLabelSource): string[] {
+  const { title, notes } = describeStanding(source)
+  return [title, ...notes]
+}
+
+/** Describes a server for screen readers, such as `S1, leader, term 2, empty log`. */
+export function describeServerForScreenReader(source: ServerLabelSource): string {
+  const { server, membership, vote } = source
+  const { id, currentTerm, state, unknown = [] } = server
+  const { phrase, notes } = describeStanding(source)
+  return joinPhrases(
+    formatServerName(id),
+    ...(state === 'down' ? [t('crashed'), membership === 'learner' && t('learner')] : [phrase, ...notes]),
+    vote !== null && t('voted for {candidate}', { candidate: formatServerName(vote) }),
+    VOTER_SET_LABELS[membership] ?? false,
+    unknown.includes('term') ? t('term unknown') : t('term {term}', { term: displayTerm(currentTerm) }),
+    describeLog(server),
+  )
+}
+
+const VOTER_SET_LABELS: Partial<Readonly<Record<MembershipStatus, string>>> = {
+  old: t('votes in the old configuration'),
+  new: t('votes in the new configuration'),
+  both: t('votes in both the old and new configurations'),
+}
+
+function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel): string {
+  if (unknown.includes('log')) return t('log unknown')
+  if (lastIndex === 0) return t('empty log')
+  return unknown.includes('commit')
+    ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex: displayIndex(lastIndex) })
+    : t('log ends at {lastIndex}, known to be committed to {commitIndex}', {
+        lastIndex: displayIndex(lastIndex),
+        commitIndex: displayIndex(commitIndex),
+      })
+}
+
+/** What a running server is. `title` starts a label, and `phrase` says the same after other text. */
+interface Standing {
+  readonly title: string
+  readonly phrase: string
+  readonly notes: readonly string[]
+}
+
+function describeStanding({ server, membership, countedBy, round }: ServerLabelSource): Standing {
+  const { id, role, state, unknown } = server
+  const notes = [...(state === 'paused' ? [t('paused')] : []), ...listServerBacklogLabels(server)]
+  const byRole = (...more: string[]): Standing => ({
+    ...(unknown?.includes('role')
+      ? { title: t('Role unknown'), phrase: t('role unknown') }
+      : { title: ROLE_TITLES[role], phrase: ROLE_NAMES[role] }),
+    notes: [...more, ...notes],
+  })
+  const byMembership = (title: string, phrase: string): Standing =>
+    role === 'follower' ? { title, phrase, notes } : byRole(phrase)
+  if (membership === 'learner') return byMembership(t('Learner'), t('learner'))
+  if (membership === 'outside') return byMembership(t('Not a member'), t('not a member'))
+  if (membership === 'joining')
+    return {
+      title: t('Learner, round {round}', { round }),
+      phrase: t('learner, round {round}', { round }),
+      notes,
+    }
+  if (countedBy.length === 0) return byRole()
+  const source = describeMembershipSource(id, countedBy)
+  return role === 'follower'
+    ? byMembership(t('Member per {source}', { source }), t('member per {source}', { source }))
+    : byRole(t('per {source}', { source }))
+}
+
+const formatWaitingReads = (count: number): string =>
+  t('{count, plural, one {# read} other {# reads}} pending', { count })
+
+/** Returns labels for the work waiting at a server, such as "2 reads pending", most important first. */
+export function listServerBacklogLabels({
+  lastIndex,
+  leaderState,
+  followerReads = [],
+  writing,
+  stalledUntil,
+}: Pick<
+  ServerViewModel,
+  'lastIndex' | 'leaderState' | 'followerReads' | 'writing' | 'stalledUntil'
+>): string[] {
+  const pending = stalledUntil === null ? [] : [t('disk stalled')]
+  if (leaderState !== null) {
+    const { transfer, reads, batchDue, batchFrom } = leaderState
+    if (transfer !== null) pending.push(t('commands held'))
+    if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
+    if (batchDue < Infinity) pending.push(t('batch of {count}', { count: lastIndex - batchFrom + 1 }))
+  } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
+  if (writing !== null && writing.held > 0) {
+    if (stalledUntil === null) pending.push(t('writing to disk'))
+    pending.push(t('{count, plural, one {# message waits} other {# messages wait}}', { count: writing.held }))
+  }
+  return pending
+}

@@ -1,0 +1,141 @@
+import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatServerName } from '../../../components/format.ts'
+import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
+import { serversInViolation } from '../../selectors/violations.ts'
+import type { RingLayout } from '../layout/ring-layout.ts'
+import { fadeOut, MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
+import { describeServerForScreenReader, type ServerLabelSource } from './server-labels.ts'
+
+/** How a server's disc looks. It changes only at an event. */
+export interface ServerDisc {
+  readonly id: ServerId
+  readonly state: ServerViewModel['state']
+  readonly role: ServerViewModel['role']
+  readonly term: number
+  readonly membership: MembershipStatus
+  /** Whether it takes part in the violation that the last event revealed. */
+  readonly isViolating: boolean
+  readonly accessibleName: string
+  /** The name and, if there is room, the term. `y` is a baseline relative to the disc's center. */
+  readonly lines: readonly { readonly text: string; readonly y: number; readonly fontSize: number }[]
+}
+
+/** Returns each server with its standing in the cluster. */
+export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
+  servers.map((server) => ({
+    server,
+    ...getMembershipStatus(servers, server),
+    round: findServerWithCurrentMembership(servers)?.leaderState?.change?.round ?? 0,
+    vote: findVoteInUndecidedElection(server, servers),
+  }))
+
+/** Returns the server that a follower voted for if it is still a candidate in the same term, otherwise `null`. */
+function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['servers']): ServerId | null {
+  if (voter.role !== 'follower' || voter.state === 'down' || voter.votedFor === null) return null
+  const candidate = servers[voter.votedFor - 1]
+  const isOpen =
+    candidate?.role === 'candidate' &&
+    candidate.state !== 'down' &&
+    candidate.currentTerm === voter.currentTerm
+  return isOpen ? voter.votedFor : null
+}
+
+/** Describes a server's disc. */
+export function describeDisc(
+  source: ServerLabelSource,
+  { violation }: Frame,
+  { radius, minFontSize }: Pick<RingLayout, 'radius' | 'minFontSize'>,
+): ServerDisc {
+  const { id, state, role, currentTerm: term, unknown } = source.server
+  const name = formatServerName(id)
+  const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
+  const small = Math.max(minFontSize, 0.29 * radius)
+  const large = Math.max(minFontSize, Math.min(0.56 * radius, (1.5 * radius) / estimateLabelWidth(name, 1)))
+  // A number alone could be read as an index.
+  const texts =
+    state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), `T${termText}`]
+  const height = 0.75 * (large + small) + 0.3 * small
+  // The disc is narrower at the baseline of the second line than in its middle.
+  const chord = Math.sqrt(4 * radius ** 2 - height ** 2)
+  const detail = texts.find((text) => estimateLabelWidth(text, small) < chord)
+  const lines =
+    detail === undefined || height > 1.4 * radius
+      ? [{ text: name, y: 0.36 * large, fontSize: large }]
+      : [
+          { text: name, y: 0.75 * large - height / 2, fontSize: large },
+          { text: detail, y: height / 2 - 0.05 * small, fontSize: small },
+        ]
+  const accessibleName = describeServerForScreenReader(source)
+  const isViolating = violation !== null && serversInViolation(violation).includes(id)
+  return { id, state, role, term, membership: source.membership, isViolating, accessibleName, lines }
+}
+
+/** A running timer. `remaining` goes from 1 to 0. */
+export interface SceneTimer {
+  readonly kind: 'election' | 'lease' | 'quorum' | 'write'
+  readonly remaining: number
+}
+
+/** Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk write. */
+export function listTimers(server: ServerViewModel, settings: Settings, now: number): SceneTimer[] {
+  const { electionSetAt, electionDue, clockRate, leaderState, writing } = server
+  if (server.state === 'down') return []
+  const timeout = (settings.electionTimeoutMin * 1000) / clockRate
+  const timer = (kind: SceneTimer['kind'], due: number | null | undefined, duration: number): SceneTimer[] =>
+    due == null || due === Infinity || due <= now || duration <= 0
+      ? []
+      : [{ kind, remaining: Math.min(1, (due - now) / duration) }]
+  return [
+    ...timer('election', electionDue, electionDue - electionSetAt),
+    ...timer('lease', leaderState?.leaseUntil, timeout),
+    ...timer('quorum', leaderState?.quorumDue, timeout),
+    ...timer('write', writing?.until, server.diskLatency ?? settings.diskLatency),
+  ]
+}
+
+/** The crown above a server. */
+export interface SceneCrown {
+  /** A leader's is `worn`, a former leader's has `fallen`, and a transfer's target is `offered` one (Thesis §3.10). */
+  readonly kind: 'worn' | 'fallen' | 'offered'
+  readonly term: number
+  /** How far it has arrived or fallen, from 0 to 1. */
+  readonly progress: number
+  readonly opacity: number
+}
+
+/** Returns a server's crown, or `null` if it has none. */
+export function findCrown(
+  server: ServerViewModel,
+  frame: Frame,
+  recent: readonly RecentFact[],
+): SceneCrown | null {
+  const { id, role, state, currentTerm } = server
+  if (role === 'leader' && state !== 'down') {
+    const won = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === id)
+    const progress = smoothstep(won?.transition ?? 1)
+    return { kind: 'worn', term: currentTerm, progress, opacity: Math.min(1, 0.2 + 2 * progress) }
+  }
+  const giver = frame.servers.find(({ leaderState }) => leaderState?.transfer?.to === id)
+  if (giver !== undefined) return { kind: 'offered', term: giver.currentTerm, progress: 1, opacity: 1 }
+  for (const { fact, ageMs, transition } of recent) {
+    if (!('server' in fact) || fact.server !== id) continue
+    const term =
+      fact.kind === 'TermAdopted' && fact.role === 'leader'
+        ? fact.was
+        : fact.kind === 'SteppedDown'
+          ? fact.term
+          : fact.kind === 'VariableEdited' && fact.wasLeader
+            ? fact.before
+            : null
+    if (term === null && !(fact.kind === 'ServerCrashed' && fact.wasLeader)) continue
+    const opacity = fadeOut(ageMs, MARK_DURATION_MS.crown)
+    return { kind: 'fallen', term: term ?? 0, progress: smoothstep(transition), opacity }
+  }
+  return null
+}

@@ -1,0 +1,199 @@
+import { dequal } from 'dequal'
+import {
+  type MouseEvent,
+  type PointerEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useRef,
+  useState,
+} from 'react'
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import { getLinkCut } from '#services/actions/cluster.ts'
+import { pauseUntilNextEdit } from '#services/actions/playback.ts'
+import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
+import {
+  applyRingToolToSite,
+  isPickingHighlights,
+  pickHighlight,
+  resetRingTool,
+  selectAndOpenSidePanel,
+  setSelection,
+  toggleAndSelectLink,
+} from '#services/selection/selection.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import type { RingPoint } from './layout/glyph-metrics.ts'
+import { isInsidePolygon } from './layout/polygon.ts'
+import { findLinkAtPoint } from './layout/ring-layout.ts'
+import { findMessageAtPoint } from './scene/messages.ts'
+import type { RingScene } from './scene/ring-scene.ts'
+
+/** How close to a message or a link the pointer must be, in CSS pixels. */
+const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
+/**
+ * How long after it last moved the pointer still slows time for a message that flies under it. Without a
+ * limit, a mouse left on a link would slow down every heartbeat.
+ */
+const AIMING_MS = 600
+
+interface Pointer extends RingPoint {
+  readonly device: keyof typeof HIT_RADIUS_PX
+  readonly movedAt: number
+}
+
+interface Options {
+  /** Whether a click on a message pauses playback. */
+  readonly pausesOnMessage: boolean
+  /** Whether a click on a link cuts or restores it. */
+  readonly canCutLinks: boolean
+}
+
+/**
+ * Handles pointing at and clicking the ring's messages, links and background. Returns the event handlers for
+ * the ring element, and the link that a click would cut or restore.
+ */
+export function useRingPointer(
+  scene: RefObject<RingScene | null>,
+  { pausesOnMessage, canCutLinks }: Options,
+) {
+  const run = useRun()
+  const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
+  const pressedLink = useRef<ServerPair | null>(null)
+  const pressedSite = useRef<string | null>(null)
+  const aimAt = useSlowMotion(scene)
+  const findLink = (at: Pointer) =>
+    scene.current && findLinkAtPoint(scene.current.layout, at, HIT_RADIUS_PX[at.device].link)
+
+  const findCuttableLink = (at: Pointer): ServerPair | null => {
+    const { tool, selection, frame } = run.state.getState()
+    // A finger gets no preview, so a tap that is meant to deselect must not cut anything.
+    const isDeselecting = at.device === 'touch' && selection !== null
+    if (!canCutLinks || isPickingHighlights(run) || tool !== 'select' || frame?.end !== null || isDeselecting)
+      return null
+    return findLink(at)
+  }
+
+  const onPointerDown = (event: PointerEvent) => {
+    pressedLink.current = null
+    pressedSite.current = null
+    const at = locatePointer(event)
+    if (at === null || event.button !== 0) return
+    // A message is picked on the press, because it may have moved on by the release.
+    const flight = findMessageUnder(scene.current, at)
+    const isPicking = isPickingHighlights(run)
+    if (flight !== null) {
+      if (pausesOnMessage && !isPicking) pauseUntilNextEdit(run)
+      // An active tool would hide the message's actions.
+      if (!isPicking) resetRingTool(run)
+      return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
+    }
+    const picked = isPicking ? findLink(at) : null
+    if (picked !== null) return void pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
+    pressedLink.current = findCuttableLink(at)
+    if (pressedLink.current !== null) return
+    // While something is selected, a click on a site only deselects it.
+    if (canCutLinks && !hasActiveRingToolOrSelection(run))
+      pressedSite.current =
+        scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
+    setSelection(run, null)
+  }
+
+  // A link is cut on the click, which does not fire if the touch turns into a scroll.
+  const onClick = ({ target, currentTarget }: MouseEvent) => {
+    if (isOnBackground(target, currentTarget)) {
+      if (pressedLink.current !== null) toggleAndSelectLink(run, pressedLink.current)
+      if (pressedSite.current !== null) applyRingToolToSite(run, pressedSite.current)
+    }
+    pressedLink.current = null
+    pressedSite.current = null
+  }
+
+  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+    const at = event.pointerType === 'touch' ? null : locatePointer(event)
+    const flight = aimAt(at)
+    const link = at !== null && flight === null ? findCuttableLink(at) : null
+    if (!dequal(link, hoveredLink)) setHoveredLink(link)
+    event.currentTarget.style.cursor = flight === null && link === null ? '' : 'pointer'
+    event.currentTarget.title = describeTarget(run, flight, link)
+  }
+
+  const onPointerLeave = () => {
+    aimAt(null)
+    setHoveredLink(null)
+  }
+
+  return { hoveredLink, handlers: { onPointerDown, onClick, onPointerMove, onPointerLeave } }
+}
+
+/**
+ * Slows playback while a message is under the pointer. Returns a function that takes the pointer's new
+ * position, or `null` once it has left, and returns the message under it.
+ */
+function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null) => InFlightMessage | null {
+  const run = useRun()
+  const aim = useRef<{ at: Pointer | null; flight: InFlightMessage | null }>({ at: null, flight: null })
+  const aimAt = useCallback(
+    (at: Pointer | null) => {
+      const isAiming =
+        at !== null && (aim.current.flight !== null || performance.now() - at.movedAt < AIMING_MS)
+      const flight = isAiming ? findMessageUnder(scene.current, at) : null
+      aim.current = { at, flight }
+      run.player.slowDownFor(flight)
+      return flight
+    },
+    [run, scene],
+  )
+  useEffect(() => {
+    // Messages move under a resting pointer too.
+    const unsubscribe = run.player.onTick(() => void aimAt(aim.current.at))
+    const release = () => void aimAt(null)
+    addEventListener('blur', release)
+    return () => {
+      unsubscribe()
+      removeEventListener('blur', release)
+      release()
+    }
+  }, [run, aimAt])
+  return aimAt
+}
+
+/** Whether an event happened on the ring or its diagram, rather than on a server, a client or a control. */
+const isOnBackground = (target: EventTarget, ring: EventTarget): boolean =>
+  target === ring ||
+  (target instanceof Element &&
+    target.closest('.ring-svg') !== null &&
+    target.closest('[role=button]') === null)
+
+/** Returns the pointer's position on the ring, or `null` if it is over a server, a client or a control. */
+function locatePointer(event: PointerEvent): Pointer | null {
+  if (!isOnBackground(event.target, event.currentTarget)) return null
+  const { left, top } = event.currentTarget.getBoundingClientRect()
+  const device = event.pointerType === 'touch' ? 'touch' : 'mouse'
+  return { x: event.clientX - left, y: event.clientY - top, device, movedAt: performance.now() }
+}
+
+const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage | null =>
+  scene &&
+  findMessageAtPoint(scene.messages, at, HIT_RADIUS_PX[at.device].message * Math.max(0.8, scene.layout.scale))
+
+/** Returns the tooltip for the message or link under the pointer. */
+function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPair | null): string {
+  if (flight !== null) {
+    const { kind, from, to } = flight.message
+    return t('{kind}, {from} to {to}', {
+      kind: formatMessageTitle(kind),
+      from: formatNodeName(from),
+      to: formatNodeName(to),
+    })
+  }
+  if (link === null) return ''
+  const [a, b] = [formatNodeName(link[0]), formatNodeName(link[1])]
+  return getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
+    ? t('Cut the link between {a} and {b}', { a, b })
+    : t('Restore the link between {a} and {b}', { a, b })
+}
