@@ -81,11 +81,13 @@ const MAX_FONT_SIZE_PX = 20
 const MAX_RADIUS_PX = 70
 
 /** A ring that has a slide to itself is enlarged until the slide is this many lines of text high, up to a factor. */
-const SLIDE = { minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
+const SLIDE = { maxServers: 6, minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
 
 /** Returns the size of the smallest text, from which all other sizes follow on a slide. */
 function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSize): number {
   if (minFontSize <= MIN_FONT_SIZE_PX || width < SLIDE.minAspect * height) return minFontSize
+  // A crowded ring needs the room for its discs.
+  if (count > SLIDE.maxServers) return minFontSize
   const filling = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
   return Math.max(minFontSize, Math.min(filling, SLIDE.maxFactor * minFontSize))
 }
