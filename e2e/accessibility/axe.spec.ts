@@ -16,7 +16,7 @@ import {
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { showLabFailure } from '../support/lab-smoke.ts'
+import { showProgramFailure } from '../support/build-raft-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
 const PANELS = ['Algorithm', 'Queue', 'Details', 'Safety', 'Clients'] as const
@@ -79,7 +79,7 @@ test.describe('no axe violations in either theme', () => {
   })
 
   test('in Build Raft', async ({ page }) => {
-    await showLabFailure(page)
+    await showProgramFailure(page)
     await expectNoAxeViolations(page, 'a failure')
   })
 

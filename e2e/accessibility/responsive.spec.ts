@@ -22,7 +22,7 @@ import {
   serverButton,
   settled,
 } from '../support/app.ts'
-import { showLabFailure } from '../support/lab-smoke.ts'
+import { showProgramFailure } from '../support/build-raft-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900)
@@ -97,7 +97,7 @@ test.describe('on a small phone', () => {
     await page.getByRole('textbox', { name: 'Code' }).waitFor()
     await serverButton(page, 1).waitFor()
     await expectNoOverflow()
-    await showLabFailure(page)
+    await showProgramFailure(page)
     await expect(serverButton(page, 1)).toBeInViewport()
     await expectNoOverflow()
   })

@@ -288,12 +288,12 @@ test('runs an experiment and opens one of its runs', async () => {
 })
 
 /** Checking a program takes seconds even on a fast machine. */
-const LAB_CHECK = { timeout: 150_000 }
+const PROGRAM_CHECK = { timeout: 150_000 }
 
 const readEditor = (selector: string): Promise<string[]> =>
   driver.executeScript(
     (css: string) =>
-      [...(document.querySelector('.lab-editor')?.shadowRoot?.querySelectorAll(css) ?? [])].map((it) =>
+      [...(document.querySelector('.build-raft-editor')?.shadowRoot?.querySelectorAll(css) ?? [])].map((it) =>
         it.textContent.trim(),
       ),
     selector,
@@ -305,7 +305,7 @@ async function runElectionTimeout(...body: string[]): Promise<void> {
   await expectShown(SERVERS)
   await driver
     .actions()
-    .move({ origin: find('.lab-editor') })
+    .move({ origin: find('.build-raft-editor') })
     .click()
     .perform()
   await driver.actions().keyDown(Key.CONTROL).sendKeys('a').keyUp(Key.CONTROL).perform()
@@ -324,7 +324,7 @@ test('Build Raft passes a typed first stage and marks the lines that ran', async
     'this.resetElectionTimer()',
     'for (const peer of this.peers) this.sendRequestVote(peer, { term: this.currentTerm, candidateId: this.id })',
   )
-  await expect.poll(pageText, LAB_CHECK).toContain(sourceText('labPassed', { stage: 1 }))
+  await expect.poll(pageText, PROGRAM_CHECK).toContain(sourceText('stagePassed', { stage: 1 }))
   await expect.poll(() => readEditor('.line-ran')).toContain('this.currentTerm++')
 })
 
@@ -335,7 +335,7 @@ test.for([
 ] as const)('Build Raft reports %s with its line', async ([, kind, code]) => {
   await runElectionTimeout(code)
   await expect
-    .poll(() => read('.lab-finding p > *'), LAB_CHECK)
+    .poll(() => read('.build-raft-finding p > *'), PROGRAM_CHECK)
     .toEqual(expect.arrayContaining(['Line 4', describeProgramFault({ kind })]))
   await expect.poll(() => readEditor('.line-fault')).toEqual([code])
 })
@@ -423,5 +423,5 @@ test('opens a trace file and runs a program, in the single-file build', async ()
   await expect.poll(() => read(SERVERS)).toHaveLength(3)
 
   await open(url.replace('#/trace', '#/build'))
-  await expect.poll(() => readEditor('.line-ran'), LAB_CHECK).not.toEqual([])
+  await expect.poll(() => readEditor('.line-ran'), PROGRAM_CHECK).not.toEqual([])
 })

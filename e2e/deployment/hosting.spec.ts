@@ -11,7 +11,7 @@ import {
   settled,
   waitForCluster,
 } from '../support/app.ts'
-import { expectLabToRun } from '../support/lab-smoke.ts'
+import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { DIST_DIR, expect, test } from '../support/test.ts'
 
@@ -70,7 +70,7 @@ test.describe('in a subdirectory of a host with a strict CSP and no MIME type fo
         await openHeaderDialog(page, dialog)
         await press(page, 'Escape')
       }
-      await expectLabToRun(page, site.url + path)
+      await expectBuildRaftToRun(page, site.url + path)
       // The old-browser check and the theme script.
       expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])
     } finally {

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { debuggerToggle, serverButton, waitForCluster } from '../support/app.ts'
+import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
 import { chromiumLaunchOptions } from '../support/chromium.mjs'
-import { expectLabToRun } from '../support/lab-smoke.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
 
@@ -109,7 +109,7 @@ const cachedUrls = (page: Page) =>
   })
 
 /** Finds the editor and the interpreter by their content, since the service worker goes by their names. */
-async function listLabFiles(folder: string): Promise<string[]> {
+async function listBuildRaftFiles(folder: string): Promise<string[]> {
   const found = []
   for (const name of await filesIn(folder))
     if (/cm-scroller|QTS_Eval|^\0asm/.test(await readFile(join(folder, name), 'latin1'))) found.push(name)
@@ -117,8 +117,8 @@ async function listLabFiles(folder: string): Promise<string[]> {
   return found
 }
 
-async function expectLabCached(page: Page, site: Site): Promise<void> {
-  for (const name of await listLabFiles(site.folder))
+async function expectBuildRaftCached(page: Page, site: Site): Promise<void> {
+  for (const name of await listBuildRaftFiles(site.folder))
     await expect.poll(() => cachedUrls(page)).toContain(name)
 }
 
@@ -145,9 +145,9 @@ test('every entry point works offline after the first visit', async ({ page, sit
 
 test('Build Raft works offline if it was the first page visited', async ({ page, site }) => {
   await install(page, site.url, '#/build')
-  await expectLabCached(page, site)
+  await expectBuildRaftCached(page, site)
   await goOffline(page, site)
-  await expectLabToRun(page, `${site.url}index.html`)
+  await expectBuildRaftToRun(page, `${site.url}index.html`)
 })
 
 test('an update waits until it is accepted, and then replaces the old files, including Build Raft’s', async ({
@@ -156,7 +156,7 @@ test('an update waits until it is accepted, and then replaces the old files, inc
 }) => {
   await install(page, site.url)
   await page.goto(`${site.url}#/build`)
-  await expectLabCached(page, site)
+  await expectBuildRaftCached(page, site)
   await page.goto(`${site.url}#/board`)
   await deploy(site.folder, 'v2')
   await page.reload()
@@ -164,7 +164,7 @@ test('an update waits until it is accepted, and then replaces the old files, inc
   await expectVersion(page, 'v1')
   await acceptUpdate(page, 'v2')
   expect(await cachedUrls(page)).not.toContain('-v1.')
-  await expectLabCached(page, site)
+  await expectBuildRaftCached(page, site)
   await goOffline(page, site)
   await expectLessonAt(page, `${site.url}index.html`)
   await expectVersion(page, 'v2')
@@ -185,10 +185,10 @@ test.describe('until Build Raft is opened', () => {
     } finally {
       await goOffline(page, { ...site, ...host })
     }
-    const labFiles = await listLabFiles(site.folder)
-    expect(host.requests.filter(({ file }) => labFiles.includes(file))).toEqual([])
+    const buildRaftFiles = await listBuildRaftFiles(site.folder)
+    expect(host.requests.filter(({ file }) => buildRaftFiles.includes(file))).toEqual([])
     await page.goto(`${host.url}#/build`)
-    await expect(page.getByText(sourceText('labNotDownloaded'))).toBeVisible()
+    await expect(page.getByText(sourceText('buildRaftNotDownloaded'))).toBeVisible()
   })
 })
 

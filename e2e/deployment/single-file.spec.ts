@@ -6,7 +6,7 @@ import { getStepText } from '#content/lessons/testing/lesson-text.ts'
 import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, press, scenarioLinkAt, scenarioWithServers, serverButton } from '../support/app.ts'
-import { expectLabToRun } from '../support/lab-smoke.ts'
+import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
 test('the single-file build runs the sandbox, lessons, log board, experiments and Build Raft from disk', async ({
@@ -30,6 +30,6 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)
   await expect(page.getByText(/^([\d,]+) of \1 runs$/)).toBeVisible()
-  await expectLabToRun(page, url)
+  await expectBuildRaftToRun(page, url)
   rmSync(folder, { recursive: true })
 })

@@ -251,9 +251,9 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.visit('first stage')
     await walker.menus('first stage')
     await walker.open('bug', '#/build/bug-1')
-    await page.locator('.lab-run-bar').getByRole('button').first().click()
+    await page.locator('.build-raft-run-bar').getByRole('button').first().click()
     await page.getByRole('button', { name: walker.text('Show failure') }).click()
-    await page.locator('.lab-caption[data-failure=true]').waitFor()
+    await page.locator('.build-raft-caption[data-failure=true]').waitFor()
     await walker.visit('failure')
   },
   async trace(walker) {

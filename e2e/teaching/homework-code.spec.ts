@@ -24,9 +24,10 @@ test('stages are assigned, continued from a result file, and graded by running t
     const [file] = await Promise.all([page.waitForEvent('download'), button(label).first().click()])
     return readFile(await file.path(), 'utf8')
   }
-  const labRequests: string[] = []
+  const buildRaftRequests: string[] = []
   page.on('request', (request) => {
-    if (/lab-editor|lab-worker|\.wasm/.test(request.url())) labRequests.push(request.url())
+    if (/build-raft-editor|build-raft-worker|\.wasm/.test(request.url()))
+      buildRaftRequests.push(request.url())
   })
 
   await openApp(page, '#/homework')
@@ -38,14 +39,14 @@ test('stages are assigned, continued from a result file, and graded by running t
   await page.getByLabel('Your full name').fill('Ada')
   await press(page, 'Enter')
   await expect(button(/^Programming/)).toBeVisible()
-  expect(labRequests).toEqual([])
+  expect(buildRaftRequests).toEqual([])
 
   await button(/^Programming/).click()
   await button(/^Stage 2/).click()
   await expect(button(/^Stage \d/)).toHaveCount(2)
-  expect(labRequests.join()).toContain('lab-editor')
+  expect(buildRaftRequests.join()).toContain('build-raft-editor')
   await picker.setInputFiles(toFile('raft.js', SOLUTION_PROGRAM))
-  await expect(page.getByText(sourceText('labPassed', { stage: 2 }))).toBeVisible(CHECK_TIMEOUT)
+  await expect(page.getByText(sourceText('stagePassed', { stage: 2 }))).toBeVisible(CHECK_TIMEOUT)
   await editor.press('ControlOrMeta+Home')
   await page.keyboard.insertText('unfinished ')
   await expect(button('Restore best version')).toBeVisible()

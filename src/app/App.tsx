@@ -63,8 +63,8 @@ const ExperimentsPage = lazyComponent(() =>
 const TracePage = lazyComponent(() =>
   import('#features/trace/TracePage.tsx').then((module) => module.TracePage),
 )
-const BuildRoute = lazyComponent(() =>
-  import('#features/build/BuildRoute.tsx').then((module) => module.BuildRoute),
+const BuildRaftRoute = lazyComponent(() =>
+  import('#features/build/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
 )
 const LessonEditorRoute = lazyComponent(() =>
   import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),
@@ -168,7 +168,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'trace':
       return <TracePage />
     case 'build':
-      return <BuildRoute key={key} source={route.source} />
+      return <BuildRaftRoute key={key} source={route.source} />
     case 'print':
       return <PrintPage key={route.source} fragment={route.source} />
     case 'unknown':

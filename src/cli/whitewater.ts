@@ -5,7 +5,7 @@ const USAGE = `Usage: whitewater TOOL …
   sim         plays a scenario and prints its history
   search      searches for a violation and prints its link
   trace       names the rules that your own Raft breaks
-  lab         tests a Raft that you wrote in JavaScript, stage by stage
+  build-raft  tests a Raft that you wrote in JavaScript, stage by stage
   logs        says whether logs can occur, and who could win with them
   experiment  measures a scenario over many seeds
 whitewater TOOL --help says more.`
@@ -18,7 +18,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   sim: () => import('./sim.ts'),
   search: () => import('./search.ts'),
   trace: () => import('./trace.ts'),
-  lab: () => import('./lab.ts'),
+  'build-raft': () => import('./build-raft.ts'),
   logs: () => import('./logs.ts'),
   experiment: () => import('./experiment.ts'),
 }

@@ -18,7 +18,7 @@ export default defineConfig({
       name: 'package-files',
       generateBundle() {
         this.emitFile({ type: 'asset', fileName: 'package.json', source: JSON.stringify(manifest, null, 2) })
-        // The interpreter of `lab` loads this file from beside its own code.
+        // The interpreter of `build-raft` loads this file from beside its own code.
         const wasm = readFileSync(
           'node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm',
         )

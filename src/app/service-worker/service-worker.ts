@@ -4,18 +4,18 @@
 // a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
 import { PrecacheController, type PrecacheEntry, PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
-import { CACHE_LAB_MESSAGE, getLabCacheName } from '#features/build/worker/lab-cache.ts'
+import { CACHE_BUILD_RAFT_MESSAGE, getBuildRaftCacheName } from '#features/build/worker/cache-names.ts'
 
 declare const self: ServiceWorkerGlobalScope
 
 /** The editor (see `nameChunkFile`) and the interpreter, which are left out until Build Raft has been opened. */
-const LAB_FILE = /^assets\/(lab-(editor|worker)-.+\.js|.+\.wasm)$/
+const BUILD_RAFT_FILE = /^assets\/(build-raft-(editor|worker)-.+\.js|.+\.wasm)$/
 
 const { scope } = self.registration
 const manifest = self.__WB_MANIFEST as PrecacheEntry[]
-const labUrls = manifest.filter(({ url }) => LAB_FILE.test(url)).map(({ url }) => scope + url)
+const buildRaftUrls = manifest.filter(({ url }) => BUILD_RAFT_FILE.test(url)).map(({ url }) => scope + url)
 const precache = new PrecacheController()
-precache.addToCacheList(manifest.filter(({ url }) => !LAB_FILE.test(url)))
+precache.addToCacheList(manifest.filter(({ url }) => !BUILD_RAFT_FILE.test(url)))
 
 registerRoute(new PrecacheRoute(precache, { ignoreURLParametersMatching: [/.*/] }))
 // Serves Build Raft's files, and the chunks of an earlier version to tabs that still run it.
@@ -35,7 +35,7 @@ self.addEventListener('install', (event) => event.waitUntil(install(event)))
 self.addEventListener('activate', (event) => event.waitUntil(activate(event)))
 self.addEventListener('message', (event) => {
   const { data, source } = event
-  if (data === CACHE_LAB_MESSAGE) event.waitUntil(cacheLabFiles())
+  if (data === CACHE_BUILD_RAFT_MESSAGE) event.waitUntil(cacheBuildRaftFiles())
   // The sender is a page of an earlier version, so this message must never change.
   if (data !== 'take over') return
   if (source instanceof Client) reloadingClientId = source.id
@@ -44,7 +44,7 @@ self.addEventListener('message', (event) => {
 
 async function install(event: ExtendableEvent): Promise<void> {
   await precache.install(event)
-  await cacheLabFiles()
+  await cacheBuildRaftFiles()
 }
 
 async function activate(event: ExtendableEvent): Promise<void> {
@@ -55,24 +55,25 @@ async function activate(event: ExtendableEvent): Promise<void> {
   if (tabs.some(({ id }) => id !== reloadingClientId)) return
   // All versions share one cache, and an even newer one may be filling it.
   if (self.registration.installing === null)
-    await Promise.all([precache.activate(event), deleteOldLabFiles()])
+    await Promise.all([precache.activate(event), deleteOldBuildRaftFiles()])
 }
 
 /** Resolves to `null` if Build Raft has never been opened. */
-async function openLabCache(): Promise<Cache | null> {
-  const name = getLabCacheName(scope)
+async function openBuildRaftCache(): Promise<Cache | null> {
+  const name = getBuildRaftCacheName(scope)
   return (await caches.has(name)) ? caches.open(name) : null
 }
 
-async function cacheLabFiles(): Promise<void> {
-  const cache = await openLabCache()
+async function cacheBuildRaftFiles(): Promise<void> {
+  const cache = await openBuildRaftCache()
   if (cache === null) return
   const cachedUrls = (await cache.keys()).map(({ url }) => url)
-  await cache.addAll(labUrls.filter((url) => !cachedUrls.includes(url)))
+  await cache.addAll(buildRaftUrls.filter((url) => !cachedUrls.includes(url)))
 }
 
-async function deleteOldLabFiles(): Promise<void> {
-  const cache = await openLabCache()
+async function deleteOldBuildRaftFiles(): Promise<void> {
+  const cache = await openBuildRaftCache()
   if (cache === null) return
-  for (const request of await cache.keys()) if (!labUrls.includes(request.url)) await cache.delete(request)
+  for (const request of await cache.keys())
+    if (!buildRaftUrls.includes(request.url)) await cache.delete(request)
 }

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { decodeBuildLink, encodeBuildLink } from './build-link.ts'
 import { SOLUTION_PROGRAM } from './model/stages/programs.ts'
-import { LAB_STAGES } from './model/stages/stages.ts'
+import { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
 
 test.for([null, SOLUTION_PROGRAM])(
   'every stage survives a link, without and with code (%#)',
   async (source) => {
-    for (const [i, { scenario }] of LAB_STAGES.entries()) {
+    for (const [i, { scenario }] of BUILD_RAFT_STAGES.entries()) {
       const link = { stage: i + 1, scenario, source }
       expect(await decodeBuildLink((await encodeBuildLink(link)) ?? '')).toEqual(link)
     }

@@ -5,7 +5,7 @@ import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/ur
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
-import { LAB_STAGES } from './model/stages/stages.ts'
+import { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
 
 /** What a link holds. Without `source`, the recipient's own program runs the scenario. */
 export interface BuildLink {
@@ -28,7 +28,7 @@ export async function decodeBuildLink(encoded: string): Promise<BuildLink | stri
   const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   const { stage, scenario, source } = typeof payload === 'string' ? {} : parseObject(payload)
-  const isStage = typeof stage === 'number' && LAB_STAGES[stage - 1] !== undefined
+  const isStage = typeof stage === 'number' && BUILD_RAFT_STAGES[stage - 1] !== undefined
   const isSource = source === null || (typeof source === 'string' && source.length <= MAX_PROGRAM_LENGTH)
   if (!isStage || !isSource || typeof scenario !== 'string')
     return t('This link is damaged. Check that it was copied correctly.')

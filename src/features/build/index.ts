@@ -1,7 +1,7 @@
 // What homework uses to store and grade programs. The editor has its own entry, `views/index.ts`, so that it loads on demand.
 
 export { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
-export type { LabVerdict } from './model/stages/check-program.ts'
-export { LAB_STAGES } from './model/stages/stages.ts'
-export { checkProgramInWorker } from './state/lab-workers.ts'
+export type { ProgramVerdict } from './model/stages/check-program.ts'
+export { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
+export { checkProgramInWorker } from './state/program-workers.ts'
 export { listEarlierPrograms, loadProgram, replaceProgram, saveProgramStage } from './state/saved-programs.ts'

@@ -4,10 +4,16 @@ import { navigate } from '#services/routing/navigation.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { type LabOptions, LabPage, STARTER_PROGRAM, useLab, useLabState } from '../build/views/index.ts'
+import {
+  type BuildRaftOptions,
+  BuildRaftPage,
+  STARTER_PROGRAM,
+  useProgramSession,
+  useProgramState,
+} from '../build/views/index.ts'
 import type { SubmittedProgram } from './data/program.ts'
 
-interface Props extends Omit<LabOptions, 'initialSource'> {
+interface Props extends Omit<BuildRaftOptions, 'initialSource'> {
   /** The URL fragment of the assignment. */
   readonly overview: string
   readonly program: SubmittedProgram | undefined
@@ -24,12 +30,12 @@ export function AssignedProgram({ overview, program, ...options }: Props) {
       </Button>
     </SiteHeader>
   )
-  return <LabPage options={{ ...options, initialSource: STARTER_PROGRAM }} header={header} />
+  return <BuildRaftPage options={{ ...options, initialSource: STARTER_PROGRAM }} header={header} />
 }
 
 function RestoreButton({ source }: { source: string }) {
-  const session = useLab()
-  if (useLabState((state) => state.source === source)) return null
+  const session = useProgramSession()
+  if (useProgramState((state) => state.source === source)) return null
   const restore = () => {
     session.replace(source)
     showToast(t('The code was replaced. The menu beside Run can restore it.'))

@@ -15,7 +15,7 @@ import { HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CourseLayout } from '#ui/course/CourseLayout.tsx'
-import { LAB_STAGES } from '../build/index.ts'
+import { BUILD_RAFT_STAGES } from '../build/index.ts'
 import { AssignmentPanel } from './AssignmentPanel.tsx'
 import { assignOwnLesson } from './data/assigned-lesson.ts'
 import { type AssignmentDefinition, MAX_NAME_LENGTH, MAX_PRACTICE_COUNT } from './data/assignment.ts'
@@ -157,7 +157,7 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
                 onChange={(event) => edit({ lastStage: Number(event.target.value) })}
               >
                 <option value={0}>{t('Not assigned')}</option>
-                {LAB_STAGES.map(({ title }, i) => (
+                {BUILD_RAFT_STAGES.map(({ title }, i) => (
                   <option key={title} value={i + 1}>
                     {t('Stage {number}: {title}', { number: i + 1, title })}
                   </option>

@@ -2,8 +2,8 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import type { LabVerdict } from '../build/model/stages/check-program.ts'
-import { checkProgramInWorker } from '../build/state/lab-workers.ts'
+import type { ProgramVerdict } from '../build/model/stages/check-program.ts'
+import { checkProgramInWorker } from '../build/state/program-workers.ts'
 import { listEarlierPrograms, loadProgram, saveProgram } from '../build/state/saved-programs.ts'
 import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
@@ -13,14 +13,14 @@ import { serializeResultFile } from './data/result-file.ts'
 import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from './report-text.ts'
 import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './storage.ts'
 
-vi.mock('../build/state/lab-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
+vi.mock('../build/state/program-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
 
 const choices = { title: 'Lab', lessons: [], practice: [], challenges: [] }
 const assignment = resolveAssignment({ ...choices, lastStage: 5 })
 const id = getProgramId(assignment, 'Ada')
 const worker = vi.mocked(checkProgramInWorker)
 const saved = () => loadSubmission(assignment, 'Ada').program
-const failsAt = (stage: number, rule = 'exception'): LabVerdict => ({
+const failsAt = (stage: number, rule = 'exception'): ProgramVerdict => ({
   passed: false,
   stage,
   test: null,

@@ -4,9 +4,9 @@ import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
-  type LabVerdict,
   loadProgram,
   MAX_PROGRAM_LENGTH,
+  type ProgramVerdict,
   replaceProgram,
   saveProgramStage,
 } from '../build/index.ts'
@@ -145,7 +145,7 @@ export const getProgramId = (assignment: Assignment, student: string): string =>
   getAnswerKey(assignment, student, PROGRAM_ITEM_ID)
 
 /** Keeps checked code as the best version, unless another has passed more stages. */
-export function saveCheckedProgram(id: string, source: string, verdict: LabVerdict): void {
+export function saveCheckedProgram(id: string, source: string, verdict: ProgramVerdict): void {
   const best = loadSubmittedProgram(id)
   const passedStage = getPassedStage(verdict)
   // An update can make the checks stricter. Running out of time may only mean that the computer was busy.

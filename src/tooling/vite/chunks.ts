@@ -15,7 +15,7 @@ export const STARTUP_CHUNK_GROUPS = Object.entries(STARTUP_MODULES).map(([name, 
 
 /** Returns a chunk's file name pattern. The service worker knows the code editor by its name, whichever pages share it. */
 export const nameChunkFile = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>
-  `assets/${moduleIds.some((id) => id.includes('/@codemirror/')) ? 'lab-editor' : '[name]'}-[hash].js`
+  `assets/${moduleIds.some((id) => id.includes('/@codemirror/')) ? 'build-raft-editor' : '[name]'}-[hash].js`
 
 /** Returns the chunks that every page downloads before it renders: the entry script, React and the main script. */
 export const listStartupChunks = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] => [

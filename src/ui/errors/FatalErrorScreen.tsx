@@ -26,7 +26,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
         <p>
           {currentRoute().kind === 'build'
             ? t(
-                /* id: labNotDownloaded */ 'Build Raft works offline only after you have opened it online. Check your connection, then reload the page.',
+                /* id: buildRaftNotDownloaded */ 'Build Raft works offline only after you have opened it online. Check your connection, then reload the page.',
               )
             : t('The site may have been updated. Check your connection, then reload the page.')}
         </p>

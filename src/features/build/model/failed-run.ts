@@ -5,29 +5,29 @@ import { shrinkStepwise } from '#analysis/search/shrink.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
-import { type LabFailure, type LabPosition, LabRun } from './lab-run.ts'
+import { type ProgramFailure, ProgramRun, type RunPosition } from './program-run.ts'
 import { isRecoverableFault } from './sandbox/program-error.ts'
 import type { ProgramSandbox } from './sandbox/sandbox.ts'
 
 /** One run that a learner's program has to get through. */
-export interface LabTest {
+export interface StageTest {
   readonly name: string
   /** Whether its faults are drawn at random instead of scripted. */
   readonly isRandom?: boolean
   /** Starts a run, drives it, and returns it. */
-  readonly play: (start: StartRun<LabRun>) => LabRun
+  readonly play: (start: StartRun<ProgramRun>) => ProgramRun
   /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
-  readonly expectGoal?: ((run: LabRun) => unknown) | undefined
+  readonly expectGoal?: ((run: ProgramRun) => unknown) | undefined
   /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was broken. */
-  readonly sequels?: { readonly [Rule in LabFailureName]?: readonly (readonly [number, Intervention])[] }
+  readonly sequels?: { readonly [Rule in FailureName]?: readonly (readonly [number, Intervention])[] }
 }
 
 /** A test that a program has failed. */
-export interface FailedLabRun {
+export interface FailedRun {
   readonly stage: number
-  readonly test: LabTest
-  readonly failure: LabFailure
-  readonly position: LabPosition
+  readonly test: StageTest
+  readonly failure: ProgramFailure
+  readonly position: RunPosition
   /** Leads to the failure. */
   readonly replay: SimulationConfig
   /** The part of `replay` that can be shrunk. For a stall, it lacks the interventions of the goal. */
@@ -35,8 +35,8 @@ export interface FailedLabRun {
 }
 
 /** Plays a test under the rules up to `stage`. Returns `null` if the program passes. */
-export function playLabTest(sandbox: ProgramSandbox, stage: number, test: LabTest): FailedLabRun | null {
-  const run = test.play((setup) => new LabRun(sandbox, stage, setup))
+export function playStageTest(sandbox: ProgramSandbox, stage: number, test: StageTest): FailedRun | null {
+  const run = test.play((setup) => new ProgramRun(sandbox, stage, setup))
   const beforeGoal = run.world.scriptDone
   test.expectGoal?.(run)
   const failure = run.finish()
@@ -56,22 +56,22 @@ const RUN_OVERHEAD_EVENTS = 40
 const MIN_SERVERS = 3
 
 /** Searches for a simpler run that fails in the same way at the same line, and takes no more events to do so. */
-export function shrinkFailedLabRun(failed: FailedLabRun, sandbox: ProgramSandbox): FailedLabRun {
+export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): FailedRun {
   const { stage, test, failure, setup } = failed
   const isStall = failure.kind === 'stall'
   // A directed test expects progress only because of its own interventions.
   if (isFatal(failure) || (isStall && test.expectGoal === undefined)) return failed
   let budget = SHRINK_BUDGET_EVENTS
-  const reproduce = (candidate: SimulationConfig, best: FailedLabRun): FailedLabRun | null => {
+  const reproduce = (candidate: SimulationConfig, best: FailedRun): FailedRun | null => {
     if (!isSensible(candidate)) return null
     const { events } = best.position
-    let run: LabRun | undefined
-    const play: LabTest['play'] = (start) => {
+    let run: ProgramRun | undefined
+    const play: StageTest['play'] = (start) => {
       run = start({ ...candidate, script: [...candidate.script] })
       run.advanceTo(Infinity, events, () => isStall && run?.world.scriptDone === candidate.script.length)
       return run
     }
-    const found = playLabTest(sandbox, stage, {
+    const found = playStageTest(sandbox, stage, {
       ...test,
       play,
       expectGoal: isStall ? test.expectGoal : undefined,
@@ -93,7 +93,7 @@ export function shrinkFailedLabRun(failed: FailedLabRun, sandbox: ProgramSandbox
   return step.value
 }
 
-const isFatal = (failure: LabFailure): boolean =>
+const isFatal = (failure: ProgramFailure): boolean =>
   failure.kind === 'error' && !isRecoverableFault(failure.fault)
 
 const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =>
@@ -102,18 +102,18 @@ const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =
   settings.electionTimeoutMin <= settings.electionTimeoutMax &&
   settings.electionTimeoutMax <= 10 * settings.electionTimeoutMin
 
-const isSameFailure = (a: LabFailure, b: LabFailure): boolean =>
-  a.line === b.line && nameLabFailure(a) === nameLabFailure(b)
+const isSameFailure = (a: ProgramFailure, b: ProgramFailure): boolean =>
+  a.line === b.line && nameFailure(a) === nameFailure(b)
 
 /** Returns a stable name for the broken rule, the stall or the kind of error. */
-export function nameLabFailure(failure: LabFailure) {
+export function nameFailure(failure: ProgramFailure) {
   if (failure.kind === 'error') return failure.fault.kind
   if (failure.kind === 'trace') return failure.finding.rule
   return failure.kind === 'stall' ? failure.stall : failure.rule
 }
 
 /** The name of a broken rule, a stall or a kind of error. */
-export type LabFailureName = ReturnType<typeof nameLabFailure>
+export type FailureName = ReturnType<typeof nameFailure>
 
 const TIMEOUT_STEP = millis(150)
 
@@ -121,8 +121,8 @@ const TIMEOUT_STEP = millis(150)
  * Returns a setup that leads to the same failure, followed by the test's sequel. Its election timers expire soon after the
  * failure. A directed test sets them so long that the cluster could not be played on.
  */
-export function toPlayableSetup({ replay, position, test, failure }: FailedLabRun): SimulationConfig {
-  const sequel = test.sequels?.[nameLabFailure(failure)] ?? []
+export function toPlayableSetup({ replay, position, test, failure }: FailedRun): SimulationConfig {
+  const sequel = test.sequels?.[nameFailure(failure)] ?? []
   const later = sequel.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act }))
   const setup = { ...replay, script: [...replay.script, ...later] }
   const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))

@@ -44,7 +44,7 @@ export function onProgramSavedElsewhere(id: string, listener: (source: string) =
   return () => removeEventListener('storage', onStorage)
 }
 
-/** Downloads a program as `raft.js`, which `whitewater lab` can check. */
+/** Downloads a program as `raft.js`, which `whitewater build-raft` can check. */
 export const downloadProgram = (source: string): void => downloadFile('raft.js', source, 'text/javascript')
 
 /** Returns the stage that was last open, or the last that the program has passed. 0 means none. */

@@ -4,7 +4,13 @@ import { useElementSize } from '#ui/hooks/browser.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 import { createEditor } from './editor/create-editor.ts'
 import { findMovedLine, revealRange, setLineMarks } from './editor/line-marks.ts'
-import { useFailureHere, useLab, useLabState, useProgramError, useShownEvent } from './lab-context.ts'
+import {
+  useFailureHere,
+  useProgramError,
+  useProgramSession,
+  useProgramState,
+  useShownEvent,
+} from './program-context.ts'
 
 /** Lets other parts of the page lead to the code. */
 export interface CodeEditorHandle {
@@ -16,7 +22,7 @@ export interface CodeEditorHandle {
 
 /** The editor of the open program. It marks and follows the lines that the displayed event ran. */
 export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
-  const session = useLab()
+  const session = useProgramSession()
   const host = useRef<HTMLDivElement>(null)
   const [view, setView] = useState<EditorView | null>(null)
   useLayoutEffect(() => {
@@ -45,14 +51,14 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
     },
   }))
   useLineMarks(view, useElementSize(host, {}).height)
-  return <div className="lab-editor" ref={host} data-text-editor translate="no" />
+  return <div className="build-raft-editor" ref={host} data-text-editor translate="no" />
 }
 
 const getLine = ({ state: { doc } }: EditorView, line: number) =>
   doc.line(Math.max(1, Math.min(line, doc.lines)))
 
 function useLineMarks(view: EditorView | null, height: number): void {
-  const isRunning = useLabState(({ source, runningSource }) => source === runningSource)
+  const isRunning = useProgramState(({ source, runningSource }) => source === runningSource)
   const playing = useRunState((state) => state.playing)
   const event = useShownEvent()
   const error = useProgramError()

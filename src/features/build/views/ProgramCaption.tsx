@@ -9,7 +9,7 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import type { CallSummary } from '../model/playback/call-summary.ts'
 import { describeProgramFault } from '../model/stages/faults.ts'
-import { useFailureHere, useProgramError, useShownEvent } from './lab-context.ts'
+import { useFailureHere, useProgramError, useShownEvent } from './program-context.ts'
 
 /** Shows the call that the displayed event made, with its arguments and effects, or else what the simulator did. */
 export function ProgramCaption() {
@@ -24,7 +24,7 @@ export function ProgramCaption() {
     <section
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
       tabIndex={0}
-      className="lab-caption"
+      className="build-raft-caption"
       aria-label={tInContext('heading', 'Now')}
       aria-live={playing ? 'off' : 'polite'}
       data-failure={isFailure}
@@ -86,9 +86,13 @@ function CallHeading({ server, handler, args }: Pick<CallSummary, 'server' | 'ha
       {`(${values.join(', ')})`}
     </code>
   )
-  if (args.length === 0) return <p className="lab-call">{call}</p>
+  if (args.length === 0) return <p className="build-raft-call">{call}</p>
   return (
-    <details className="lab-call" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details
+      className="build-raft-call"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{call}</summary>
     </details>
   )
@@ -96,7 +100,7 @@ function CallHeading({ server, handler, args }: Pick<CallSummary, 'server' | 'ha
 
 const Output = ({ lines }: { readonly lines: readonly string[] }) =>
   lines.map((text, i) => (
-    <li key={i} className="lab-output">
+    <li key={i} className="build-raft-output">
       <code>{`› ${text}`}</code>
     </li>
   ))

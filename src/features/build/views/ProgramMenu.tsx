@@ -6,13 +6,13 @@ import { Button } from '#ui/components/Button.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { MAX_PROGRAM_LENGTH } from '../model/sandbox/program-error.ts'
-import type { LabSession } from '../state/lab-session.ts'
+import type { ProgramSession } from '../state/program-session.ts'
 import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
-import { useLab } from './lab-context.ts'
+import { useProgramSession } from './program-context.ts'
 
 /** The menu that saves, opens and resets the program. It also accepts a dropped file. */
 export function ProgramMenu() {
-  const session = useLab()
+  const session = useProgramSession()
   const input = useRef<HTMLInputElement>(null)
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
@@ -49,7 +49,7 @@ export function ProgramMenu() {
 }
 
 function EarlierVersions() {
-  const session = useLab()
+  const session = useProgramSession()
   const format = (time: number) =>
     new Date(time).toLocaleString(activeCatalog().locale, { dateStyle: 'medium', timeStyle: 'medium' })
   return listEarlierPrograms(session.options.id).map(({ source, savedAt }) => (
@@ -59,7 +59,7 @@ function EarlierVersions() {
   ))
 }
 
-function replace(session: LabSession, source: string): void {
+function replace(session: ProgramSession, source: string): void {
   if (source === session.state.getState().source) return
   if (session.replace(source)) showToast(t('The code was replaced. The menu beside Run can restore it.'))
 }
@@ -67,7 +67,7 @@ function replace(session: LabSession, source: string): void {
 /** A UTF-16 code unit takes at most three bytes. */
 const MAX_FILE_BYTES = 3 * MAX_PROGRAM_LENGTH
 
-async function openFile(session: LabSession, file: File): Promise<void> {
+async function openFile(session: ProgramSession, file: File): Promise<void> {
   const text = file.size > MAX_FILE_BYTES ? '' : await file.text().catch(() => '')
   // A homework result is JSON with a program inside.
   if (!text.startsWith('{') && /\bextends\s+Server\b/.test(text))
@@ -75,7 +75,7 @@ async function openFile(session: LabSession, file: File): Promise<void> {
   else
     showToast(
       t(
-        /* id: labNotAProgram */ 'This file is too large, or is not a JavaScript program with “class Raft extends Server”.',
+        /* id: notAProgram */ 'This file is too large, or is not a JavaScript program with “class Raft extends Server”.',
       ),
       'bad',
     )

@@ -6,9 +6,9 @@ import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
 import { isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
 import { describePassedRuns } from '../model/stages/passed-runs.ts'
-import { LAB_STAGES } from '../model/stages/stages.ts'
-import type { LabState } from '../state/lab-session.ts'
-import { useLab, useLabState } from './lab-context.ts'
+import { BUILD_RAFT_STAGES } from '../model/stages/stages.ts'
+import type { ProgramSessionState } from '../state/program-session.ts'
+import { useProgramSession, useProgramState } from './program-context.ts'
 
 interface Props {
   readonly onGoToLine: (line: number) => void
@@ -20,10 +20,10 @@ interface Props {
 
 /** The Run button, with the result of the check that it starts and what to do next. */
 export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
-  const session = useLab()
-  const check = useLabState((state) => state.check)
-  const isEdited = useLabState(({ source, runningSource }) => source !== runningSource)
-  const isShown = useLabState(({ shownFailure }) => shownFailure !== null)
+  const session = useProgramSession()
+  const check = useProgramState((state) => state.check)
+  const isEdited = useProgramState(({ source, runningSource }) => source !== runningSource)
+  const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)
   const result = check.kind === 'done' && !isEdited ? check : null
   const { verdict, counterexample = null } = result ?? {}
   const nextStage = verdict?.passed && verdict.stage < session.lastStage ? verdict.stage + 1 : null
@@ -49,11 +49,11 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
     onShowCluster()
   }
   return (
-    <section className="lab-run" aria-label={t('Check')}>
+    <section className="build-raft-run" aria-label={t('Check')}>
       <div aria-live="polite">
         <Finding onGoToLine={onGoToLine} />
       </div>
-      <div className="lab-run-bar">
+      <div className="build-raft-run-bar">
         <Button
           variant={nextStage === null && !canShow ? 'primary' : 'plain'}
           title={IS_APPLE_DEVICE ? '⌘↵' : 'Ctrl+Enter'}
@@ -82,12 +82,12 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
   )
 }
 
-function describeCheck(check: LabState['check']): string {
+function describeCheck(check: ProgramSessionState['check']): string {
   switch (check.kind) {
     case 'none':
       return ''
     case 'unavailable':
-      return t(/* id: labCheckUnavailable */ 'The check could not run. Reload the page and try again.')
+      return t(/* id: checkUnavailable */ 'The check could not run. Reload the page and try again.')
     case 'running':
       return t('Checking stage {stage}, run {number}…', { stage: check.stage, number: check.index + 1 })
     case 'shrinking':
@@ -96,25 +96,25 @@ function describeCheck(check: LabState['check']): string {
       const { passed, stage, finding } = check.verdict
       if (!passed)
         return finding.section === null
-          ? t(/* id: labError */ 'The code has an error.')
-          : t(/* id: labFailed */ 'Stage {stage} failed.', { stage })
-      return stage === LAB_STAGES.length
-        ? t(/* id: labAllPassed */ 'All stages passed.')
-        : t(/* id: labPassed */ 'Stage {stage} passed.', { stage })
+          ? t(/* id: programError */ 'The code has an error.')
+          : t(/* id: stageFailed */ 'Stage {stage} failed.', { stage })
+      return stage === BUILD_RAFT_STAGES.length
+        ? t(/* id: allStagesPassed */ 'All stages passed.')
+        : t(/* id: stagePassed */ 'Stage {stage} passed.', { stage })
     }
   }
 }
 
 /** An error appears at once. A broken rule waits for its run, whose servers the sentence is about. */
 function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
-  const check = useLabState((state) => state.check)
-  const isShown = useLabState(({ shownFailure }) => shownFailure !== null)
+  const check = useProgramState((state) => state.check)
+  const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)
   if (check.kind !== 'done' || check.verdict.passed) return null
   const { finding, hint = null, events = 0 } = { ...check.verdict, ...check.counterexample }
   const { sentence, section, line } = finding
   if (section !== null && events > 0 && !isShown) return null
   return (
-    <div className="lab-finding">
+    <div className="build-raft-finding">
       <p>
         <button type="button" onClick={() => onGoToLine(line)}>
           {t('Line {line}', { line })}

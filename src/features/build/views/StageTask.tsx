@@ -5,26 +5,26 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { SERVER_API } from '../model/stages/server-api.ts'
-import { LAB_STAGES } from '../model/stages/stages.ts'
-import { getLabStage } from '../state/lab-session.ts'
+import { BUILD_RAFT_STAGES } from '../model/stages/stages.ts'
+import { getStage } from '../state/program-session.ts'
 import { EDITOR_HELP } from './editor/create-editor.ts'
-import { useLab, useLabState } from './lab-context.ts'
+import { useProgramSession, useProgramState } from './program-context.ts'
 
 /** A title and a task that take the place of the stage's, such as finding a bug. */
-export interface LabBrief {
+export interface TaskBrief {
   readonly title: string
   readonly task: string
 }
 
 interface Props {
-  readonly brief: LabBrief | undefined
+  readonly brief: TaskBrief | undefined
   readonly onGoToLine: (line: number) => void
 }
 
 /** The open stage's task and its part of Figure 2, below the buttons that lead to the other stages. */
 export function StageTask({ brief, onGoToLine }: Props) {
-  const stage = useLabState((state) => state.stage)
-  const hasFailure = useLabState(({ shownFailure }) => shownFailure !== null)
+  const stage = useProgramState((state) => state.stage)
+  const hasFailure = useProgramState(({ shownFailure }) => shownFailure !== null)
   const presenting = useUiState(isPresenting)
   const [choice, setChoice] = useState<{ stage: number; pane: keyof typeof PANE_LABELS | null }>()
   // The code needs the room.
@@ -32,10 +32,10 @@ export function StageTask({ brief, onGoToLine }: Props) {
     if (hasFailure || presenting) setChoice({ stage, pane: null })
   }, [hasFailure, presenting, stage])
   const open = choice?.stage === stage ? choice.pane : 'task'
-  const { title, task } = brief ?? getLabStage(stage)
+  const { title, task } = brief ?? getStage(stage)
   return (
     <>
-      <div className="lab-stage-bar">
+      <div className="build-raft-stage-bar">
         <h1>{title}</h1>
         {(['task', 'api'] as const).map((pane) => (
           <Button
@@ -52,9 +52,9 @@ export function StageTask({ brief, onGoToLine }: Props) {
       </div>
       {open === 'api' && <Reference />}
       {open === 'task' && (
-        <section className="lab-task" key={stage} aria-label={PANE_LABELS.task}>
+        <section className="build-raft-task" key={stage} aria-label={PANE_LABELS.task}>
           <p>
-            {task} {brief === undefined && <PaperSectionLink rule={getLabStage(stage).section} />}
+            {task} {brief === undefined && <PaperSectionLink rule={getStage(stage).section} />}
           </p>
           {brief === undefined && <StageRules stage={stage} onGoToLine={onGoToLine} />}
         </section>
@@ -66,15 +66,15 @@ export function StageTask({ brief, onGoToLine }: Props) {
 const PANE_LABELS = { task: t('Task'), api: t('API') }
 
 function StageButtons() {
-  const session = useLab()
-  const stage = useLabState((state) => state.stage)
-  const passedStage = useLabState((state) => state.passedStage)
-  const failedStage = useLabState(({ check }) =>
+  const session = useProgramSession()
+  const stage = useProgramState((state) => state.stage)
+  const passedStage = useProgramState((state) => state.passedStage)
+  const failedStage = useProgramState(({ check }) =>
     check.kind === 'done' && check.verdict.finding?.section ? check.verdict.stage : null,
   )
   return (
     <nav aria-label={t('Stages')}>
-      {LAB_STAGES.slice(0, session.lastStage).map(({ title }, i) => {
+      {BUILD_RAFT_STAGES.slice(0, session.lastStage).map(({ title }, i) => {
         const number = i + 1
         const isPassed = number <= passedStage
         const label = isPassed
@@ -102,7 +102,7 @@ function StageButtons() {
 }
 
 function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGoToLine'>) {
-  const { state } = useLab()
+  const { state } = useProgramSession()
   const goTo = (handler: string) =>
     onGoToLine(
       1 +
@@ -113,7 +113,7 @@ function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGo
     )
   return (
     <dl aria-label={t('Rules from Figure 2')}>
-      {getLabStage(stage).rules.map(([handler, text]) => (
+      {getStage(stage).rules.map(([handler, text]) => (
         <div key={handler}>
           <dt>
             {handler === null ? (
@@ -133,7 +133,7 @@ function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGo
 
 const Reference = () => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
-  <section tabIndex={0} className="lab-task" aria-label={PANE_LABELS.api}>
+  <section tabIndex={0} className="build-raft-task" aria-label={PANE_LABELS.api}>
     <ul>
       {SERVER_API.map(({ name, parameters, text }) => (
         <li key={name}>

@@ -5,7 +5,7 @@ import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import { SOLUTION_PROGRAM } from '../model/stages/programs.ts'
-import { LAB_STAGES } from '../model/stages/stages.ts'
+import { BUILD_RAFT_STAGES } from '../model/stages/stages.ts'
 import { getProgramView } from '../worker/protocol.ts'
 import { ProgramWorkerSession } from '../worker/session.ts'
 
@@ -42,7 +42,7 @@ test.for(SEEDS)(
   { tags: 'slow' },
   async (seed) => {
     const session = await ProgramWorkerSession.open(CHAOTIC_PROGRAM)
-    const { scenario } = LAB_STAGES[3 + (seed % 5)] ?? expect.unreachable()
+    const { scenario } = BUILD_RAFT_STAGES[3 + (seed % 5)] ?? expect.unreachable()
     const size = { width: 420, height: 400 }
     for (const moment of playMoments({ ...scenario, seed }, { session, stepMs: 270, until: millis(800) })) {
       expect(getProgramView(moment.frame)?.error).toBeNull()

@@ -1,12 +1,12 @@
 import { createWorkerRequestHandler } from '#engine/worker/dispatcher.ts'
-import { runLabJob } from './jobs.ts'
-import type { LabJob } from './protocol.ts'
+import { runProgramJob } from './jobs.ts'
+import type { ProgramJob } from './protocol.ts'
 import { ProgramWorkerSession } from './session.ts'
 
 const post = (message: unknown) => self.postMessage(message)
 
-self.onmessage = ({ data: job }: MessageEvent<LabJob>) => {
-  if (job.kind !== 'play') return runLabJob(job, post).catch(reportError)
+self.onmessage = ({ data: job }: MessageEvent<ProgramJob>) => {
+  if (job.kind !== 'play') return runProgramJob(job, post).catch(reportError)
   const handler = ProgramWorkerSession.open(job.source).then((session) =>
     createWorkerRequestHandler(session, post),
   )

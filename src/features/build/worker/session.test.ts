@@ -5,15 +5,15 @@ import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM } from '../model/stages/programs.ts'
-import { LAB_STAGES, type LabStage } from '../model/stages/stages.ts'
+import { BUILD_RAFT_STAGES, type Stage } from '../model/stages/stages.ts'
 import { writeProgramWith } from '../model/stages/testing/legal-choices.ts'
 import { OWN_TERM_CHECK, writeProgramUpTo } from '../model/stages/testing/staged-program.ts'
-import { runLabJob } from './jobs.ts'
-import type { LabCounterexample } from './protocol.ts'
+import { runProgramJob } from './jobs.ts'
+import type { ProgramCounterexample } from './protocol.ts'
 import { getProgramView } from './protocol.ts'
 import { ProgramWorkerSession } from './session.ts'
 
-const scenarioOf = (stage: number) => (LAB_STAGES[stage - 1] as LabStage).scenario
+const scenarioOf = (stage: number) => (BUILD_RAFT_STAGES[stage - 1] as Stage).scenario
 const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate', id: number) => ({
   at: millis(ms),
   skip: 0,
@@ -182,11 +182,11 @@ describe('a stage’s scenario shows what the stage adds', () => {
 
 /** Returns the failing run of a test, and its shrunk version. */
 async function findCounterexamples(source: string) {
-  const found: LabCounterexample[] = []
-  await runLabJob({ kind: 'check', source, lastStage: 8, shrinks: true }, (report) => {
+  const found: ProgramCounterexample[] = []
+  await runProgramJob({ kind: 'check', source, lastStage: 8, shrinks: true }, (report) => {
     if (report.kind === 'counterexample') found.push(report.counterexample)
   })
-  return found as [LabCounterexample, LabCounterexample]
+  return found as [ProgramCounterexample, ProgramCounterexample]
 }
 
 test.for(splitByTestSize(BUGGY_PROGRAMS, 8))(

@@ -20,7 +20,7 @@ import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listLessonPoints } from '#services/lessons/grading.ts'
 import { peekLessonTitle } from '#services/lessons/saved-lessons.ts'
-import { LAB_STAGES } from '../../build/index.ts'
+import { BUILD_RAFT_STAGES } from '../../build/index.ts'
 import { type AssignedLesson, assignBuiltInLesson, assignOwnLesson } from './assigned-lesson.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */
@@ -73,7 +73,7 @@ const MAX_ITEMS = 200
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
 
 /** Validates and encodes a stage of Build Raft, or 0 for none. */
-export const stageCodec = integerCodec<number>(0, LAB_STAGES.length)
+export const stageCodec = integerCodec<number>(0, BUILD_RAFT_STAGES.length)
 
 const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
 const countedCodec = arrayCodec(
@@ -198,7 +198,7 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
     const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
     const questions = reader.atEnd ? null : shortTextCodec.read(reader)
     const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
-    if (lastStage > LAB_STAGES.length) return 'otherVersion'
+    if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
     const counted = reader.atEnd ? undefined : countedCodec.read(reader)
     const definition: unknown = { ...choices, ownLessons, lastStage, counted }
     if (!isAssignmentDefinition(definition)) return 'damaged'

@@ -3,7 +3,7 @@ import { solvesChallenge } from '#content/challenges/replay.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson, isCorrectAnswer } from '#services/lessons/grading.ts'
-import { LAB_STAGES, type LabVerdict } from '../../build/index.ts'
+import { BUILD_RAFT_STAGES, type ProgramVerdict } from '../../build/index.ts'
 import { type Assignment, PROGRAM_ITEM_ID } from './assignment.ts'
 import { createProgramChecker, getPassedStage } from './program.ts'
 import {
@@ -96,7 +96,7 @@ export function gradeSubmission(
       { id, answerId: id, text: question.text, isAnswered: script !== undefined, isCorrect },
     ])
   })
-  const stages = LAB_STAGES.slice(0, assignment.lastStage).map(({ title }, i) => {
+  const stages = BUILD_RAFT_STAGES.slice(0, assignment.lastStage).map(({ title }, i) => {
     const isCorrect = i < (program?.passedStage ?? 0)
     return { id: `stage-${i + 1}`, answerId: PROGRAM_ITEM_ID, text: title, isAnswered: isCorrect, isCorrect }
   })
@@ -115,7 +115,7 @@ export interface GradedSubmission {
 export interface GradedFile extends GradedSubmission, ParsedResult {
   readonly fileName: string
   /** Present if the file has code. `verdict` is `null` if the check could not run. */
-  readonly check?: { readonly verdict: LabVerdict | null; readonly statedStage: number }
+  readonly check?: { readonly verdict: ProgramVerdict | null; readonly statedStage: number }
 }
 
 /** A file that could not be graded. */

@@ -1,7 +1,7 @@
 // Build Raft as an item of an assignment. Its stages are cumulative, and each is worth one point.
 
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
-import { checkProgramInWorker, type LabVerdict } from '../../build/index.ts'
+import { checkProgramInWorker, type ProgramVerdict } from '../../build/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 
 /** A student's code. */
@@ -22,19 +22,19 @@ export function isSubmittedProgram(value: unknown): value is SubmittedProgram {
 }
 
 /** Returns the last stage that a check passed, or 0. */
-export const getPassedStage = ({ passed, stage }: LabVerdict): number => (passed ? stage : stage - 1)
+export const getPassedStage = ({ passed, stage }: ProgramVerdict): number => (passed ? stage : stage - 1)
 
 /** Checks untrusted code. Resolves to `null` if the check could not run, which says nothing about the code. */
-export type ProgramChecker = (source: string) => Promise<LabVerdict | null>
+export type ProgramChecker = (source: string) => Promise<ProgramVerdict | null>
 
 /** Returns a checker that remembers its verdicts. It runs one program at a time, since checks have time limits. */
 export function createProgramChecker(
   { lastStage }: Assignment,
   options: Pick<Parameters<typeof checkProgramInWorker>[1], 'signal' | 'onTestStarted'> = {},
 ): ProgramChecker {
-  const verdicts = new Map<string, LabVerdict>()
-  let queue: Promise<LabVerdict | null> = Promise.resolve(null)
-  async function check(source: string): Promise<LabVerdict> {
+  const verdicts = new Map<string, ProgramVerdict>()
+  let queue: Promise<ProgramVerdict | null> = Promise.resolve(null)
+  async function check(source: string): Promise<ProgramVerdict> {
     const verdict =
       verdicts.get(source) ?? (await checkProgramInWorker(source, { ...options, lastStage })).verdict
     verdicts.set(source, verdict)

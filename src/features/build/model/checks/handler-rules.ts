@@ -4,7 +4,7 @@
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerStep } from '../cluster/program-cluster.ts'
 import type { SentRequest } from '../sandbox/handler-call.ts'
-import { LAB_STAGE } from './stage.ts'
+import { STAGE } from './stage.ts'
 
 /** The line at fault, and the values that the description of the violation needs. */
 interface HandlerViolation {
@@ -194,7 +194,7 @@ function savesCountedEntries(step: HandlerStep, acknowledgedBy: AcknowledgedInde
   return needsOwnCopy ? checkSaved(state.commitIndex, lines.commitIndex ?? lines.last) : null
 }
 
-const { askForVotes, vote, heartbeats, replicate, keepCommitted, crash } = LAB_STAGE
+const { askForVotes, vote, heartbeats, replicate, keepCommitted, crash } = STAGE
 
 /** The rules for single calls of a handler. When a call breaks several, the first is reported. */
 export const HANDLER_RULES = {

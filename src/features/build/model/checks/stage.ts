@@ -1,5 +1,5 @@
 /** The stages of Build Raft. A rule is checked from the stage that teaches it onward. */
-export const LAB_STAGE = {
+export const STAGE = {
   askForVotes: 1,
   vote: 2,
   heartbeats: 3,

@@ -12,15 +12,15 @@ import {
 } from '../../../trace/model/index.ts'
 import type { HandlerStep } from '../cluster/program-cluster.ts'
 import type { LineEffect } from '../sandbox/handler-call.ts'
-import { LAB_STAGE } from './stage.ts'
+import { STAGE } from './stage.ts'
 
-const { vote, heartbeats, replicate, repair, keepCommitted, crash } = LAB_STAGE
+const { vote, heartbeats, replicate, repair, keepCommitted, crash } = STAGE
 
 /**
  * The stage from which each rule counts, and the effect whose line is at fault. The rules that are left out guess at
  * timers, disks, ignored messages or progress, which the handler rules and the goals test exactly.
  */
-const LAB_TRACE_RULES: {
+const STAGED_TRACE_RULES: {
   readonly [Rule in TraceRuleId]?: readonly [stage: number, blames: LineEffect | 'send' | 'first' | 'last']
 } = {
   TermIncreases: [vote, 'currentTerm'],
@@ -75,7 +75,7 @@ export function findBrokenTraceRule(calls: readonly TracedCall[], stage: number)
   for (const { output } of calls) parser.take(output)
   const trace = parser.end()
   for (const finding of checkTrace(trace).findings) {
-    const rule = LAB_TRACE_RULES[finding.rule]
+    const rule = STAGED_TRACE_RULES[finding.rule]
     const step = calls[finding.line - 1]?.step
     if (rule === undefined || step === undefined) continue
     if (isTolerated(finding, step) && !(finding.rule === 'ConsistencyCheck' && isReliedOn(step, calls)))

@@ -12,7 +12,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { RaftImplementation, World } from '#core/simulation/world.ts'
 import { type CallableProgram, CallJournal, type JournalEntry } from '../cluster/call-journal.ts'
 import { ProgramCluster } from '../cluster/program-cluster.ts'
-import { MAX_LAB_EVENTS } from '../lab-run.ts'
+import { MAX_RUN_EVENTS } from '../program-run.ts'
 import type { CallInspection } from '../sandbox/handler-call.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 import { type CallSummary, summarizeCall } from './call-summary.ts'
@@ -108,7 +108,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       fact?.kind !== 'ClientAnswered' &&
       calls.every((call) => call.isRoutine)
     this.events.push({ calls, fact, isRoutine })
-    this.endsRun = events > MAX_LAB_EVENTS || hosts.some((host) => this.findError(host) !== null)
+    this.endsRun = events > MAX_RUN_EVENTS || hosts.some((host) => this.findError(host) !== null)
     return null
   }
 

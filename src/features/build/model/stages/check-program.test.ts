@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { PROBE } from '../sandbox/instrument.ts'
-import { checkLabProgram } from './check-program.ts'
+import { checkStages } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
-import { LAB_STAGE_TESTS } from './stage-tests.ts'
+import { TESTS_BY_STAGE } from './stage-tests.ts'
 import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
 import { PLANTED_BUGS } from './testing/planted-bugs.ts'
 import { writeProgramUpTo } from './testing/staged-program.ts'
 
-const check = (source: string) => checkLabProgram(source, (runTest) => runTest())
+const check = (source: string) => checkStages(source, (runTest) => runTest())
 
 const lineOf = (source: string, text: string) =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1
@@ -47,11 +47,11 @@ test.for(CORRECT_PROGRAMS)('%s passes every stage', { tags: 'slow' }, async ([, 
 })
 
 test('a pass counts the runs up to its stage', async () => {
-  expect(await checkLabProgram(SOLUTION, (runTest) => runTest(), { lastStage: 2 })).toEqual({
+  expect(await checkStages(SOLUTION, (runTest) => runTest(), { lastStage: 2 })).toEqual({
     passed: true,
     stage: 2,
     finding: null,
-    runs: { scripted: LAB_STAGE_TESTS.slice(0, 2).flat().length, random: 0 },
+    runs: { scripted: TESTS_BY_STAGE.slice(0, 2).flat().length, random: 0 },
   })
 })
 

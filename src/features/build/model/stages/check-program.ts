@@ -1,24 +1,24 @@
-import { type FailedLabRun, playLabTest } from '../failed-run.ts'
-import type { LabFailure } from '../lab-run.ts'
+import { type FailedRun, playStageTest } from '../failed-run.ts'
+import type { ProgramFailure } from '../program-run.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 import { ProgramSandbox } from '../sandbox/sandbox.ts'
-import { describeLabFailure, type LabFinding } from './findings.ts'
+import { describeFailure, type ProgramFinding } from './findings.ts'
 import type { PassedRuns } from './passed-runs.ts'
-import { LAB_STAGE_TESTS } from './stage-tests.ts'
+import { TESTS_BY_STAGE } from './stage-tests.ts'
 
-/** The result of checking a program. `whitewater lab --json` prints it, so the field names must not change. */
-export type LabVerdict =
+/** The result of checking a program. `whitewater build-raft --json` prints it, so the field names must not change. */
+export type ProgramVerdict =
   | { readonly passed: true; readonly stage: number; readonly finding: null; readonly runs: PassedRuns }
   /** `stage` is the first that fails, and `test` names the run. It is `null` if the program does not compile. */
   | {
       readonly passed: false
       readonly stage: number
-      readonly finding: LabFinding
+      readonly finding: ProgramFinding
       readonly test: string | null
     }
 
 /** Identifies a test by its stage, from 1, and its place in that stage, from 0. */
-export interface LabTestId {
+export interface StageTestId {
   readonly stage: number
   readonly index: number
 }
@@ -27,28 +27,28 @@ export interface LabTestId {
  * Runs one test, and returns `'timedOut'` if it had to be stopped. The interpreter interrupts endless loops itself,
  * but not a built-in function that takes very long.
  */
-export type Watchdog = <Result>(runTest: () => Result, test: LabTestId) => Result | 'timedOut'
+export type Watchdog = <Result>(runTest: () => Result, test: StageTestId) => Result | 'timedOut'
 
 interface CheckOptions {
   readonly lastStage?: number
   readonly onCall?: ProgramSandbox['onCall']
   /** Receives the run that failed, if there is one to show. */
-  readonly onFailedRun?: (failed: FailedLabRun, sandbox: ProgramSandbox) => void
+  readonly onFailedRun?: (failed: FailedRun, sandbox: ProgramSandbox) => void
 }
 
 /** Checks a learner's program stage by stage, up to its first failure. The same source gets the same verdict. */
-export async function checkLabProgram(
+export async function checkStages(
   source: string,
   watchdog: Watchdog,
   options: CheckOptions = {},
-): Promise<LabVerdict> {
+): Promise<ProgramVerdict> {
   try {
     const sandbox = await ProgramSandbox.load(source)
     sandbox.onCall = options.onCall
     return runStages(sandbox, watchdog, options)
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error
-    const finding = describeLabFailure({ kind: 'error', fault: error.fault, line: error.line })
+    const finding = describeFailure({ kind: 'error', fault: error.fault, line: error.line })
     return { passed: false, stage: 1, finding, test: null }
   }
 }
@@ -56,21 +56,21 @@ export async function checkLabProgram(
 function runStages(
   sandbox: ProgramSandbox,
   watchdog: Watchdog,
-  { lastStage = LAB_STAGE_TESTS.length, onFailedRun }: CheckOptions,
-): LabVerdict {
+  { lastStage = TESTS_BY_STAGE.length, onFailedRun }: CheckOptions,
+): ProgramVerdict {
   const runs = { scripted: 0, random: 0 }
-  for (const [i, tests] of LAB_STAGE_TESTS.slice(0, lastStage).entries()) {
+  for (const [i, tests] of TESTS_BY_STAGE.slice(0, lastStage).entries()) {
     const stage = i + 1
     for (const [index, test] of tests.entries()) {
-      const result = watchdog(() => playLabTest(sandbox, stage, test), { stage, index })
+      const result = watchdog(() => playStageTest(sandbox, stage, test), { stage, index })
       runs[test.isRandom ? 'random' : 'scripted']++
       if (result === null) continue
       if (result !== 'timedOut') onFailedRun?.(result, sandbox)
-      const failure: LabFailure =
+      const failure: ProgramFailure =
         result === 'timedOut'
           ? { kind: 'error', fault: { kind: 'tooSlow' }, line: sandbox.currentLine() }
           : result.failure
-      return { passed: false, stage, finding: describeLabFailure(failure), test: test.name }
+      return { passed: false, stage, finding: describeFailure(failure), test: test.name }
     }
   }
   return { passed: true, stage: lastStage, finding: null, runs }

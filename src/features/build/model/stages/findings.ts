@@ -3,11 +3,11 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeTraceFinding } from '../../../trace/model/index.ts'
 import { HANDLER_RULES, type HandlerFinding } from '../checks/handler-rules.ts'
-import type { LabFailure, LabStall } from '../lab-run.ts'
+import type { ProgramFailure, ProgramStall } from '../program-run.ts'
 import { describeProgramFault } from './faults.ts'
 
 /** What is wrong with a learner's program. */
-export interface LabFinding {
+export interface ProgramFinding {
   readonly sentence: string
   /** Where the paper states the rule, or `null` for an error such as an exception. */
   readonly section: string | null
@@ -18,7 +18,7 @@ export interface LabFinding {
 }
 
 /** Explains why a run of a learner's program failed. */
-export function describeLabFailure(failure: LabFailure): LabFinding {
+export function describeFailure(failure: ProgramFailure): ProgramFinding {
   const { line } = failure
   switch (failure.kind) {
     case 'error':
@@ -121,7 +121,7 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
   }
 }
 
-function describeStall({ stall, server = 0 }: LabStall): string {
+function describeStall({ stall, server = 0 }: ProgramStall): string {
   const values = { server: formatNodeName(serverId(server)) }
   switch (stall) {
     case 'noLeader':

@@ -2,9 +2,9 @@
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { type FailedLabRun, type LabFailureName, nameLabFailure } from '../failed-run.ts'
+import { type FailedRun, type FailureName, nameFailure } from '../failed-run.ts'
 
-const HINTS: readonly (readonly [readonly LabFailureName[], string])[] = [
+const HINTS: readonly (readonly [readonly FailureName[], string])[] = [
   [['TimeoutRaisesTerm'], t('How would the others tell this election from the one before it?')],
   [['TimeoutAsksForVotes'], t('Who has to hear about the election, and which term do they hear of?')],
   [
@@ -137,8 +137,8 @@ const HINTS: readonly (readonly [readonly LabFailureName[], string])[] = [
 ]
 
 /** Returns a hint for a failure, or `null` for an error whose message is advice enough. */
-export function findLabHint({ failure, test }: FailedLabRun): string | null {
-  const name = nameLabFailure(failure)
+export function findHint({ failure, test }: FailedRun): string | null {
+  const name = nameFailure(failure)
   const hint = HINTS.find(([names]) => names.includes(name))?.[1] ?? null
   return hint !== null && test.sequels?.[name] !== undefined
     ? joinSentences(hint, t('Press Play to find out.'))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { checkLabProgram } from './check-program.ts'
+import { checkStages } from './check-program.ts'
 import { failsStage } from './testing/fails-stage.ts'
 import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
 import { PLANTED_BUGS } from './testing/planted-bugs.ts'
@@ -8,7 +8,7 @@ import { PLANTED_BUGS } from './testing/planted-bugs.ts'
 const CHOICES = byTestSize({ quick: [], full: LEGAL_CHOICES.slice(6, 7), long: LEGAL_CHOICES })
 
 test.for(CHOICES)('a correct program with %j passes every stage', { tags: 'sized' }, async (choices) => {
-  const verdict = await checkLabProgram(writeProgramWith(choices), (runTest) => runTest())
+  const verdict = await checkStages(writeProgramWith(choices), (runTest) => runTest())
   expect(verdict).toMatchObject({ passed: true, finding: null })
 })
 

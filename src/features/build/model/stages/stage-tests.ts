@@ -7,7 +7,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Message, MessageKind } from '#core/raft/model/messages.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
-import type { LabTest } from '../failed-run.ts'
+import type { StageTest } from '../failed-run.ts'
 import {
   elect,
   expectAgreement,
@@ -17,8 +17,8 @@ import {
   ROUND_MS,
   sendCommand,
 } from '../goals.ts'
-import type { LabRun } from '../lab-run.ts'
-import { directedTest, libraryTest, randomTest } from './lab-tests.ts'
+import type { ProgramRun } from '../program-run.ts'
+import { directedTest, libraryTest, randomTest } from './tests-by-stage.ts'
 
 const RANDOM_RUNS = 120
 const HOLD_MS = 100_000
@@ -32,7 +32,8 @@ const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_0
 const BACKLOGS = [12, 70, 260]
 
 const repeat = (count: number, term: number): number[] => Array(count).fill(term)
-const logLength = (run: LabRun, id: number): number => run.world.hostOf(serverId(id))?.server.log.length ?? 0
+const logLength = (run: ProgramRun, id: number): number =>
+  run.world.hostOf(serverId(id))?.server.log.length ?? 0
 const setLatency = (ms: number): Intervention => ({
   kind: 'Change',
   settings: { latencyMin: millis(ms), latencyMax: millis(ms) },
@@ -49,13 +50,13 @@ const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => (
 })
 
 /** Executes interventions, and gives the cluster time to react. */
-function act(run: LabRun, ...interventions: readonly Intervention[]): void {
+function act(run: ProgramRun, ...interventions: readonly Intervention[]): void {
   run.intervene(...interventions)
   run.wait(2 * ROUND_MS)
 }
 
 /** Sends a server commands in quick succession, and gives the cluster time to react. */
-function write(run: LabRun, id: number, count: number): void {
+function write(run: ProgramRun, id: number, count: number): void {
   for (let i = 0; i < count; i++) {
     sendCommand(run, id)
     run.wait(ROUND_MS / 8)
@@ -66,7 +67,7 @@ function write(run: LabRun, id: number, count: number): void {
 const ofKind = (kind: MessageKind) => (message: Message) => message.kind === kind
 
 /** Holds back a server's next messages that match. Returns the interventions that deliver them. */
-function hold(run: LabRun, from: number, matches: (message: Message) => boolean): Intervention[] {
+function hold(run: ProgramRun, from: number, matches: (message: Message) => boolean): Intervention[] {
   const list = () =>
     run.world.network.inFlight
       .all()
@@ -306,7 +307,7 @@ const overwriteBy = (rival: number) =>
 const KEEP_COMMITTED = [
   // These come first, because here a premature commit can be lost.
   ...[[1], [1, 2]].map(
-    (third): LabTest => ({
+    (third): StageTest => ({
       ...directedTest(
         t('An old entry reaches a majority, as in Figure 8'),
         [[1, 2], [1, 2], third, [1], [1, 3]],
@@ -339,7 +340,7 @@ const KEEP_COMMITTED = [
   ),
   // Once a leader has an entry of its own, such as a no-op, only a request that ends before that entry leads to Figure 8.
   ...BACKLOGS.map(
-    (count): LabTest => ({
+    (count): StageTest => ({
       ...directedTest(
         t('The first of {count} old entries reach a majority', { count }),
         [[1, ...repeat(count, 2)], [1], [1, 3]],
@@ -414,7 +415,7 @@ const BAD_NETWORK = [
 ]
 
 /** The tests of each stage in order, so that those of stage 1 are at index 0. */
-export const LAB_STAGE_TESTS: readonly (readonly LabTest[])[] = [
+export const TESTS_BY_STAGE: readonly (readonly StageTest[])[] = [
   ASK_FOR_VOTES,
   VOTE,
   HEARTBEATS,

@@ -7,12 +7,12 @@ import { EditorView, keymap } from '@codemirror/view'
 import { t } from '#core/i18n/translate.ts'
 import { CODE_EDITOR_SETUP } from '#ui/components/code-editor.ts'
 import { SERVER_API } from '../../model/stages/server-api.ts'
-import type { LabSession } from '../../state/lab-session.ts'
+import type { ProgramSession } from '../../state/program-session.ts'
 import { LINE_MARKS, listBreakpoints } from './line-marks.ts'
 import { EDITOR_THEME } from './theme.ts'
 
 /** Creates an editor of a session's program. The Content Security Policy allows its styles only in a shadow root. */
-export function createEditor(host: HTMLElement, session: LabSession): EditorView {
+export function createEditor(host: HTMLElement, session: ProgramSession): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const run = () => {
     session.runCode()

@@ -1,4 +1,4 @@
-import type { LabFailureName } from '../../failed-run.ts'
+import type { FailureName } from '../../failed-run.ts'
 import type { LegalChoices } from './legal-choices.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { LegalChoices } from './legal-choices.ts'
  */
 type PlantedBug = readonly [
   stage: number,
-  rule: LabFailureName,
+  rule: FailureName,
   from: string,
   to: string,
   culprit: string,

@@ -15,13 +15,13 @@ function write(name: string, handler: string): string {
   return path
 }
 
-function lab(...args: string[]) {
-  const { status, stdout } = runCli('lab', args)
+function buildRaft(...args: string[]) {
+  const { status, stdout } = runCli('build-raft', args)
   return { status, lines: stdout.trimEnd().split('\n') }
 }
 
 test('--json prints a verdict for each file, even a missing one', () => {
-  const { status, lines } = lab('--json', join(folder, 'missing.js'), write('empty.js', ''))
+  const { status, lines } = buildRaft('--json', join(folder, 'missing.js'), write('empty.js', ''))
   expect(status).toBe(1)
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     { passed: false, finding: { rule: 'unreadable' } },
@@ -32,7 +32,7 @@ test('--json prints a verdict for each file, even a missing one', () => {
 test('a pass says what was run', () => {
   const file = join(folder, 'solution.js')
   writeFileSync(file, SOLUTION_PROGRAM)
-  expect(lab(file)).toEqual({
+  expect(buildRaft(file)).toEqual({
     status: 0,
     lines: [expect.stringMatching(/stages passed\. \d+ scripted runs and 120 runs with random faults/)],
   })
@@ -40,13 +40,13 @@ test('a pass says what was run', () => {
 
 test('an exception cannot forge another line', () => {
   const file = write('forges.js', 'throw "oops\\nother.js: passed"')
-  expect(lab(file).lines).toEqual([expect.stringContaining(`${file}:3: Stage 1`)])
+  expect(buildRaft(file).lines).toEqual([expect.stringContaining(`${file}:3: Stage 1`)])
 })
 
 // This has to wait for the watchdog.
 test('a built-in function that never returns is stopped, and the next file is checked', () => {
   const file = write('hangs.js', 'Array.prototype.includes.call({ length: 2 ** 53 - 1 }, 1)')
-  const { lines } = lab('--json', file, write('empty.js', ''))
+  const { lines } = buildRaft('--json', file, write('empty.js', ''))
   expect(lines.map((line) => JSON.parse(line).finding)).toMatchObject([
     { rule: 'tooSlow', line: 3 },
     { rule: 'TimeoutRaisesTerm' },

@@ -3,25 +3,26 @@ import { useStore } from 'zustand'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeep } from '#ui/hooks/use-deep.ts'
 import type { ProgramEvent } from '../model/playback/program-playback.ts'
-import type { LabSession, LabState } from '../state/lab-session.ts'
-import type { LabCounterexample } from '../worker/protocol.ts'
+import type { ProgramSession, ProgramSessionState } from '../state/program-session.ts'
+import type { ProgramCounterexample } from '../worker/protocol.ts'
 import { getProgramView } from '../worker/protocol.ts'
 
 /** Provides the open program of Build Raft. */
-export const LabContext = createContext<LabSession | null>(null)
+export const ProgramContext = createContext<ProgramSession | null>(null)
 
 /**
- * Returns the session from the nearest `LabContext`.
+ * Returns the session from the nearest `ProgramContext`.
  * @throws Error if there is no provider.
  */
-export function useLab(): LabSession {
-  const session = useContext(LabContext)
-  if (session === null) throw new Error('useLab requires a LabContext provider')
+export function useProgramSession(): ProgramSession {
+  const session = useContext(ProgramContext)
+  if (session === null) throw new Error('useProgramSession requires a ProgramContext provider')
   return session
 }
 
 /** Selects a value from the session's state. */
-export const useLabState = <T>(selector: (state: LabState) => T): T => useStore(useLab().state, selector)
+export const useProgramState = <T>(selector: (state: ProgramSessionState) => T): T =>
+  useStore(useProgramSession().state, selector)
 
 /** Returns the event that the caption and the editor show. Playback passes over heartbeats, which would flicker. */
 export function useShownEvent(): ProgramEvent | null {
@@ -46,9 +47,9 @@ export function useProgramError() {
 }
 
 /** Returns the failure that happens at the displayed position, if any. */
-export function useFailureHere(): LabCounterexample | null {
+export function useFailureHere(): ProgramCounterexample | null {
   const run = useRun()
-  const failure = useLabState(({ shownFailure }) => shownFailure)
+  const failure = useProgramState(({ shownFailure }) => shownFailure)
   return useRunState(({ frame }) =>
     frame !== null && run.isCurrentFrame(frame) && frame.events === failure?.events ? failure : null,
   )

@@ -6,10 +6,10 @@ import type { FrameSourcePort } from '#engine/client/workers/simulation-client.t
 import { autoplay, pausePlayback, seekToEvent, setPlaying } from '#services/actions/playback.ts'
 import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { setSelection } from '#services/selection/selection.ts'
-import type { LabTestId } from '../model/stages/check-program.ts'
-import { LAB_STAGES, type LabStage } from '../model/stages/stages.ts'
-import type { LabCounterexample } from '../worker/protocol.ts'
-import { checkProgramInWorker, type ProgramCheck, startProgramWorker } from './lab-workers.ts'
+import type { StageTestId } from '../model/stages/check-program.ts'
+import { BUILD_RAFT_STAGES, type Stage } from '../model/stages/stages.ts'
+import type { ProgramCounterexample } from '../worker/protocol.ts'
+import { checkProgramInWorker, type ProgramCheck, startProgramWorker } from './program-workers.ts'
 import {
   loadProgram,
   loadProgramStage,
@@ -20,7 +20,7 @@ import {
 } from './saved-programs.ts'
 
 /** What Build Raft opens with. */
-export interface LabOptions {
+export interface BuildRaftOptions {
   /** The ID under which the program is saved. */
   readonly id: string
   /** The source to start from if none is saved. */
@@ -36,7 +36,7 @@ export interface LabOptions {
 }
 
 /** The state of Build Raft, apart from that of its run. */
-export interface LabState {
+export interface ProgramSessionState {
   /** The text in the editor. */
   readonly source: string
   /** The program that the cluster runs, and that `check` is about. */
@@ -46,35 +46,35 @@ export interface LabState {
   readonly passedStage: number
   readonly check:
     | { readonly kind: 'none' | 'unavailable' }
-    | ({ readonly kind: 'running' } & LabTestId)
+    | ({ readonly kind: 'running' } & StageTestId)
     | { readonly kind: 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
   /** Whether the open scenario came from a failed check. It stays when the code changes, to show the difference. */
   readonly isTestRun: boolean
   /** The failure that the open scenario leads to. */
-  readonly shownFailure: LabCounterexample | null
+  readonly shownFailure: ProgramCounterexample | null
 }
 
 /** Returns a stage by its number, which must exist. */
-export const getLabStage = (stage: number): LabStage => LAB_STAGES[stage - 1] as LabStage
+export const getStage = (stage: number): Stage => BUILD_RAFT_STAGES[stage - 1] as Stage
 
 /** One program in Build Raft: its text, the cluster that runs it, and its checks. */
-export class LabSession {
-  readonly options: LabOptions
+export class ProgramSession {
+  readonly options: BuildRaftOptions
   readonly lastStage: number
-  readonly state: StoreApi<LabState>
+  readonly state: StoreApi<ProgramSessionState>
   readonly run: Run
   private port: FrameSourcePort | null = null
   private checking = new AbortController()
   private breakpoints: readonly number[] = []
 
-  constructor(options: LabOptions) {
-    const { id, initialSource, lastStage = LAB_STAGES.length, scenario } = options
+  constructor(options: BuildRaftOptions) {
+    const { id, initialSource, lastStage = BUILD_RAFT_STAGES.length, scenario } = options
     const source = loadProgram(id) ?? initialSource
     const stage = Math.max(1, Math.min(options.stage ?? loadProgramStage(id, 'stage'), lastStage))
     this.options = options
     this.lastStage = lastStage
-    this.state = createStore<LabState>(() => ({
+    this.state = createStore<ProgramSessionState>(() => ({
       source,
       runningSource: source,
       stage,
@@ -83,7 +83,7 @@ export class LabSession {
       isTestRun: false,
       shownFailure: null,
     }))
-    this.run = new Run(scenario ?? getLabStage(stage).scenario, { hasProgram: true })
+    this.run = new Run(scenario ?? getStage(stage).scenario, { hasProgram: true })
   }
 
   /** Starts the cluster. Returns a function that stops all workers. */
@@ -143,12 +143,12 @@ export class LabSession {
   /** Returns to the open stage's own scenario. */
   resetCluster(): void {
     this.state.setState({ isTestRun: false })
-    this.restartCluster(getLabStage(this.state.getState().stage).scenario)
+    this.restartCluster(getStage(this.state.getState().stage).scenario)
     autoplay(this.run)
   }
 
   /** Opens the run of a failed check, paused at the failure. */
-  showFailure(failure: LabCounterexample): void {
+  showFailure(failure: ProgramCounterexample): void {
     this.restartCluster({ ...FRESH_SCENARIO, ...failure.setup })
     this.state.setState({ isTestRun: true })
     this.setShownFailure(failure)
@@ -179,7 +179,7 @@ export class LabSession {
     this.setShownFailure(null)
   }
 
-  private setShownFailure(shownFailure: LabCounterexample | null): void {
+  private setShownFailure(shownFailure: ProgramCounterexample | null): void {
     this.state.setState({ shownFailure })
     this.sendPauses()
   }
@@ -196,7 +196,7 @@ export class LabSession {
     const { state, options } = this
     const { signal } = this.checking
     const { source, stage: lastStage } = state.getState()
-    const onTestStarted = (test: LabTestId) => state.setState({ check: { kind: 'running', ...test } })
+    const onTestStarted = (test: StageTestId) => state.setState({ check: { kind: 'running', ...test } })
     onTestStarted({ stage: 1, index: 0 })
     const result = await checkProgramInWorker(source, {
       lastStage,

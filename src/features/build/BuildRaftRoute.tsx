@@ -7,24 +7,24 @@ import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
-import { BuildHeader } from './BuildHeader.tsx'
+import { BuildRaftHeader } from './BuildRaftHeader.tsx'
 import { decodeBuildLink } from './build-link.ts'
-import { LAB_STAGE } from './model/checks/stage.ts'
+import { STAGE } from './model/checks/stage.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM, STARTER_PROGRAM } from './model/stages/programs.ts'
-import { LAB_STAGES } from './model/stages/stages.ts'
-import { getLabStage, type LabOptions } from './state/lab-session.ts'
+import { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
+import { type BuildRaftOptions, getStage } from './state/program-session.ts'
 import { loadProgram, saveProgramStage } from './state/saved-programs.ts'
-import { LabPage } from './views/LabPage.tsx'
-import type { LabBrief } from './views/StageTask.tsx'
+import { BuildRaftPage } from './views/BuildRaftPage.tsx'
+import type { TaskBrief } from './views/StageTask.tsx'
 
 interface Content {
-  readonly options: LabOptions
-  readonly brief?: LabBrief
+  readonly options: BuildRaftOptions
+  readonly brief?: TaskBrief
   readonly notice?: string
 }
 
 /** Opens Build Raft with the user's own program, an example or a link. `source` is the route's. */
-export function BuildRoute({ source }: { readonly source: string | null }) {
+export function BuildRaftRoute({ source }: { readonly source: string | null }) {
   const [content, setContent] = useState<Content | string | null>(null)
   useEffect(() => void resolveContent(source).then(setContent), [source])
   useNotice((typeof content !== 'string' && content?.notice) || '')
@@ -37,16 +37,16 @@ export function BuildRoute({ source }: { readonly source: string | null }) {
         home={{ label: t('Build Raft'), fragment: BUILD_URL_FRAGMENT }}
       />
     )
-  return <LabPage options={content.options} brief={content.brief} header={<BuildHeader />} />
+  return <BuildRaftPage options={content.options} brief={content.brief} header={<BuildRaftHeader />} />
 }
 
 const OWN_PROGRAM = { id: 'own', initialSource: STARTER_PROGRAM }
 /** An example is checked against every stage, but starts with a calm run. */
-const EXAMPLE = { stage: LAB_STAGES.length, scenario: getLabStage(LAB_STAGE.replicate).scenario }
+const EXAMPLE = { stage: BUILD_RAFT_STAGES.length, scenario: getStage(STAGE.replicate).scenario }
 
 async function resolveContent(source: string | null): Promise<Content | string> {
   if (source === null) return { options: OWN_PROGRAM }
-  if (LAB_STAGES[Number(source) - 1] !== undefined) {
+  if (BUILD_RAFT_STAGES[Number(source) - 1] !== undefined) {
     // A reload must not return to this stage after the user has moved on.
     saveProgramStage(OWN_PROGRAM.id, 'stage', Number(source))
     replaceUrlFragment(BUILD_URL_FRAGMENT)
@@ -93,7 +93,7 @@ async function resolveContent(source: string | null): Promise<Content | string> 
   )
 }
 
-function openCopy(options: LabOptions & Pick<typeof EXAMPLE, 'scenario'>, brief: LabBrief): Content {
+function openCopy(options: BuildRaftOptions & Pick<typeof EXAMPLE, 'scenario'>, brief: TaskBrief): Content {
   const isEdited = (loadProgram(options.id) ?? options.initialSource) !== options.initialSource
   const notice = isEdited
     ? t('This code has your earlier changes. The menu beside Run can reset it.')

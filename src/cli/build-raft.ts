@@ -1,19 +1,19 @@
-// `whitewater lab`: runs the stages of Build Raft on learners' programs.
+// `whitewater build-raft`: runs the stages of Build Raft on learners' programs.
 
 import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { runInNewContext } from 'node:vm'
 import { escapeControlChars } from '#core/base/visible.ts'
 import {
-  checkLabProgram,
-  type LabVerdict,
+  checkStages,
+  type ProgramVerdict,
   type Watchdog,
 } from '#features/build/model/stages/check-program.ts'
 import { describePassedRuns } from '#features/build/model/stages/passed-runs.ts'
-import { LAB_STAGES } from '#features/build/model/stages/stages.ts'
+import { BUILD_RAFT_STAGES } from '#features/build/model/stages/stages.ts'
 import { messageOf, printOutput, runCliCommand, UsageError } from './command.ts'
 
-const USAGE = `Usage: lab FILE... [--json]
+const USAGE = `Usage: build-raft FILE... [--json]
   FILE    a JavaScript program that declares "class Raft extends Server" (docs/build-raft.md)
   --json  print one JSON object for each file
 The exit code is 1 if any program fails or cannot be read, and otherwise 0.`
@@ -41,7 +41,7 @@ function parseArguments(args: readonly string[]) {
   }
 }
 
-async function checkFile(file: string): Promise<LabVerdict> {
+async function checkFile(file: string): Promise<ProgramVerdict> {
   let source: string
   try {
     source = readFileSync(file, 'utf8')
@@ -54,7 +54,7 @@ async function checkFile(file: string): Promise<LabVerdict> {
       test: null,
     }
   }
-  return checkLabProgram(source, createWatchdog(performance.now() + PROGRAM_TIMEOUT_MS))
+  return checkStages(source, createWatchdog(performance.now() + PROGRAM_TIMEOUT_MS))
 }
 
 /** The context serves only for its timeout, which also stops WebAssembly. The sandbox is the interpreter. */
@@ -70,11 +70,11 @@ const createWatchdog =
     }
   }
 
-function formatVerdict(file: string, verdict: LabVerdict): string {
+function formatVerdict(file: string, verdict: ProgramVerdict): string {
   if (verdict.passed)
     return `${file}: All ${verdict.stage} stages passed. ${describePassedRuns(verdict.runs)}`
   const { stage, test, finding } = verdict
-  const where = `Stage ${stage} (${LAB_STAGES[stage - 1]?.title}) failed${test === null ? '' : ` in “${test}”`}.`
+  const where = `Stage ${stage} (${BUILD_RAFT_STAGES[stage - 1]?.title}) failed${test === null ? '' : ` in “${test}”`}.`
   return `${file}:${finding.line}: ${where} ${finding.sentence} ${finding.section ?? ''}`.trimEnd()
 }
 

@@ -11,22 +11,22 @@ import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { type LabOptions, LabSession } from '../state/lab-session.ts'
-import { keepLabOffline } from '../state/offline-cache.ts'
+import { keepBuildRaftOffline } from '../state/offline-cache.ts'
+import { type BuildRaftOptions, ProgramSession } from '../state/program-session.ts'
 import { CodeEditor, type CodeEditorHandle } from './CodeEditor.tsx'
-import { LabCluster } from './LabCluster.tsx'
-import { LabContext } from './lab-context.ts'
+import { ProgramClusterView } from './ProgramClusterView.tsx'
 import { ProgramMenu } from './ProgramMenu.tsx'
+import { ProgramContext } from './program-context.ts'
 import { RunBar } from './RunBar.tsx'
-import { type LabBrief, StageTask } from './StageTask.tsx'
+import { StageTask, type TaskBrief } from './StageTask.tsx'
 import '#ui/workspace/workbench.css'
-import './lab.css'
+import './build-raft.css'
 
 interface Props {
   /** Read only once. Give the page a new `key` to open something else. */
-  readonly options: LabOptions
-  readonly brief?: LabBrief | undefined
-  /** A `SiteHeader`, which can use `useLab`. */
+  readonly options: BuildRaftOptions
+  readonly brief?: TaskBrief | undefined
+  /** A `SiteHeader`, which can use `useProgramSession`. */
   readonly header: ReactNode
 }
 
@@ -40,13 +40,13 @@ const COMMANDS: readonly UiCommandId[] = [
 ]
 
 /** Build Raft: a task and an editor beside a cluster that runs the code. Load it lazily, since it holds the editor. */
-export function LabPage({ options, brief, header }: Props) {
-  const [session] = useState(() => new LabSession(options))
+export function BuildRaftPage({ options, brief, header }: Props) {
+  const [session] = useState(() => new ProgramSession(options))
   const editor = useRef<CodeEditorHandle>(null)
   const cluster = useRef<HTMLDivElement>(null)
   const presenting = useUiState(isPresenting)
   useEffect(() => session.start(), [session])
-  useEffect(() => void keepLabOffline(), [])
+  useEffect(() => void keepBuildRaftOffline(), [])
   useKeyboardCommands({ target: session.run, only: COMMANDS })
   useFocusRecovery()
   usePageTitle(t('Build Raft'))
@@ -55,12 +55,12 @@ export function LabPage({ options, brief, header }: Props) {
   const showCluster = () =>
     requestAnimationFrame(() => cluster.current && smoothScrollIntoView(cluster.current, 'nearest'))
   return (
-    <LabContext value={session}>
+    <ProgramContext value={session}>
       <RunContext value={session.run}>
-        <div className="lab" data-presenting={presenting}>
+        <div className="build-raft" data-presenting={presenting}>
           {presenting ? <ToastRegion /> : header}
           <main>
-            <div className="lab-code">
+            <div className="build-raft-code">
               <StageTask brief={brief} onGoToLine={goToLine} />
               <CodeEditor ref={editor} />
               <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
@@ -72,10 +72,10 @@ export function LabPage({ options, brief, header }: Props) {
                 )}
               </RunBar>
             </div>
-            <LabCluster ref={cluster} />
+            <ProgramClusterView ref={cluster} />
           </main>
         </div>
       </RunContext>
-    </LabContext>
+    </ProgramContext>
   )
 }

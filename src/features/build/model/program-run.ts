@@ -26,41 +26,41 @@ const HANDLER_BY_STALL = {
 } as const satisfies Record<string, HandlerName>
 
 /** A way in which a learner's cluster fails to make progress, with the server concerned if there is one. */
-export interface LabStall {
+export interface ProgramStall {
   readonly stall: keyof typeof HANDLER_BY_STALL
   readonly server?: number
 }
 
 /** Why a run of a learner's program failed. `line` counts from 1 in the program. */
-export type LabFailure = { readonly line: number } & (
+export type ProgramFailure = { readonly line: number } & (
   | { readonly kind: 'error'; readonly fault: ProgramFault }
   | ({ readonly kind: 'handler' } & HandlerFinding)
   | ({ readonly kind: 'trace' } & TracedFinding)
-  | ({ readonly kind: 'stall' } & LabStall & Pick<HandlerFinding, 'missingHandler'>)
+  | ({ readonly kind: 'stall' } & ProgramStall & Pick<HandlerFinding, 'missingHandler'>)
 )
 
 /** A position in a run, just after an event. */
-export type LabPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
+export type RunPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
 
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
-export const MAX_LAB_EVENTS = 20_000
+export const MAX_RUN_EVENTS = 20_000
 
 /** It takes long to be sure of a stall, but this much of it shows what keeps happening. */
 const STALL_SHOWN = { time: millis(600), events: 120 }
 
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
-export class LabRun {
+export class ProgramRun {
   readonly world: World
   private readonly sandbox: ProgramSandbox
   private readonly stage: number
   private readonly script: ScriptItem[]
   private readonly writer: TraceWriter
   private readonly calls: TracedCall[] = []
-  private readonly positions = new Map<HandlerStep, LabPosition>()
+  private readonly positions = new Map<HandlerStep, RunPosition>()
   private lastProgress = this.getPosition()
   private stallPosition = this.getPosition()
   private lastStep: HandlerStep | null = null
-  private failure: LabFailure | null = null
+  private failure: ProgramFailure | null = null
 
   /** The run is checked against the rules up to `stage`. Its interventions are added to `setup.script`. */
   constructor(
@@ -105,7 +105,7 @@ export class LabRun {
         world.now - this.lastProgress.now <= STALL_SHOWN.time &&
         world.events - this.lastProgress.events <= STALL_SHOWN.events
       if (isSoonAfter) this.stallPosition = this.getPosition()
-      if (world.halted !== null || world.events > MAX_LAB_EVENTS) this.fail({ stall: 'flood' })
+      if (world.halted !== null || world.events > MAX_RUN_EVENTS) this.fail({ stall: 'flood' })
     }
     return this.failure === null
   }
@@ -118,7 +118,7 @@ export class LabRun {
 
   /** Runs for at most `ms` of simulated time, until a condition holds. Returns whether it does. */
   wait(ms: number, isDone = () => false): boolean {
-    return this.advanceTo(this.world.now + millis(ms), MAX_LAB_EVENTS + 1, isDone) && isDone()
+    return this.advanceTo(this.world.now + millis(ms), MAX_RUN_EVENTS + 1, isDone) && isDone()
   }
 
   /** Executes interventions now. The script so far must have been played. */
@@ -136,7 +136,7 @@ export class LabRun {
   }
 
   /** Ends the run for lack of progress, unless it has failed already. A flood is blamed on the line that sent most. */
-  fail(stall: LabStall): void {
+  fail(stall: ProgramStall): void {
     const steps = [...this.positions.keys()]
     const handler = HANDLER_BY_STALL[stall.stall]
     const sends = stall.stall === 'flood' ? steps.flatMap((step) => step.sends) : []
@@ -146,7 +146,7 @@ export class LabRun {
   }
 
   /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */
-  finish(): LabFailure | null {
+  finish(): ProgramFailure | null {
     this.writer.end()
     const broken = findBrokenTraceRule(this.calls, this.stage)
     const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
@@ -154,12 +154,12 @@ export class LabRun {
   }
 
   /** Returns where the failure from `finish` happened. */
-  locate(failure: LabFailure): LabPosition {
+  locate(failure: ProgramFailure): RunPosition {
     if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
     return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
   }
 
-  private getPosition(): LabPosition {
+  private getPosition(): RunPosition {
     // The servers start while the world is still being constructed.
     const { events = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
     return { events, now, scriptDone }

@@ -12,8 +12,8 @@ import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { encodeBuildLink } from './build-link.ts'
 import { BUGGY_PROGRAMS } from './model/stages/programs.ts'
-import type { LabSession } from './state/lab-session.ts'
-import { useLab } from './views/lab-context.ts'
+import type { ProgramSession } from './state/program-session.ts'
+import { useProgramSession } from './views/program-context.ts'
 
 const PROGRAMS = [
   { path: '', label: t('My code') },
@@ -25,8 +25,8 @@ const PROGRAMS = [
 ]
 
 /** The site header, with the programs to open and the links to share. */
-export function BuildHeader() {
-  const session = useLab()
+export function BuildRaftHeader() {
+  const session = useProgramSession()
   const programs = (
     <Button>
       {t('Programs')}
@@ -63,7 +63,7 @@ export function BuildHeader() {
 }
 
 /** The link opens at the displayed moment only if it holds the code that led there. */
-async function copyLink({ run, state }: LabSession, source: string | null): Promise<void> {
+async function copyLink({ run, state }: ProgramSession, source: string | null): Promise<void> {
   const { scenario, frame } = run.state.getState()
   const { stage, runningSource } = state.getState()
   const { at, skip } =

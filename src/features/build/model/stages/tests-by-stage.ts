@@ -8,9 +8,9 @@ import { assert } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
-import type { LabTest } from '../failed-run.ts'
+import type { StageTest } from '../failed-run.ts'
 import { expectRecovery } from '../goals.ts'
-import type { LabRun } from '../lab-run.ts'
+import type { ProgramRun } from '../program-run.ts'
 import { createServersWithLogs } from './initial-logs.ts'
 
 /** Election timers that never expire within a test, so that it decides who runs. */
@@ -26,8 +26,8 @@ const MANUAL_TIMERS: Partial<Settings> = {
 export function directedTest(
   name: string,
   cluster: number | readonly (readonly number[])[],
-  drive: (run: LabRun) => void,
-): LabTest {
+  drive: (run: ProgramRun) => void,
+): StageTest {
   const settings = { ...BASIC_CLUSTER_SETTINGS, ...MANUAL_TIMERS }
   const [servers, initial] =
     typeof cluster === 'number' ? [cluster, null] : [cluster.length, createServersWithLogs(cluster)]
@@ -42,7 +42,10 @@ export function directedTest(
 }
 
 /** Returns a test that plays the script of a library scenario, and then expects a goal. */
-export function libraryTest(id: string, expectGoal: (run: LabRun) => unknown = expectRecovery): LabTest {
+export function libraryTest(
+  id: string,
+  expectGoal: (run: ProgramRun) => unknown = expectRecovery,
+): StageTest {
   const entry = SCENARIO_LIBRARY.find((each) => each.id === id)
   assert(entry !== undefined, `the library has the scenario ${id}`)
   const { scenario, title } = entry
@@ -65,7 +68,7 @@ const SEARCH_TARGETS = (['votes', 'commitment', 'replication'] as const).map((fo
 }))
 
 /** Returns run `number` of the counterexample search, followed by a recovery from its faults. */
-export const randomTest = (number: number): LabTest => ({
+export const randomTest = (number: number): StageTest => ({
   name: t('Random faults, run {number}', { number }),
   isRandom: true,
   play(start) {

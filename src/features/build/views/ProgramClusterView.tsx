@@ -12,35 +12,35 @@ import { Button } from '#ui/components/Button.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useElementSize } from '#ui/hooks/browser.ts'
 import { useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
-import { LAB_STAGE } from '../model/checks/stage.ts'
+import { STAGE } from '../model/checks/stage.ts'
 import { getProgramView } from '../worker/protocol.ts'
-import { useLab, useLabState, useShownEvent } from './lab-context.ts'
 import { ProgramCaption } from './ProgramCaption.tsx'
+import { useProgramSession, useProgramState, useShownEvent } from './program-context.ts'
 
 /** The cluster that runs the open program, with the usual actions and playback controls. */
-export function LabCluster({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
-  const session = useLab()
-  const hasLogs = useLabState(({ stage }) => stage >= LAB_STAGE.replicate)
+export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
+  const session = useProgramSession()
+  const hasLogs = useProgramState(({ stage }) => stage >= STAGE.replicate)
   const [hasVariables, setHasVariables] = useState(false)
   const status = useRunState((state) => state.status.kind)
-  const isTestRun = useLabState((state) => state.isTestRun)
+  const isTestRun = useProgramState((state) => state.isTestRun)
   const leaveButton = (
-    <Button small className="lab-leave" onClick={() => session.resetCluster()}>
+    <Button small className="build-raft-leave" onClick={() => session.resetCluster()}>
       <X aria-hidden="true" />
       {t('Close test run')}
     </Button>
   )
   const servers = useRunState(({ scenario }) => scenario.servers)
   return (
-    <div className="lab-cluster" ref={ref} style={{ '--servers': servers } as CSSProperties}>
+    <div className="build-raft-cluster" ref={ref} style={{ '--servers': servers } as CSSProperties}>
       {status === 'failed' ? (
-        <p className="lab-stopped" role="alert">
+        <p className="build-raft-stopped" role="alert">
           {t(
-            /* id: labStopped */ 'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
+            /* id: programStopped */ 'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
           )}
         </p>
       ) : (
-        <div className="lab-picture" aria-busy={status === 'starting'}>
+        <div className="build-raft-picture" aria-busy={status === 'starting'}>
           <div className="app-ring">
             <RingPane showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
           </div>
@@ -92,7 +92,7 @@ function Variables() {
     call.changes.some((change) => change.name === name || change.name.startsWith(`${name}[`))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
-    <section tabIndex={0} className="lab-variables" aria-label={t('Variables')}>
+    <section tabIndex={0} className="build-raft-variables" aria-label={t('Variables')}>
       <h2>{formatNodeName(serverId(id))}</h2>
       <dl>
         {fields.map(({ name, value }) => (

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
-import type { LabJob, LabJobReport } from '../worker/protocol.ts'
-import { checkProgramInWorker } from './lab-workers.ts'
+import type { ProgramJob, ProgramJobReport } from '../worker/protocol.ts'
+import { checkProgramInWorker } from './program-workers.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 const start = (signal = new AbortController().signal) => ({
-  workers: stubWorkers<LabJob, LabJobReport>(),
+  workers: stubWorkers<ProgramJob, ProgramJobReport>(),
   result: checkProgramInWorker('code', { lastStage: 8, signal }),
 })
 

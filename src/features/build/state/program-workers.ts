@@ -2,25 +2,26 @@
 
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
-import type { LabTestId, LabVerdict } from '../model/stages/check-program.ts'
+import type { ProgramVerdict, StageTestId } from '../model/stages/check-program.ts'
 import { describeProgramFault } from '../model/stages/faults.ts'
-import type { LabCounterexample, LabJob, LabJobReport } from '../worker/protocol.ts'
+import type { ProgramCounterexample, ProgramJob, ProgramJobReport } from '../worker/protocol.ts'
 
-const createWorker = () => new Worker(new URL('../worker/lab-worker.ts', import.meta.url), { type: 'module' })
+const createWorker = () =>
+  new Worker(new URL('../worker/build-raft-worker.ts', import.meta.url), { type: 'module' })
 
 /** Starts a simulation worker whose servers run a program. */
 export function startProgramWorker(source: string): FrameSourcePort {
   const port = connectFrameSource(createWorker)
   port.firstResponseTimeoutMs = START_LIMIT * 1000
   const jobs: Pick<WorkerPort<unknown, never>, 'postMessage'> = port
-  jobs.postMessage({ kind: 'play', source } satisfies LabJob)
+  jobs.postMessage({ kind: 'play', source } satisfies ProgramJob)
   return port
 }
 
 /** A verdict, and for most failures a run that shows it. */
 export interface ProgramCheck {
-  readonly verdict: LabVerdict
-  readonly counterexample: LabCounterexample | null
+  readonly verdict: ProgramVerdict
+  readonly counterexample: ProgramCounterexample | null
 }
 
 interface CheckOptions {
@@ -28,9 +29,9 @@ interface CheckOptions {
   /** Whether to spend a few more seconds on shortening the counterexample. */
   readonly shrinks?: boolean
   readonly signal?: AbortSignal
-  readonly onTestStarted?: (test: LabTestId) => void
+  readonly onTestStarted?: (test: StageTestId) => void
   /** Called before the counterexample is shortened. */
-  readonly onVerdict?: (verdict: LabVerdict) => void
+  readonly onVerdict?: (verdict: ProgramVerdict) => void
 }
 
 /** In seconds. A worker is silent only while one call runs. A correct program takes about ten for all stages. */
@@ -46,10 +47,10 @@ export async function checkProgramInWorker(source: string, options: CheckOptions
   const known = {
     test: { stage: 1, index: 0 },
     line: 1,
-    verdict: null as LabVerdict | null,
+    verdict: null as ProgramVerdict | null,
     counterexample: null,
   }
-  const onReport = (report: LabJobReport) => {
+  const onReport = (report: ProgramJobReport) => {
     Object.assign(known, report)
     if (report.kind === 'testStarted') onTestStarted?.(report.test)
     if (report.kind === 'verdict') onVerdict?.(report.verdict)
@@ -69,14 +70,14 @@ const START_LIMIT = 120
 
 /** Resolves when the job is done, or has exceeded a limit since its first report. */
 function runJob(
-  job: LabJob,
+  job: ProgramJob,
   limits: typeof CHECK_LIMITS,
-  onReport: (report: LabJobReport) => void,
+  onReport: (report: ProgramJobReport) => void,
   signal?: AbortSignal,
 ) {
   return new Promise<void>((resolve, reject) => {
     signal?.throwIfAborted()
-    const port = openWorkerPort<LabJob, LabJobReport>(createWorker)
+    const port = openWorkerPort<ProgramJob, ProgramJobReport>(createWorker)
     const seconds = { silent: 0, total: 0 }
     let hasStarted = false
     const end = (error?: unknown) => {
