@@ -5,6 +5,7 @@ import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { nameChunkFile, STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
+import { createLicensePlugins } from './src/tooling/vite/license-plugin.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
 import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
 import {
@@ -25,6 +26,11 @@ const STATELESS_TESTS = [
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
+const licenses = createLicensePlugins({
+  packages: ['workbox-precaching', 'workbox-routing'], // The service worker is built afterward.
+  files: ['src/ui/fonts/OFL.txt'],
+})
+
 export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
@@ -39,12 +45,13 @@ export default defineConfig({
     startupBudgetPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),
+    licenses.emit,
     serviceWorkerPlugin(),
   ],
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: {
     format: 'es',
-    plugins: () => [compiledContentPlugin(process.cwd())],
+    plugins: () => [licenses.collect, compiledContentPlugin(process.cwd())],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.

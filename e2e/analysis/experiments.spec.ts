@@ -165,7 +165,7 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await expect(page.getByRole('slider', { name: 'One-way latency' })).toBeInViewport()
   await expect.poll(() => findTextSmallerThan(page, 20)).toEqual([])
   await page.getByRole('button', { name: 'Typical run of 150–175 ms' }).click()
-  await expect(page.getByText(sourcePattern('measurementStarts'))).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'The measurement starts here' })).toBeVisible()
   await playToNextStep(page)
   await expect(page.getByText(sourcePattern('measurementEnds'))).toBeVisible()
   await press(page, 'PageDown')

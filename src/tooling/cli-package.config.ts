@@ -1,7 +1,9 @@
 // Bundles the CLI into `dist-cli` with a manifest of its own, so that it does not install the web app's dependencies.
+
 import { readFileSync } from 'node:fs'
 import { defineConfig } from 'rolldown'
 import { compiledContentPlugin } from '#cli/bundle.mjs'
+import { createLicensePlugins } from './vite/license-plugin.ts'
 
 const { name, version, description, license, type, engines } = JSON.parse(
   readFileSync('package.json', 'utf8'),
@@ -14,6 +16,7 @@ export default defineConfig({
   output: { dir: 'dist-cli', cleanDir: true },
   plugins: [
     compiledContentPlugin(process.cwd()),
+    createLicensePlugins().emit,
     {
       name: 'package-files',
       generateBundle() {

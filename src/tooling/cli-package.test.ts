@@ -1,6 +1,6 @@
 // @module-tag slow
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -15,6 +15,9 @@ test('the packed CLI installs no other package, and all its commands work', () =
   runNpm(['install', '--offline', '--no-audit', '--no-fund', `./${tarball}`], folder)
   const installed = readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))
   expect(installed).toEqual(['whitewater'])
+  const licenses = readFileSync(join(folder, 'node_modules/whitewater/licenses.txt'), 'utf8')
+  expect(licenses).toMatch(/^acorn [\d.]+\nLicense: MIT/m)
+  expect(licenses).not.toMatch(/^react /m)
 
   expect(runNpm(['exec', '--no', '--', 'whitewater', 'sim', 'first-election'], folder)).toContain(
     'state hash',

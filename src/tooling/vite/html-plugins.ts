@@ -75,11 +75,9 @@ export const buildContentSecurityPolicy = (html: string, { isSingleFile = false 
 
 /** Returns space-separated CSP hash sources for the inline `tag` elements in `html`. */
 function hashSources(tag: 'script' | 'style', html: string): string {
-  const contents = [...html.matchAll(new RegExp(`<${tag}[^>]*>([^]*?)</${tag}>`, 'g'))].map(
-    ([, text = '']) => text,
-  )
-  return contents
-    .filter((text) => text !== '')
+  // One pass over both kinds, because a script can contain the text of a style tag.
+  return [...html.matchAll(/<(script|style)[^>]*>([^]*?)<\/\1>/g)]
+    .flatMap(([, name, text]) => (name === tag && text ? [text] : []))
     .map((text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`)
     .join(' ')
 }

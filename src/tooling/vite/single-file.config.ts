@@ -4,6 +4,7 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite'
 import { compiledContentPlugin } from '#cli/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
+import { createLicensePlugins, LICENSES_FILE } from './license-plugin.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
 import { browserSupportPlugin } from './script-plugins.ts'
 
@@ -30,7 +31,7 @@ const inlineWorkersPlugin = (): Plugin => ({
 })
 
 /**
- * Inlines the script, styles, icon and Content Security Policy into index.html. Fails the build if any other
+ * Inlines the script, styles, icon, licenses and Content Security Policy into index.html. Fails the build if any other
  * file remains.
  */
 const singleFilePlugin = (): Plugin => ({
@@ -42,7 +43,9 @@ const singleFilePlugin = (): Plugin => ({
       const page = bundle['index.html']
       if (page?.type !== 'asset') throw new Error('the bundle has no index.html')
       const icon = `data:image/svg+xml,${encodeURIComponent(readFileSync(ICON, 'utf8'))}`
+      const notices = escapeInlineScript(textOf(take(bundle, LICENSES_FILE)))
       const html = `${page.source}`
+        .replace('</body>', () => `<script type="text/plain" id="licenses">${notices}</script></body>`)
         .replace('./icon.svg', () => icon)
         .replace(/<link rel="(manifest|apple-touch-icon)"[^>]*>/g, '')
         .replace(STYLESHEET_TAG, (_, name: string) => `<style>${textOf(take(bundle, name))}</style>`)
@@ -78,6 +81,8 @@ function textOf(file: Rolldown.OutputBundle[string] | undefined): string {
   return file.type === 'chunk' ? file.code : `${file.source}`
 }
 
+const licenses = createLicensePlugins({ files: ['src/ui/fonts/OFL.txt'] })
+
 /** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
 export default defineConfig({
   base: './',
@@ -89,11 +94,12 @@ export default defineConfig({
     catalogPlugin(),
     browserSupportPlugin(),
     inlineWorkersPlugin(),
+    licenses.emit,
     singleFilePlugin(),
   ],
   worker: {
     format: 'iife',
-    plugins: () => [compiledContentPlugin(process.cwd())],
+    plugins: () => [licenses.collect, compiledContentPlugin(process.cwd())],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: {
