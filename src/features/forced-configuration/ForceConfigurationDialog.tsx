@@ -139,7 +139,7 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
           {lost.writes.length > 0 && (
             <>
               <p>{t('These writes were acknowledged to clients but will be lost (latest per key):')}</p>
-              <ul>
+              <ul className="bullets">
                 {lost.writes.map((write) => (
                   <li key={write.key}>{describeLostWrite(write)}</li>
                 ))}

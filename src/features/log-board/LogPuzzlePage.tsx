@@ -106,7 +106,7 @@ function Questions({ logs, board: first }: { logs: string; board: LogBoardState 
             </strong>
           </p>
           {reasons.length > 0 && (
-            <ul className="board-reasons" aria-label={t('Reasons')}>
+            <ul className="board-reasons bullets" aria-label={t('Reasons')}>
               {reasons.map((reason) => (
                 <li key={reason}>{withServerLabels(reason, board)}</li>
               ))}

@@ -29,7 +29,7 @@ function Block({ block }: { block: MarkdownBlock }) {
       return <p>{renderMessage(block.text)}</p>
     case 'list':
       return (
-        <ul>
+        <ul className="bullets">
           {block.items.map((item) => (
             <li key={item}>{renderMessage(item)}</li>
           ))}

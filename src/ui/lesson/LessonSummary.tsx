@@ -62,7 +62,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
       {recap.length > 0 && (
         <>
           <h2>{t('Recap')}</h2>
-          <ul className="lesson-recap">
+          <ul className="lesson-recap bullets">
             {recap.map((sentence) => (
               <li key={sentence}>
                 <MarkupText text={sentence} />

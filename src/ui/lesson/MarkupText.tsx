@@ -79,7 +79,7 @@ function renderSpan(span: MarkupSpan, seen: Set<GlossaryEntry>): ReactNode {
       if (span.url.startsWith('#')) return <a href={span.url}>{span.text}</a>
       // The title shows where a link in someone else's lesson leads.
       return (
-        <a className="markup-link" href={span.url} title={span.url} target="_blank" rel="noreferrer">
+        <a href={span.url} title={span.url} target="_blank" rel="noreferrer">
           {span.text}
         </a>
       )

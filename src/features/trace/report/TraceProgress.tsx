@@ -15,7 +15,7 @@ interface Props {
 export function TraceProgress({ result, Heading, renderLines }: Props) {
   if (result.progress.length === 0) return null
   const renderPlainLines = (lines: readonly SeekableLineNote[]) => (
-    <ul>
+    <ul className="bullets">
       {lines.map(({ line, sentence }) => (
         <li key={`${line} ${sentence}`}>
           {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(result, [line]), text: sentence })}

@@ -91,13 +91,13 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
               count: unreadableLines,
             })}
           </p>
-          <ul>{items.slice(0, FEW_LINES)}</ul>
+          <ul className="bullets">{items.slice(0, FEW_LINES)}</ul>
         </>
       )}
       {unreadable.length > FEW_LINES && (
         <details>
           <summary>{t('Show more')}</summary>
-          <ul>
+          <ul className="bullets">
             {items.slice(FEW_LINES)}
             {more > 0 && <li>{t('… and {count, number} more', { count: more })}</li>}
           </ul>
