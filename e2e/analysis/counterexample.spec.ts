@@ -45,7 +45,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
     name: 'Count replicas only for entries from the current term',
   })
   await rule.getByRole('radio', { name: 'Broken' }).check({ force: true })
-  await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^1 bug added/ })).toBeVisible()
   await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Find a violation' }).click()
   await expect(searchDialog(page)).toContainText('Commit old entries by counting')
   await start(page)
@@ -106,7 +106,7 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = page.getByRole('region', { name: 'Your earlier work' })
   await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
-  await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^1 bug added/ })).toBeVisible()
   await expect(serverButton(page, 5)).toBeVisible()
   await expect(stepPanel(page)).toBeHidden()
 })

@@ -196,14 +196,9 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
   await expect(sidePanel(page).getByRole('heading', { name: /safety properties hold/ })).toBeInViewport()
 })
 
-test('a broken rule and its violation stay visible later on, on a phone and when presenting', async ({
-  page,
-}) => {
+test('a bug and its violation stay visible later on, on a phone and when presenting', async ({ page }) => {
   await openPaused(page, libraryScenarioWithoutSteps('stale-read'), 800)
-  const [rule, violation] = [
-    ringPane(page).getByText('1 rule broken'),
-    ringPane(page).getByText('1 violated'),
-  ]
+  const [rule, violation] = [ringPane(page).getByText('1 bug added'), ringPane(page).getByText('1 violated')]
   await expect(runEndAlert(page)).toBeHidden()
   for (const size of SIZES) {
     await resize(page, size)

@@ -16,7 +16,7 @@ import { button, clickButton, expectText, region, runCommand, server } from './t
 import { click, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import {
   afterOneWrite,
-  brokenRulesChip,
+  bugsChip,
   caption,
   chooseFromMenu,
   libraryScenario,
@@ -91,9 +91,9 @@ describe('settings', () => {
     await click(screen.getByRole('radio', { name: 'local (unsafe)' }))
     await expectText(settings, sourceText('localReadsWarning'))
     await expectText(settings, '1 warning')
-    expect(brokenRulesChip()?.ariaLabel).toBe('1 rule broken: Answer reads locally')
+    expect(bugsChip()?.ariaLabel).toBe('1 bug added: Answer reads locally')
     await clickButton('Reset this page', settings())
-    expect(brokenRulesChip()).toBeNull()
+    expect(bugsChip()).toBeNull()
   })
 
   test('PreVote survives a later visit and a link, and keeps a timeout from raising the term', async () => {
@@ -110,22 +110,22 @@ describe('settings', () => {
     expect(server(1).ariaLabel).toMatch(/follower.*term 1/)
   })
 
-  test('broken rules travel with a link, and are flagged until they are enforced', async () => {
+  test('bugs travel with a link, and are flagged until they are turned off', async () => {
     const ownTerm = BUG_DESCRIPTIONS.commitOldTerms.requirement
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), ownTerm)
     await click(radio('Broken', ownTerm))
-    await expectText(caption, sourceText('ruleBroken', { rule: ownTerm }))
+    await expectText(caption, sourceText('bugTurnedOn', { rule: ownTerm }))
     await fill(screen.getByRole('searchbox'), 'majorities overlapping')
     await click(radio('Broken', 'Keep old and new majorities overlapping'))
     await openSharedLink()
-    await clickButton('2 rules broken: Commit old entries by counting and Jump between configurations')
+    await clickButton('2 bugs added: Commit old entries by counting and Jump between configurations')
     await clickButton('Enforce all')
-    expect(brokenRulesChip()).toBeNull()
+    expect(bugsChip()).toBeNull()
   })
 
-  test('a mistake that is not listed leads to the working solution in Build Raft', async () => {
+  test('a bug that is not listed leads to the working solution in Build Raft', async () => {
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     const link = () => within(dialog('Break a rule')).getByRole('link', { name: /Build Raft/ })
@@ -257,7 +257,7 @@ describe('scenarios', () => {
     await press('2x')
     await chooseFromMenu('Cluster options', /3 servers/, /7 servers/)
     expect(countServers()).toBe(7)
-    await expectText(brokenRulesChip, '1 rule broken')
+    await expectText(bugsChip, '1 bug added')
     await clickButton('Reopen')
     expect(server(2).ariaLabel).toContain('crashed')
   })
@@ -268,10 +268,10 @@ describe('scenarios', () => {
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), 'vote-twice')
     await clickButton(/^Show the harm/)
-    await expectText(brokenRulesChip, '1 rule broken')
+    await expectText(bugsChip, '1 bug added')
     await clickButton('Reopen')
     expect(server(1).ariaLabel).toContain('crashed')
-    expect(brokenRulesChip()).toBeNull()
+    expect(bugsChip()).toBeNull()
   })
 
   test('in a split vote, voters name their candidates, and the caption links to the paper', async () => {

@@ -83,7 +83,7 @@ describe('the dialog that finds a violation', () => {
 
   test('reports progress, stops and resumes, and starts afresh when it is reopened', async () => {
     const workers = await openSearch({ sessions: true })
-    await expectText(dialog, sourceText('noBrokenRules'))
+    await expectText(dialog, sourceText('noBugs'))
     expect(dialog().textContent).not.toMatch(ANY_SESSIONS_WARNING)
     await clickButton('Start', dialog())
     workers.at(-1)?.respond({ kind: 'progress', scenarios: 60, events: 7000 })

@@ -98,7 +98,7 @@ describe('the Algorithm panel', () => {
     expect(logCells(/^S7, entry 4:.*about to be deleted/)).toHaveLength(1)
   })
 
-  test('marks a broken rule, with what the server did instead', async () => {
+  test('marks the rule that a bug breaks, with what the server did instead', async () => {
     await renderDebugger(libraryScenario('figure-7', { voteWithoutComparing: true }), 21.81, 'algorithm')
     await expectText(currentRow, 'Broken by your settings')
     await expectText(currentRow, 'lastLogTerm 6 < own last term 7 skip the check')
@@ -310,7 +310,7 @@ test('Why? names every cut that keeps a leader from a majority', async () => {
   ])
 })
 
-test('a violation is not blamed on a broken rule that it does not need', async () => {
+test('a violation is not blamed on a bug that it does not need', async () => {
   await renderDebugger(UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT, 647, 'safety')
   await expectText(runEndBanner, 'Reply before fsync')
   await expectText(() => document.querySelector('.safety-violation .causal-chain'), 'Reply before fsync')

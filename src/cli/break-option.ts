@@ -9,9 +9,9 @@ import type { BugHarm } from '#core/bugs/bugs.ts'
 import { UsageError } from './command.ts'
 
 const HEADINGS: Readonly<Record<BugHarm, string>> = {
-  safety: 'Mistakes that harm safety:',
-  progress: 'Mistakes that harm only progress:',
-  none: 'Harmless mistakes:',
+  safety: 'Bugs that harm safety:',
+  progress: 'Bugs that harm only progress:',
+  none: 'Harmless bugs:',
 }
 const MAX_SUGGESTIONS = 5
 

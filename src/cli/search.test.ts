@@ -12,7 +12,7 @@ function search(...args: string[]) {
   return { status, stdout, stderr: stderr.trim(), lines: stdout.trimEnd().split('\n') }
 }
 
-test('finds a counterexample for a broken rule and prints a working link to it', async () => {
+test('finds a counterexample for a bug and prints a working link to it', async () => {
   const { status, lines } = search('--break', 'count-minority', '--seconds', '5', '--seed', '4')
   expect(status).toBe(0)
   expect(lines[0]).toMatch(/^Found in [\d,]+ scenarios?, [\d,]+ events, [\d,]+ a second, [\d.]+ s\.$/)
@@ -54,7 +54,7 @@ test('says which optional faults it tried, and exits with 0 if every run recover
   expect(stdout).toContain(describeOptionalFaults(['sites']))
 })
 
-test('looks for a failure to recover if a mistake harms only progress, and names the settings that it took', () => {
+test('looks for a failure to recover if a bug harms only progress, and names the settings that it took', () => {
   const { status, stdout } = search('--break', 'reset-timer-on-refusal', '--seconds', '60')
   expect(status).toBe(1)
   expect(stdout).toContain(describeSettingsChange({ electionTimeoutMax: millis(160) }))

@@ -52,8 +52,8 @@ const FAULT_LIST = OPTIONAL_FAULT_GROUPS.map(
 ).join('\n')
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--faults NAME]… [--set KEY=VALUE]… [--seconds N] [--seed N] [--json]
-  --break     a mistake to make, as many as you like (--help lists them); without it, the cluster is correct
-  --property  what must go wrong; by default, what shows the harm of the mistakes best:
+  --break     a bug to add, as many as you like (--help lists them); without it, the cluster is correct
+  --property  what must go wrong; by default, what shows the harm of the bugs best:
               ${PROPERTY_NAMES}
               ${RECOVERY} looks for a run that does not recover after the faults stop, and exits with 1 if it finds one
   --faults    more faults to try, as many as you like:
@@ -131,7 +131,7 @@ async function main(args: readonly string[]): Promise<void> {
   )
 }
 
-/** Says why a search may find nothing although a rule is broken. */
+/** Says why a search may find nothing despite a bug. */
 function explainEmptyResult({ bugs, wanted }: Options): string {
   if (bugs.length === 0) return ''
   if (bugs.every(({ harm }) => harm === 'none')) return 'No harm is expected from breaking this.'

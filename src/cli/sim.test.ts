@@ -26,7 +26,7 @@ function sim(...args: string[]) {
   return { status, stdout, stderr: stderr.trim(), lines: stdout.trimEnd().split('\n') }
 }
 
-test('--break makes a mistake from the start, in the run and in its link', () => {
+test('--break adds a bug from the start, in the run and in its link', () => {
   expect(sim('figure-8').status).toBe(0)
   const broken = sim('figure-8', '--break', 'apply-uncommitted')
   expect(broken.status).toBe(1)

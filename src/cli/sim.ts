@@ -41,7 +41,7 @@ const BUILT_IN = [
 
 const USAGE = `Usage: sim WHAT [--break NAME]… [--until MS] [--all] [--json] [--link] [--trace]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${BUILT_IN.map(({ id }) => id).join(', ')}
-  --break  a mistake to make from the start, as many as you like (--help lists them)
+  --break  a bug to add from the start, as many as you like (--help lists them)
   --until  how far to run, in simulated milliseconds; by default until a second past the scenario's view
            and its last intervention
   --all    tell minor events too, such as heartbeats
@@ -95,7 +95,7 @@ async function main(args: readonly string[]): Promise<void> {
 }
 
 const TRACE_OF_EDITS =
-  'A trace has no way to record an edit, so a trace checker may take its effects for mistakes of the servers.'
+  'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
 
 const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
 
@@ -139,7 +139,7 @@ async function loadScenario(source: string): Promise<LoadedScenario> {
   return { scenario: read.scenario, expectedHash: null }
 }
 
-/** Turns on the named mistakes from the start. That changes the history, so a link's hash no longer applies. */
+/** Turns on the named bugs from the start. That changes the history, so a link's hash no longer applies. */
 function breakRules(loaded: LoadedScenario, names: readonly string[]): LoadedScenario {
   if (names.length === 0) return loaded
   const bugs = names.map(parseBugName)

@@ -26,7 +26,7 @@ const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
   --merge         check the files as one trace, such as one file per server
   --mapping FILE  override the inferred conventions with those in a JSON file
   --json          print one JSON object for each trace
-The exit code is 1 if a safety rule is broken, 2 if a file cannot be read to its end or has no events,
+The exit code is 1 if a safety rule is violated, 2 if a file cannot be read to its end or has no events,
 and otherwise 0, even if there are warnings.`
 
 async function main(args: readonly string[]): Promise<void> {

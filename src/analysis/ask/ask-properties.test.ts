@@ -15,9 +15,9 @@ import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import {
-  anyBrokenRuleFuzzPlans,
+  anyBugFuzzPlans,
   editFuzzPlans,
-  oneWayCutAndBrokenRuleFuzzPlans,
+  oneWayCutAndBugFuzzPlans,
   oneWayCutFuzzPlans,
   unsafeFuzzPlans,
 } from '#core/check/testing/fuzz-plans.ts'
@@ -51,13 +51,7 @@ interface Moment {
 }
 
 const RUNS = byTestSize({ quick: 6, full: 60, long: 900 })
-const PLANS = [
-  oneWayCutFuzzPlans,
-  oneWayCutAndBrokenRuleFuzzPlans,
-  anyBrokenRuleFuzzPlans,
-  editFuzzPlans,
-  unsafeFuzzPlans,
-]
+const PLANS = [oneWayCutFuzzPlans, oneWayCutAndBugFuzzPlans, anyBugFuzzPlans, editFuzzPlans, unsafeFuzzPlans]
 
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
   'every answer is true in the random run with seed %i',
@@ -175,7 +169,7 @@ function checkLoss(moment: Moment, entry: LogEntry): void {
   if (says(answer, 'safeBecauseCommitted') || says(answer, 'cannotBeLost'))
     for (const { id } of state.hosts)
       expect(isLost(runFuture(moment, favor(state, id), isLost)), where).toBe(false)
-  if (['storedEverywhere', 'storedEverywhereWithBrokenRule', 'inEveryLog'].some((id) => says(answer, id)))
+  if (['storedEverywhere', 'storedEverywhereWithBug', 'inEveryLog'].some((id) => says(answer, id)))
     expect(state.hosts.filter(({ server }) => !stores(server.log, entry)).length, where).toBe(0)
   const hasConflict = state.hosts.some(
     ({ server: { log } }) => findEntry(log, entry.index)?.term === entry.term && !stores(log, entry),

@@ -130,7 +130,7 @@ describe('Can this entry still be lost?', () => {
     expect(future && getEntryCommitOutcome(replayFuture(fork, future), entry(1, 1))).toBe('replaced')
   })
 
-  test('a committed entry is not guaranteed to survive when a rule is broken', () => {
+  test('a committed entry is not guaranteed to survive with a bug', () => {
     const lost = analyzeEntryLoss(at('disjoint-majorities', 1), entry(1, 1))
     expect(lost.rulesIntact).toBe(false)
   })

@@ -94,9 +94,9 @@ export interface EntryCommitAnalysis {
   readonly kind: 'commit'
   readonly entry: LogEntryRef
   readonly outcome: 'committed' | 'replaced' | 'open'
-  /** True if no Raft rule has been broken so far in this run. */
+  /** True if no bug or fault has broken Raft's assumptions so far in this run. */
   readonly rulesIntact: boolean
-  /** Whether a broken rule lets a leader count the replicas of an entry from an earlier term (§5.4.2). */
+  /** Whether a bug lets a leader count the replicas of an entry from an earlier term (§5.4.2). */
   readonly commitsOldTerms: boolean
   /** Set if `committed` is known only for the entry's index and term. */
   readonly mayBeOtherCommand?: boolean

@@ -29,7 +29,7 @@ export interface EntryLossAnalysis {
   readonly kind: 'loss'
   readonly entry: LogEntryRef
   readonly outcome: 'committed' | 'replaced' | 'open'
-  /** True if no Raft rule has been broken so far. Only then is a committed entry safe. */
+  /** True if no bug or fault has broken Raft's assumptions. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
   /** The servers that have the entry on disk. */
   readonly holders: readonly ServerId[]

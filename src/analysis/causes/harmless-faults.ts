@@ -1,4 +1,4 @@
-// A broken rule can take effect long before a violation without contributing to it. Only an experiment can tell: this
+// A bug can take effect long before a violation without contributing to it. Only an experiment can tell: this
 // file replays the run without each suspect, and looks whether the violation still occurs.
 
 import { dequal } from 'dequal'
@@ -17,7 +17,7 @@ import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
 import { type HarmlessFaults, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 
-/** A broken rule or an unsafe setting, or the script index of an intervention that may break Raft's assumptions. */
+/** A bug or an unsafe setting, or the script index of an intervention that may break Raft's assumptions. */
 type Suspect = keyof Settings | number
 
 /** A violation or, if that is `null`, a server's failed invariant. */
@@ -31,7 +31,7 @@ interface Failure {
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**
- * Finds the broken rules, unsafe settings, data losses and edits without all of which a failure still occurs. Of two
+ * Finds the bugs, unsafe settings, data losses and edits without all of which a failure still occurs. Of two
  * that would each cause it, only one is returned. Returns none if the run is too long to replay.
  */
 export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): HarmlessFaults {
@@ -119,7 +119,7 @@ function getReplay(
 class Replay implements SimulationObserver {
   /** The event index of each script item so far. */
   readonly interventionEvents: number[] = []
-  /** Each event in which a broken rule took effect. */
+  /** Each event in which a bug took effect. */
   readonly breaches: { readonly rule: BugId; readonly event: number }[] = []
   private readonly world: World
   private readonly checker: RunChecker
@@ -133,7 +133,7 @@ class Replay implements SimulationObserver {
   }
 
   fact(fact: Fact): void {
-    if (fact.kind === 'RuleBroken') this.breaches.push({ rule: fact.broken, event: this.world.event })
+    if (fact.kind === 'BugTriggered') this.breaches.push({ rule: fact.bug, event: this.world.event })
   }
 
   event(): void {}

@@ -41,7 +41,7 @@ export interface LeadershipPeriod {
   /** The index of the event that elected the leader, or -1 if that came before the replay. */
   readonly electedAt: number
   pause: { readonly event: number; duration: number } | null
-  /** The indexes of the events in which a broken rule made the leader skip heartbeats. */
+  /** The indexes of the events in which a bug made the leader skip heartbeats. */
   readonly skips: number[]
   /** Why the period ended, and for how long there was no other leader afterward. */
   end: { readonly timeoutCause: TimeoutCause; duration: number } | null
@@ -72,7 +72,7 @@ export class LeadershipLog implements ReplayObserver {
       if (
         executed?.facts.some(
           (fact) =>
-            fact.kind === 'RuleBroken' && fact.broken === 'skipHeartbeats' && fact.server === period.leader,
+            fact.kind === 'BugTriggered' && fact.bug === 'skipHeartbeats' && fact.server === period.leader,
         )
       )
         period.skips.push(event)

@@ -7,7 +7,7 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, NO_BUGS } from '#core/bugs/bugs.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { violatesRaftGuarantee } from '#core/check/properties.ts'
-import { brokenRuleFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { bugFuzzPlans, unsafeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -139,7 +139,7 @@ function describeFirstViolation(setup: SimulationConfig, at: Micros) {
   return {
     kind: violation.kind,
     violation: `${violation.kind} ${violation.servers} ${violation.at}`,
-    blamed: fact?.kind === 'RuleBroken' ? fact.broken : cause?.kind,
+    blamed: fact?.kind === 'BugTriggered' ? fact.bug : cause?.kind,
   }
 }
 
@@ -176,7 +176,7 @@ test.for(ADDED_FAULTS)(
   },
 )
 
-test('does not blame a harmless data loss or edit that follows the broken rule', () => {
+test('does not blame a harmless data loss or edit that follows the bug', () => {
   const setup = withAct(COMMIT_BEFORE_LONGER_LOG_WINS, 100, restartWithDataLoss(3, 'vote'))
   const edited = withAct(setup, 110, {
     kind: 'SetVariable',
@@ -189,12 +189,10 @@ test('does not blame a harmless data loss or edit that follows the broken rule',
 
 test('in random runs, every violation of a guarantee has a cause', { tags: 'sized' }, () => {
   const numRuns = byTestSize({ quick: 15, full: 150 })
-  const found = fc
-    .sample(fc.oneof(unsafeFuzzPlans, brokenRuleFuzzPlans), { seed: 1, numRuns })
-    .flatMap((plan) => {
-      const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
-      return listCauses(setup, { kind: 'events', events: world.events })
-    })
+  const found = fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns }).flatMap((plan) => {
+    const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
+    return listCauses(setup, { kind: 'events', events: world.events })
+  })
   expect(found.length).toBeGreaterThan(numRuns / 10)
   expect(found.filter(({ violation, cause }) => cause === null && violatesRaftGuarantee(violation))).toEqual(
     [],

@@ -23,7 +23,7 @@ export type ViolationCause =
   | { readonly kind: BreachKind; readonly record: FactRecord }
 
 type BreachKind =
-  | 'BrokenRule'
+  | 'Bug'
   | BrokenAssumption
   /** A server that was behind answered a read without consulting a majority (Thesis §6.4). */
   | 'UnconfirmedRead'
@@ -36,7 +36,7 @@ type BreachKind =
 
 /** The faults that a violation does not need, as `findHarmlessFaults` finds them. */
 export interface HarmlessFaults {
-  /** Broken rules and unsafe settings. */
+  /** Bugs and unsafe settings. */
   readonly settings: readonly (keyof Settings)[]
   /** The event indexes of data losses, forced configurations and edits. */
   readonly events: readonly number[]
@@ -68,7 +68,7 @@ export function findViolationCause(
   if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes, harmless)
   const breaches = listBreaches(facts, harmless).filter(
     ({ record }) =>
-      record.fact.kind !== 'RuleBroken' ||
+      record.fact.kind !== 'BugTriggered' ||
       listViolable(record.fact).some((kind) => kind !== 'Linearizability'),
   )
   const direct = violation === null ? [] : breaches.filter((breach) => isDirectCause(breach, violation))
@@ -132,11 +132,11 @@ function findCauseOfWrongReply(
   return breaches.at(-1) ?? null
 }
 
-/** Blames a lease that outlived its leader on any server's broken rule that leases depend on, or else on the clocks. */
+/** Blames a lease that outlived its leader on any server's bug in a rule that leases depend on, or else on the clocks. */
 const blameLease = (breaches: readonly Breach[], use: FactRecord): Breach =>
   breaches.findLast(
     ({ record: { event, fact } }) =>
-      event <= use.event && fact.kind === 'RuleBroken' && BUG_DEFINITIONS[fact.broken].needs === 'lease',
+      event <= use.event && fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].needs === 'lease',
   ) ?? { kind: 'OutlivedLease', record: use }
 
 const ENTRY_LOSSES: readonly NonFatalCheckerFinding['kind'][] = ['LeaderCompleteness', 'StateMachineSafety']
@@ -184,7 +184,7 @@ const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean
 
 /** Whether a fact reports the effect of a fault that a violation does not need. */
 export function isHarmless({ event, fact }: FactRecord, { settings, events }: HarmlessFaults): boolean {
-  if (fact.kind === 'RuleBroken') return settings.includes(fact.broken)
+  if (fact.kind === 'BugTriggered') return settings.includes(fact.bug)
   if (findBrokenAssumption(fact) === null) return false
   return fact.kind === 'ServerCrashed' ? settings.includes('replyBeforeFsync') : events.includes(event)
 }
@@ -199,7 +199,7 @@ function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
     if (assumption !== null) breaches.push({ kind: assumption, record })
     else if (fact.kind === 'BecameLeader') leadersWithoutCommit.add(fact.server)
     else if (fact.kind === 'Committed') leadersWithoutCommit.delete(fact.server)
-    else if (listViolable(fact).length > 0) breaches.push({ kind: 'BrokenRule', record })
+    else if (listViolable(fact).length > 0) breaches.push({ kind: 'Bug', record })
     else if (fact.kind === 'ConfigurationAppended' && breaches.at(-1)?.record.event !== record.event) {
       const { was, configuration: now } = fact
       if (was.next !== null || now.next !== null) continue
@@ -232,7 +232,7 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
     case 'ElectionSafety':
       return changesVoters || fact.kind === 'StorageLost' || byRule
     case 'IndexOrder': {
-      const appliesEarly = fact.kind === 'RuleBroken' && fact.broken === 'applyUncommitted'
+      const appliesEarly = fact.kind === 'BugTriggered' && fact.bug === 'applyUncommitted'
       const isAppliedEarly = violation.lastApplied > violation.commitIndex
       return canViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
     }
@@ -247,7 +247,7 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
 }
 
 const CHANGES_VOTERS: Readonly<Record<BreachKind, boolean>> = {
-  BrokenRule: false,
+  Bug: false,
   DataLoss: false,
   UnsafeEdit: false,
   UnconfirmedRead: false,
@@ -306,12 +306,12 @@ function isEditElsewhere(fact: Fact, violation: SafetyViolation): boolean {
   return (fact.kind === 'VariableEdited' || fact.kind === 'TimerEdited') && !servers.includes(fact.server)
 }
 
-/** Returns the properties that the broken rule in a fact can violate by itself. Other facts have none. */
+/** Returns the properties that the bug in a fact can violate by itself. Other facts have none. */
 const listViolable = (fact: Fact): readonly SafetyPropertyId[] =>
-  (fact.kind === 'RuleBroken' && BUG_DEFINITIONS[fact.broken].violates) || []
+  (fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].violates) || []
 
 const canViolate = (fact: Fact, property: SafetyPropertyId, server?: ServerId): boolean =>
-  fact.kind === 'RuleBroken' &&
+  fact.kind === 'BugTriggered' &&
   listViolable(fact).includes(property) &&
   fact.server === (server ?? fact.server)
 

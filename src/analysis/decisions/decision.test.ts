@@ -10,7 +10,7 @@ import { DECISION_KINDS } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { APPEND_ANSWERS, acceptAndErase, REPLY_ANSWERS, SNAPSHOT_ANSWERS, VOTE_ANSWERS } from './answers.ts'
-import { type Decision, findMistake, isDecidedByBrokenRule } from './decision.ts'
+import { type Decision, findBug, isDecidedByBug } from './decision.ts'
 import { findNextDecision } from './next-decision.ts'
 import { listRandomDecisions } from './testing/random-decisions.ts'
 
@@ -82,9 +82,9 @@ describe('in random runs', () => {
     ])
   })
 
-  test('no broken rule is blamed', { tags: 'sized' }, () => {
-    expect(decisions.find(isDecidedByBrokenRule)).toBeUndefined()
-    expect(decisions.find((decision) => findMistake(decision, decision.answer) !== null)).toBeUndefined()
+  test('no bug is blamed', { tags: 'sized' }, () => {
+    expect(decisions.find(isDecidedByBug)).toBeUndefined()
+    expect(decisions.find((decision) => findBug(decision, decision.answer) !== null)).toBeUndefined()
   })
 
   test('a vote that is wrongly granted is traced to the rule that forbids it, and a wrong refusal to none', {
@@ -97,7 +97,7 @@ describe('in random runs', () => {
       grant: ['compareLengthOnly', null],
     }
     for (const decision of decisions.filter(({ kind }) => kind === 'vote'))
-      expect(expected[answerByPaper(decision)[1]]).toContain(findMistake(decision, 1 - decision.answer))
+      expect(expected[answerByPaper(decision)[1]]).toContain(findBug(decision, 1 - decision.answer))
   })
 })
 

@@ -1,5 +1,5 @@
 // A "be the server" step lets the user handle one message in place of a server. The right answer is whatever the Raft
-// core does with that message, and a wrong one is traced to the broken rule under which the core would give it.
+// core does with that message, and a wrong one is traced to the bug under which the core would give it.
 
 import { AssertionFailedError } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -62,18 +62,18 @@ export function decide(kind: DecisionKind, delivery: Delivery): Decision | null 
 }
 
 /** Finds a rule whose breaking makes the core give a wrong answer to the same message, or returns `null`. */
-export function findMistake(decision: Decision, answer: DecisionAnswer): BugId | null {
+export function findBug(decision: Decision, answer: DecisionAnswer): BugId | null {
   if (answer === decision.answer) return null
-  const { mistakes, readAnswer } = DECISIONS[decision.kind]
+  const { bugs, readAnswer } = DECISIONS[decision.kind]
   const givesAnswer = (rule: BugId) => {
     const outcome = handleMessage(decision, { ...NO_BUGS, [rule]: true })
     return outcome !== null && readAnswer(outcome) === answer
   }
-  return mistakes.find(givesAnswer) ?? null
+  return bugs.find(givesAnswer) ?? null
 }
 
 /** Whether the scenario breaks a rule in a way that makes its server give another answer than Raft's. */
-export function isDecidedByBrokenRule(decision: Decision): boolean {
+export function isDecidedByBug(decision: Decision): boolean {
   const outcome = handleMessage(decision, {})
   return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.answer
 }
@@ -105,8 +105,8 @@ interface Outcome {
 interface DecisionTraits {
   readonly isPosed: (delivery: Delivery, outcome: Outcome) => boolean
   readonly readAnswer: (outcome: Outcome) => DecisionAnswer
-  /** The broken rules that can change the answer. Of two that give the same one, the likelier slip comes first. */
-  readonly mistakes: readonly BugId[]
+  /** The bugs that can change the answer. Of two that give the same one, the likelier slip comes first. */
+  readonly bugs: readonly BugId[]
 }
 
 const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
@@ -116,7 +116,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       message.kind === 'RequestVote' && findEvaluation(outcome, 'requestVote.term') !== undefined,
     readAnswer: ({ facts }) =>
       facts.some(({ kind }) => kind === 'VoteGranted') ? VOTE_ANSWERS.grant : VOTE_ANSWERS.refuse,
-    mistakes: ['compareLengthOnly', 'voteWithoutComparing', 'voteTwice', 'voteInOldTerm'],
+    bugs: ['compareLengthOnly', 'voteWithoutComparing', 'voteTwice', 'voteInOldTerm'],
   },
   append: {
     isPosed: ({ message }) => message.kind === 'AppendEntries',
@@ -126,7 +126,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       const first = findFirstErasedIndex(outcome)
       return first === undefined ? APPEND_ANSWERS.accept : acceptAndErase(first)
     },
-    mistakes: ['acceptStaleLeader', 'skipConsistencyCheck', 'truncateAlways'],
+    bugs: ['acceptStaleLeader', 'skipConsistencyCheck', 'truncateAlways'],
   },
   commit: {
     isPosed: (delivery, outcome) =>
@@ -135,7 +135,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
           findFirstErasedIndex(outcome) === undefined
         : acknowledgesNewEntries(delivery),
     readAnswer: ({ after }) => after.commitIndex,
-    mistakes: [
+    bugs: [
       'commitOldTerms',
       'countMinority',
       'acceptStaleReplies',
@@ -159,7 +159,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
         return REPLY_ANSWERS.stepDown
       return isIgnored(outcome) ? REPLY_ANSWERS.ignore : REPLY_ANSWERS.use
     },
-    mistakes: ['countLateVotes', 'acceptStaleReplies', 'ignoreTermsInReplies'],
+    bugs: ['countLateVotes', 'acceptStaleReplies', 'ignoreTermsInReplies'],
   },
   snapshot: {
     isPosed: ({ server, message }, { facts }) =>
@@ -170,7 +170,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       facts.some((fact) => fact.kind === 'SnapshotInstalled' && fact.kept > 0)
         ? SNAPSHOT_ANSWERS.keep
         : SNAPSHOT_ANSWERS.discard,
-    mistakes: ['discardLogOnSnapshot', 'keepLogOnSnapshot'],
+    bugs: ['discardLogOnSnapshot', 'keepLogOnSnapshot'],
   },
 }
 
@@ -198,7 +198,7 @@ function acknowledgesNewEntries({ server, message }: Delivery): boolean {
   )
 }
 
-/** Returns `null` if the message contradicts the server's state, which only a broken rule can bring about. */
+/** Returns `null` if the message contradicts the server's state, which only a bug can bring about. */
 function handleMessage(
   { server, message, settings, now }: Delivery,
   changes: Partial<BugSettings>,

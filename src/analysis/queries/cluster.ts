@@ -263,7 +263,7 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   return !isQuorum(countVotersTowardQuorum(candidate.members, settings, mayVote))
 }
 
-/** Whether a broken rule lets a server vote for a candidate whose log is less up-to-date than its own (§5.4.1). */
+/** Whether a bug lets a server vote for a candidate whose log is less up-to-date than its own (§5.4.1). */
 export const canVoteForOutdatedLog = (settings: Settings): boolean =>
   settings.voteWithoutComparing || settings.compareLengthOnly || settings.ignoreSnapshotBoundary
 

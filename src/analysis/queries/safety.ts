@@ -29,7 +29,7 @@ export interface SafetyCheckSummary {
   readonly brokenAssumption: BrokenAssumption | null
   /** Whether there has been an edit that Raft does not tolerate. */
   readonly hasUnsafeEdit: boolean
-  /** Whether a broken rule or another setting has put Raft's invariants at risk, even if it is off by now. */
+  /** Whether a bug or another setting has put Raft's invariants at risk, even if it is off by now. */
   readonly hasHadUnsafeSetting: boolean
 }
 

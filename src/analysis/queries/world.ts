@@ -89,7 +89,7 @@ function summaryOf(host: Host): ServerSummary {
 export interface LogEntryRef {
   readonly index: LogIndex
   readonly term: Term
-  /** Tells entries apart once a broken rule or an edit has violated Log Matching. Any command matches if omitted. */
+  /** Tells entries apart once a bug or an edit has violated Log Matching. Any command matches if omitted. */
   readonly command?: EntryPayload
 }
 

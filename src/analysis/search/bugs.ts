@@ -73,7 +73,7 @@ const briefStaleRead = (
   })
 
 /**
- * The ID of the "no client sessions" variant. It is not a broken rule, since sessions are optional (Thesis
+ * The ID of the "no client sessions" variant. It is not a bug, since sessions are optional (Thesis
  * §6.3).
  */
 export const NO_CLIENT_SESSIONS_VARIANT_ID = 'no-sessions'
@@ -250,6 +250,6 @@ export function listViolationKindsExpectedFromBugs(
 ): readonly SearchableViolationKind[] | null {
   const [only, ...others] = bugs
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
-  // With several bugs, accepting any violation would usually find a broken rule instead of its consequence.
+  // With several bugs, accepting any violation would usually find a bug instead of its consequence.
   return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3))]
 }

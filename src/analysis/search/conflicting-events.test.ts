@@ -263,7 +263,7 @@ const IMPOSSIBLE: readonly (readonly [
   [[learned(1, 1, 3), appended(1, 4)], { kind: 'CommitMovesBack', from: 3, to: 1 }, [0]],
   [[led(1, 1), appended(2, 2)], { kind: 'VouchesForMore', follower: 2, vouched: 2, lastIndex: 1 }, [0, 1]],
   [[learned(1, 2), led(3, 2)], { kind: 'ErasesCommitted', index: 2, commitIndex: 2, leader: 3 }, [0, 1]],
-  [[{ kind: 'RuleBroken', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
+  [[{ kind: 'BugTriggered', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
 ]
 
 test.each(VIOLATIONS)('for a violation, finds %s', (_, facts, servers, details, events) => {
@@ -288,7 +288,7 @@ test('includes the snapshot whose last entry was ignored', () => {
   const facts: PartialFact[] = [
     { kind: 'SnapshotTaken', server: 2 },
     { kind: 'SnapshotTaken', server: 1 },
-    { kind: 'RuleBroken', server: 1, broken: 'ignoreSnapshotBoundary' },
+    { kind: 'BugTriggered', server: 1, bug: 'ignoreSnapshotBoundary' },
     { kind: 'SnapshotTaken', server: 1 },
   ]
   expect(relatedEvents(facts, [1], { kind: 'CommittedStays', index: 9 })).toEqual([1, 2])
@@ -300,9 +300,9 @@ test('the cases above cover every kind of finding', () => {
   expect([...new Set(names)].sort()).toEqual([...SEARCHABLE_VIOLATION_KINDS].sort())
 })
 
-test('includes the last broken rule, and no events after the finding', () => {
-  const broken = { kind: 'RuleBroken', server: 1 } as const
-  const facts = [broken, broken, committed(2, 2)]
+test('includes the last bug, and no events after the finding', () => {
+  const bug = { kind: 'BugTriggered', server: 1 } as const
+  const facts = [bug, bug, committed(2, 2)]
   expect(relatedEvents(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])
   const early = { at: micros(1), event: 1, servers: [serverId(1)] }
   const violation = { ...early, kind: 'CommittedStays', index: 2 } as unknown as SafetyViolation

@@ -20,7 +20,7 @@ type Records = readonly FactRecord[]
  */
 export function findEventsExplainingViolation(all: Records, finding: FoundViolation): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
-  const events = [...eventsForFinding(records, finding), ...brokenRuleEvents(records)]
+  const events = [...eventsForFinding(records, finding), ...bugEvents(records)]
   return [...new Set(events)].filter((event) => event < finding.event)
 }
 
@@ -131,12 +131,12 @@ function findLastEvent(records: Records, matches: FactPredicate): number[] {
  * Returns the last event in which a server broke a Raft rule, or else one of Raft's assumptions was broken. For the `ignoreSnapshotBoundary` bug, also
  * returns the event that created the server's snapshot.
  */
-function brokenRuleEvents(records: Records): number[] {
-  const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
-  if (record?.fact.kind !== 'RuleBroken')
+function bugEvents(records: Records): number[] {
+  const record = records.findLast(({ fact }) => fact.kind === 'BugTriggered')
+  if (record?.fact.kind !== 'BugTriggered')
     return findLastEvent(records, (fact) => findBrokenAssumption(fact) !== null)
-  const { server, broken } = record.fact
-  if (broken !== 'ignoreSnapshotBoundary') return [record.event]
+  const { server, bug } = record.fact
+  if (bug !== 'ignoreSnapshotBoundary') return [record.event]
   const before = records.filter(({ event }) => event <= record.event)
   return [...findLastEvent(before, takesSnapshot(server)), record.event]
 }

@@ -12,7 +12,7 @@ import { checkRecovery } from './recovery.ts'
 import { RecoverySearch } from './search.ts'
 import { finishShrinking, shrinkRecoveryFailureStepwise } from './shrink.ts'
 
-/** The mistakes after which a cluster can stay stuck although a majority runs on a healthy network. */
+/** The bugs after which a cluster can stay stuck although a majority runs on a healthy network. */
 const BLOCKING: readonly UnsafeVariantId[] = [
   'reset-timer-on-refusal',
   'retry-in-same-term',
@@ -28,7 +28,7 @@ const BLOCKING: readonly UnsafeVariantId[] = [
   'never-abort-transfer',
 ]
 
-/** The mistakes that only delay progress, or that block it only until the network heals. */
+/** The bugs that only delay progress, or that block it only until the network heals. */
 const DELAYING: readonly UnsafeVariantId[] = [
   'vote-in-old-term',
   'ignore-terms-in-replies',
@@ -62,12 +62,12 @@ test.for(BLOCKING)(
   },
 )
 
-test('every mistake that harms only progress is known either to block it or to delay it', () => {
+test('every bug that harms only progress is known either to block it or to delay it', () => {
   const names = INJECTABLE_RAFT_BUGS.filter(({ harm }) => harm === 'progress').map(({ name }) => name)
   expect([...BLOCKING, ...DELAYING].toSorted()).toEqual(names.toSorted())
 })
 
-test('one mistake that harms safety takes priority, and harmless ones do not count', () => {
+test('one bug that harms safety takes priority, and harmless ones do not count', () => {
   expect(isOnlyProgressAtRisk([{ harm: 'progress' }, { harm: 'none' }])).toBe(true)
   expect(isOnlyProgressAtRisk([{ harm: 'progress' }, { harm: 'safety' }])).toBe(false)
   expect(isOnlyProgressAtRisk([{ harm: 'none' }])).toBe(false)

@@ -41,7 +41,7 @@ import { listCrashedMinority, listFaultRepairs } from './recovery-conditions.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
 interface CounterexampleSearchOptions {
-  /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
+  /** The cluster's settings, including any bugs. Each run may also vary safe settings. */
   readonly settings: Settings
   /** The violations to look for. `null` means any that Raft should prevent under these settings. */
   readonly wanted: readonly SearchableViolationKind[] | null
@@ -134,7 +134,7 @@ export class RecoverySearch extends RandomScenarioSearch<RecoveryCounterexample>
   }
 }
 
-/** The share of runs in which a crashed minority stays down. Some mistakes matter only when every vote is needed. */
+/** The share of runs in which a crashed minority stays down. Some bugs matter only when every vote is needed. */
 const MINORITY_DOWN_PERCENT = 40
 
 /** Runs a plan and returns its script, which ends with the repair of the faults that remain. */

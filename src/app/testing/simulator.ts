@@ -83,9 +83,9 @@ export const eventList = (): HTMLElement => screen.getByRole('list', { name: 'Wh
 /** Returns the banner that says why playback has stopped or the run has ended, if it is shown. */
 export const runEndBanner = (): HTMLElement | null => document.querySelector('.run-end[role=alert]')
 
-/** Returns the chip that counts the broken rules, if it is shown. */
-export const brokenRulesChip = (): HTMLElement | null =>
-  within(region('Cluster')).queryByRole('button', { name: /rules? broken/ })
+/** Returns the chip that counts the bugs, if it is shown. */
+export const bugsChip = (): HTMLElement | null =>
+  within(region('Cluster')).queryByRole('button', { name: /bugs? added/ })
 
 /** Opens a menu by its button, and chooses an item of it and then of each submenu. */
 export async function chooseFromMenu(trigger: string, ...items: (string | RegExp)[]): Promise<void> {

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { formatNodeName } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import {
-  anyBrokenRuleFuzzPlans,
-  brokenRuleFuzzPlans,
+  anyBugFuzzPlans,
+  bugFuzzPlans,
   safeFuzzPlans,
   unsafeFuzzPlans,
 } from '#core/check/testing/fuzz-plans.ts'
@@ -55,10 +55,10 @@ const joiningFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
 const PLANS = [
   [safeFuzzPlans, 12],
   [unsafeFuzzPlans, 30],
-  [brokenRuleFuzzPlans, 48],
+  [bugFuzzPlans, 48],
   [snapshotBugFuzzPlans, 32],
   [joiningFuzzPlans, 8],
-  [anyBrokenRuleFuzzPlans, 12],
+  [anyBugFuzzPlans, 12],
 ] as const
 
 /** Plays a run with the observer that `trace` creates, and returns its final world. */
@@ -220,7 +220,7 @@ function findFalseClaims(step: ObservedStep): string[] {
   if (deciding === null) return found
   const { rule, outcome } = deciding.evaluation
   if (effective.some((other) => other.outcome === 'broken')) {
-    if (outcome !== 'broken') found.push('a broken rule is not highlighted')
+    if (outcome !== 'broken') found.push('the rule that a bug breaks is not highlighted')
   } else if ((predictDecidingRule(step) ?? rule) !== rule) found.push(`${rule} is highlighted`)
   if (effective.length > 0 && outcome === 'none') found.push('a rule without effect is highlighted')
   if (listRuleEntries(deciding).some((target) => target.kind === 'entry' && target.index < 1))

@@ -257,7 +257,7 @@ test('a timeout under a leader that skips heartbeats is blamed on the first one 
   const eventOf = (matches: (fact: Fact) => boolean) =>
     history.recording.facts.find(({ fact }) => matches(fact))?.event ?? -1
   const [skip, timeout] = [
-    eventOf(({ kind }) => kind === 'RuleBroken'),
+    eventOf(({ kind }) => kind === 'BugTriggered'),
     replayEvent(history, eventOf(isTimeout)),
   ]
   expect(timeout && explainTimeout(history, timeout)?.timeoutCauses).toEqual([

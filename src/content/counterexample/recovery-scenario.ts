@@ -26,7 +26,7 @@ import {
 /**
  * Turns a run that did not recover into a scenario that opens where the faults have just stopped, so that playing it
  * shows the cluster failing. Its steps cover the faults, that moment and the time limit.
- * @param title Names the deliberately broken rule, or is empty if there is none.
+ * @param title Names the deliberate bug, or is empty if there is none.
  */
 export function buildRecoveryScenario(
   { failure }: RecoveryCounterexample,

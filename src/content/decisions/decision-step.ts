@@ -1,4 +1,4 @@
-import { isDecidedByBrokenRule } from '#analysis/decisions/decision.ts'
+import { isDecidedByBug } from '#analysis/decisions/decision.ts'
 import {
   DECISION_SEARCH_MS,
   type DecisionQuery,
@@ -26,9 +26,9 @@ export function buildDecisionQuestion(
       /* id: noDecisionAhead */ 'No message that calls for the decision “{decision}” reaches {server} within {limit} ms of this step.',
       values,
     )
-  if (isDecidedByBrokenRule(found))
+  if (isDecidedByBug(found))
     return t(
-      /* id: decisionRuleBroken */ 'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
+      /* id: decisionHasBug */ 'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
       values,
     )
   const { until, answer: right, message } = found

@@ -1,5 +1,5 @@
 // A rule's usual demonstration names RPCs, fields and safety properties. A beginner who has met none of them instead
-// sees the lesson's own cluster make the mistake.
+// sees the lesson's own cluster run with the bug.
 
 import type { DecisionInRun } from '#analysis/decisions/next-decision.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
@@ -12,7 +12,7 @@ import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.
 import { highlightEntry, type Step } from '#core/scenario/step.ts'
 
 /**
- * Replays a decision in its scene with a rule broken. Returns `null` unless the harm is plain to see right afterward:
+ * Replays a decision in its scene with a bug. Returns `null` unless the harm is plain to see right afterward:
  * the server and the sender have committed different commands at one index.
  */
 export function buildPlainHarmScenario(
@@ -31,10 +31,7 @@ export function buildPlainHarmScenario(
     question: null,
     notes: '',
   }
-  const mistake = t(
-    'Suppose that {server} answers as you did. Press Next, and watch its entry {index}.',
-    values,
-  )
+  const text = t('Suppose that {server} answers as you did. Press Next, and watch its entry {index}.', values)
   const harm = t(
     /* id: plainHarm */ '{server} now treats its {ownCommand} as committed, but {command} was already committed at that index. **The servers disagree about a committed entry.**',
     values,
@@ -43,7 +40,7 @@ export function buildPlainHarmScenario(
     ...scenario,
     name: t('Your answer'),
     steps: [
-      { ...step, ...decision.before, text: mistake },
+      { ...step, ...decision.before, text },
       { ...step, ...decision.until, text: harm },
     ],
   }

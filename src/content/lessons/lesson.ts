@@ -107,7 +107,7 @@ interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources' | 'isDe
 
 /**
  * The details that a step can leave out of the picture. `commitment` is what the logs say about it, `names` are the
- * names from Figure 2, and `warnings` are those about broken rules and violations. Without the `ring`, the logs or
+ * names from Figure 2, and `warnings` are those about bugs and violations. Without the `ring`, the logs or
  * the board of a decision fill the picture. `stateMachines` are those beside the logs.
  */
 export const OMITTABLE_DETAILS = [

@@ -18,12 +18,12 @@ const deposed = {
   message: 'AppendEntries',
 } as const
 const erased = { ...base, kind: 'EntriesErased', leader: 5, first: 2, last: 3, mine: 1, theirs: 4 } as const
-const broke = { ...base, kind: 'RuleBroken', broken: 'countMinority' } as const
+const broke = { ...base, kind: 'BugTriggered', bug: 'countMinority' } as const
 
 test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([
   ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],
   ['an election outweighs the candidacy before it', [became, elected, noOp], 'BecameLeader'],
-  ['a broken rule outweighs the election it decides', [broke, elected], 'RuleBroken'],
+  ['a bug outweighs the election it decides', [broke, elected], 'BugTriggered'],
   ['erased entries outweigh the new term that came with them', [deposed, erased], 'EntriesErased'],
   ['the first of equally important facts wins', [voted, became], 'VoteGranted'],
   ['a notable fact outweighs a routine one', [applied, noOp], 'NoOpAppended'],

@@ -8,7 +8,7 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   // Explains the election that starts in the same event.
   'ConfigurationForced',
   'Impossible',
-  'RuleBroken',
+  'BugTriggered',
   'BecameLeader',
   'EntriesErased',
   'SteppedDown',

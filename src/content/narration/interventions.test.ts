@@ -23,7 +23,7 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'Partition', groups: [[1], [2, 3]] }, 'Partition'],
   [{ kind: 'Isolate', server: 4 }, 'S4 isolated'],
   [{ kind: 'Cut', from: 1, to: 2 }, 'S1→S2 cut'],
-  [{ kind: 'Mend', from: 1, to: 2 }, 'S1→S2 repaired'],
+  [{ kind: 'Mend', from: 1, to: 2 }, 'S1→S2 restored'],
   [{ kind: 'Heal' }, 'Healed'],
   [{ kind: 'Command', server: null, command: { kind: 'Put', key: 'x', value: '3' } }, 'x←3'],
   [
@@ -52,7 +52,7 @@ it.each<[Unbranded<Intervention>, string]>([
   [{ kind: 'SetDisk', server: 4, latency: 20_000 }, 'S4’s disk takes 20.0 ms per write'],
   [{ kind: 'ChangeMembers', add: [6], remove: [1] }, 'C1 requests a membership change: add S6, remove S1'],
   [{ kind: 'Partition', groups: [[1, 2]] }, 'The network splits: S1, S2 | all others'],
-  [{ kind: 'Mend', from: 1, to: 2 }, 'The link S1→S2 is repaired'],
+  [{ kind: 'Mend', from: 1, to: 2 }, 'The link S1→S2 is restored'],
   [{ kind: 'Deliver', message }, 'A message on the link S1→S2 is delivered'],
   [{ kind: 'SetLink', from: 1, to: 2, settings: null }, 'The link S1→S2 reverts to the cluster’s settings'],
 ])('describes %j in the present tense', (act, text) => {

@@ -145,7 +145,7 @@ const FORMATTERS: {
     t(/* id: isolateIntervention */ '{server} is isolated', named(server)),
   ],
   Cut: (link) => [t('{link} cut', onLink(link)), t('The link {link} is cut', onLink(link))],
-  Mend: (link) => [t('{link} repaired', onLink(link)), t('The link {link} is repaired', onLink(link))],
+  Mend: (link) => [t('{link} restored', onLink(link)), t('The link {link} is restored', onLink(link))],
   Heal: () => [t('Healed'), t('The network heals')],
   Command: ({ command, once }) => [
     formatCommandAsInLog(command),

@@ -28,6 +28,6 @@ test.for([
   expect(formatNoQuorumWarning(cluster(states))).toBe(sentence)
 })
 
-test('reports no quorum loss if a broken rule lets a minority decide', () => {
+test('reports no quorum loss if a bug lets a minority decide', () => {
   expect(formatNoQuorumWarning(cluster('uuddd', true))).toBeNull()
 })

@@ -68,7 +68,7 @@ function describeSetting(name: Name, settings: Partial<Settings>): string {
   const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === name)
   const rule = variant?.requirement ?? name
   return settings[name]
-    ? t(/* id: ruleBroken */ 'the rule “{rule}” is broken', { rule })
+    ? t(/* id: bugTurnedOn */ 'the rule “{rule}” is broken', { rule })
     : t('the rule “{rule}” is enforced', { rule })
 }
 

@@ -24,7 +24,7 @@ type Settings = NonNullable<TestServerOptions['settings']>
 
 const get = buildClientRequest(7, { kind: 'Get', key: 'x' })
 
-describe('facts stay accurate when a rule is broken', () => {
+describe('facts stay accurate with a bug', () => {
   const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BugId[]][] = [
     ['a second vote', { voteTwice: true }, { votedFor: 2 }, ['voteTwice']],
     ['a vote for a log behind', { voteWithoutComparing: true }, { log: '11' }, ['voteWithoutComparing']],
@@ -46,7 +46,7 @@ describe('facts stay accurate when a rule is broken', () => {
     for (const kind of ['VoteGranted', 'PreVoteGranted'] as const) {
       const bench = createFollowerBench({ term: 2, settings, ...start })
       bench.receive(kind === 'VoteGranted' ? buildRequestVote(ask) : buildPreVote(ask))
-      expect(bench.factsOfKind('RuleBroken').map(({ broken }) => broken)).toEqual(broke)
+      expect(bench.factsOfKind('BugTriggered').map(({ bug }) => bug)).toEqual(broke)
       expect(bench.factsOfKind(kind)).toMatchObject([{ broke }])
     }
   })

@@ -62,12 +62,12 @@ export type AmendedFact = Amend<RaftFact>
 
 /**
  * Returns a fact as it is, or a corrected copy.
- * @param isReported Whether the server has made the bug's mistake while handling the current input.
+ * @param isReported Whether the bug has been triggered while handling the current input.
  */
 export type FactAmender = (fact: AmendedFact, isReported: boolean, server: Server) => AmendedFact
 
-/** Returns an amender that sets `fields` on the facts of one kind that follow the mistake. */
-export function afterMistake<Kind extends keyof Amendments>(
+/** Returns an amender that sets `fields` on the facts of one kind that follow the bug. */
+export function afterBug<Kind extends keyof Amendments>(
   kind: Kind,
   fields: Partial<Amendments[Kind]>,
 ): FactAmender {

@@ -16,7 +16,7 @@ export interface Patch {
   readonly amendFact?: FactAmender
 }
 
-/** One deliberate mistake. Its text and its demonstration are in `scenario/bugs`. */
+/** One deliberate bug. Its text and its demonstration are in `scenario/bugs`. */
 export interface Bug extends Patch {
   /** The section that it violates. */
   readonly section: PaperSection
@@ -31,18 +31,18 @@ export interface Bug extends Patch {
 }
 
 /**
- * Records that a server makes the mistake now: emits a `RuleBroken` fact, and marks one evaluation of a rule as broken.
+ * Records that the bug is triggered now: emits a `BugTriggered` fact, and marks one evaluation of a rule as broken.
  * The methods that do so return `true`, so that a call can end a condition.
  */
 export interface BugReporter {
-  /** Marks the rule that was reported last, for a mistake that overrules a correct decision. */
+  /** Marks the rule that was reported last, for a bug that overrules a correct decision. */
   breaksLast(context: RaftContext): true
   /**
-   * Marks the next report of `rule`, for a mistake that comes before it.
+   * Marks the next report of `rule`, for a bug that comes before it.
    * @param values Replaces some of the values that it reports.
    */
   breaksNext<Id extends RuleId>(rule: Id, context: RaftContext, values?: Partial<RuleValues[Id]>): true
-  /** Returns a context in which neither rules nor mistakes are reported, to try out a decision. */
+  /** Returns a context in which neither rules nor bugs are reported, to try out a decision. */
   silence(context: RaftContext): RaftContext
 }
 

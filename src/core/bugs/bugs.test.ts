@@ -25,7 +25,7 @@ import { BUG_IDS, type BugId } from './bugs.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
 
-/** A situation in which a server behaves differently depending on whether a rule is broken. */
+/** A situation in which a server behaves differently depending on whether a bug is on. */
 interface Case {
   readonly rule: BugId
   readonly section: string
@@ -312,18 +312,18 @@ describe.each(
   it('behaves correctly with the rule intact', () => {
     const bench = testCase.play({})
     expect(testCase.observe(bench)).toEqual(testCase.expected[0])
-    expect(bench.factsOfKind('RuleBroken')).toEqual([])
+    expect(bench.factsOfKind('BugTriggered')).toEqual([])
   })
 
-  it('misbehaves and emits RuleBroken with the rule broken', () => {
+  it('misbehaves and emits BugTriggered with the bug', () => {
     const bench = testCase.play({ [testCase.rule]: true })
     expect(testCase.observe(bench)).toEqual(testCase.expected[1])
-    const { rule: broken, section: rule } = testCase
-    expect(bench.factsOfKind('RuleBroken')).toEqual([{ kind: 'RuleBroken', server: 1, rule, broken }])
+    const { rule: bug, section: rule } = testCase
+    expect(bench.factsOfKind('BugTriggered')).toEqual([{ kind: 'BugTriggered', server: 1, rule, bug }])
   })
 })
 
-describe('a broken rule has no effect where it does not apply', () => {
+describe('a bug has no effect where it does not apply', () => {
   const all = Object.fromEntries(cases.map(({ rule }) => [rule, true]))
   it.each<[string, (settings: Settings) => ServerTestBench]>([
     [
@@ -362,7 +362,7 @@ describe('a broken rule has no effect where it does not apply', () => {
     const summarize = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
     const intact = createFollowerBench(start).receive(request)
     const bench = createFollowerBench({ ...start, settings: { voteTwice: true } }).receive(request)
-    expect(bench.factsOfKind('RuleBroken')).toEqual([])
+    expect(bench.factsOfKind('BugTriggered')).toEqual([])
     expect(bench.factsOfKind(refused)).toMatchObject([{ why: { kind: 'LogBehind' } }])
     expect(summarize(bench)).toEqual(summarize(intact))
   })

@@ -11,7 +11,7 @@ export type BugHarm = 'safety' | 'progress' | 'none'
 
 /**
  * Every bug, with the number that identifies its setting in links. Never change or reuse one. The list is closed: for any
- * other mistake, change the solution in Build Raft.
+ * other bug, change the solution in Build Raft.
  */
 export const BUGS = {
   voteWithoutComparing: { number: 31, harm: 'safety' },
@@ -90,15 +90,15 @@ export type BugSettings = Readonly<Record<BugId, boolean>>
 export const NO_BUGS = Object.fromEntries(BUG_IDS.map((id) => [id, false])) as BugSettings
 
 /** Reports that a bug changed a server's behavior. The facts that follow it describe the effect. */
-export interface RuleBrokenFact {
-  readonly kind: 'RuleBroken'
+export interface BugTriggeredFact {
+  readonly kind: 'BugTriggered'
   readonly server: ServerId
   readonly rule: PaperSection
-  readonly broken: BugId
+  readonly bug: BugId
 }
 
 /** Anything that a server can report, with or without bugs. */
-export type ServerFact = AmendedFact | RuleBrokenFact
+export type ServerFact = AmendedFact | BugTriggeredFact
 
 type KebabCase<Text extends string> = Text extends `${infer First}${infer Rest}`
   ? `${First extends Lowercase<First> ? First : `-${Lowercase<First>}`}${KebabCase<Rest>}`

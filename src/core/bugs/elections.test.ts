@@ -9,7 +9,7 @@ import { findSettingsWarnings } from '../scenario/settings/warnings.ts'
 import type { Intervention } from '../simulation/model/script.ts'
 import { crashServer, expireElectionTimer, isolateServer } from '../simulation/model/script-builders.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/model/settings.ts'
-import { ELECT_S1, mend, shortRun } from '../simulation/testing/short-scripts.ts'
+import { ELECT_S1, restore, shortRun } from '../simulation/testing/short-scripts.ts'
 
 /** S2 replaces S1, which can then reach S3. S3's reply to its next heartbeat arrives at 241 ms, with term 2. */
 const deposeS1 = (settings: Partial<Settings>, ms: number) =>
@@ -19,7 +19,7 @@ const deposeS1 = (settings: Partial<Settings>, ms: number) =>
       ELECT_S1,
       [100, isolateServer(1)],
       [110, expireElectionTimer(2)],
-      [200, mend(1, 3), mend(3, 1)],
+      [200, restore(1, 3), restore(3, 1)],
     ),
     ms,
   )
@@ -31,7 +31,7 @@ describe('a deposed leader that gets a reply with a higher term (§5.1)', () => 
 
   test('stays in its term with ignoreTermsInReplies, which is safe', () => {
     const { run, violations } = deposeS1({ ignoreTermsInReplies: true }, 1500)
-    expect(run.facts.find(({ fact }) => fact.kind === 'RuleBroken')?.at).toBe(241_000)
+    expect(run.facts.find(({ fact }) => fact.kind === 'BugTriggered')?.at).toBe(241_000)
     expect(run.world.hosts[0]?.server).toMatchObject({ role: 'leader', currentTerm: 1 })
     expect(violations).toEqual([])
   })

@@ -4,10 +4,10 @@ import { isLogUpToDate } from '../raft/election/request-vote.ts'
 import { lastIndex } from '../raft/model/log.ts'
 import { findPeer } from '../raft/model/server.ts'
 import { staleReply, termsCompared, votedForChecked } from '../raft/reports/elections.ts'
-import { afterMistake, blameGrantOn } from './amended-facts.ts'
+import { afterBug, blameGrantOn } from './amended-facts.ts'
 import { type Bug, clearVote, LOST_ENTRY, MIXED_LOG, SECOND_VOTE } from './bug.ts'
 
-/** Mistakes with terms, votes and election timers (§5.1, §5.2, §5.4.1). */
+/** Bugs with terms, votes and election timers (§5.1, §5.2, §5.4.1). */
 export const ELECTION_BUGS = {
   voteWithoutComparing: {
     section: '§5.4.1',
@@ -29,7 +29,7 @@ export const ELECTION_BUGS = {
         const silent = report.silence(context)
         if (!correct.hasVotedForAnother(server, request, silent))
           return correct.hasVotedForAnother(server, request, context)
-        // Skipping the check is a mistake only if the candidate then passes the next one.
+        // Skipping the check is a bug only if the candidate then passes the next one.
         if (context.steps.isLogUpToDate(server, request, silent)) {
           votedForChecked(server, request, true, context)
           report.breaksLast(context)
@@ -210,7 +210,7 @@ export const ELECTION_BUGS = {
         else correct.incrementTerm(server, context)
       },
     }),
-    amendFact: afterMistake('BecameCandidate', { keepsTerm: true }),
+    amendFact: afterBug('BecameCandidate', { keepsTerm: true }),
   },
 
   ignoreElectionTimeout: {
@@ -236,7 +236,7 @@ export const ELECTION_BUGS = {
         else correct.convertToFollower(server, context)
       },
     }),
-    amendFact: afterMistake('TermAdopted', { role: null }),
+    amendFact: afterBug('TermAdopted', { role: null }),
   },
 
   ignoreTermsInReplies: {
@@ -250,6 +250,6 @@ export const ELECTION_BUGS = {
         report.breaksLast(context)
       },
     }),
-    amendFact: afterMistake('SnapshotReplyIgnored', { laterTerm: true }),
+    amendFact: afterBug('SnapshotReplyIgnored', { laterTerm: true }),
   },
 } satisfies Record<string, Bug>

@@ -7,10 +7,10 @@ import type { ReadMethod } from '../raft/model/client-facts.ts'
 import { hasQuorum } from '../raft/model/configuration.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
 import { currentConfiguration, findPeer, type Server } from '../raft/model/server.ts'
-import { afterMistake, type UnsafeReadMethod } from './amended-facts.ts'
+import { afterBug, type UnsafeReadMethod } from './amended-facts.ts'
 import { type Bug, clearVote, SECOND_VOTE } from './bug.ts'
 
-/** Mistakes with reads (Thesis §6.4), CheckQuorum (Thesis §6.2) and leadership transfer (Thesis §3.10). */
+/** Bugs with reads (Thesis §6.4), CheckQuorum (Thesis §6.2) and leadership transfer (Thesis §3.10). */
 export const EXTENSION_BUGS = {
   readBeforeOwnEntry: {
     section: 'Thesis §6.4',
@@ -41,7 +41,7 @@ export const EXTENSION_BUGS = {
         answerRead(server, read, unsafely({ kind: 'local' }), context)
       },
     }),
-    amendFact: afterMistake('ReadIndexGranted', { unconfirmed: true }),
+    amendFact: afterBug('ReadIndexGranted', { unconfirmed: true }),
   },
 
   startLeaseOnReply: {
@@ -62,7 +62,7 @@ export const EXTENSION_BUGS = {
         return true
       },
     }),
-    amendFact: afterMistake('ReadIndexGranted', { unconfirmed: true }),
+    amendFact: afterBug('ReadIndexGranted', { unconfirmed: true }),
   },
 
   readBeforeApplying: {
@@ -164,7 +164,7 @@ export const EXTENSION_BUGS = {
         startElection(server, 'Transfer', context)
       },
     }),
-    amendFact: afterMistake('BecameCandidate', { why: 'StaleTransfer' }),
+    amendFact: afterBug('BecameCandidate', { why: 'StaleTransfer' }),
   },
 
   neverAbortTransfer: {

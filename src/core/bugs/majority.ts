@@ -5,7 +5,7 @@ import { currentConfiguration, type Server } from '../raft/model/server.ts'
 import { type Bug, LOST_ENTRY } from './bug.ts'
 import { quorumSize } from './bugs.ts'
 
-/** The mistake in the one definition that elections, commitment and reads share. */
+/** The bug in the one definition that elections, commitment and reads share. */
 export const MAJORITY_BUGS = {
   countMinority: {
     section: '§5.2',

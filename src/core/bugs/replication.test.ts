@@ -90,7 +90,7 @@ describe('acceptStaleReplies (§5.1)', () => {
         800,
       ).run
     const run = rejoin(false)
-    expect(rejoin(true).factsOfKind('RuleBroken')).toEqual([])
+    expect(rejoin(true).factsOfKind('BugTriggered')).toEqual([])
     expect(run.factsOfKind('AppendRefused').at(-1)).toMatchObject({ server: 3, staleMatchIndex: 2 })
     expect(run.factsOfKind('AppendRefused').at(-1)).not.toHaveProperty('isMiscounted')
   })
@@ -173,7 +173,7 @@ it.for([
       200,
     )
     expect(run.factsOfKind('Committed')).toHaveLength(commits)
-    expect(run.factsOfKind('RuleBroken')).toHaveLength(reports)
+    expect(run.factsOfKind('BugTriggered')).toHaveLength(reports)
   },
 )
 

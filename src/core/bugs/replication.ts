@@ -9,10 +9,10 @@ import { applyUpTo, isFromCurrentTerm, setCommitIndex } from '../raft/replicatio
 import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
 import { staleReply } from '../raft/reports/elections.ts'
 import { backedUp, leaderCommitChecked, requestFilled } from '../raft/reports/replication.ts'
-import { afterMistake } from './amended-facts.ts'
+import { afterBug } from './amended-facts.ts'
 import { type Bug, type BugReporter, LOST_ENTRY, MIXED_LOG } from './bug.ts'
 
-/** Mistakes with AppendEntries, commitment and clients' commands (§5.3, §5.4.2). */
+/** Bugs with AppendEntries, commitment and clients' commands (§5.3, §5.4.2). */
 export const REPLICATION_BUGS = {
   stopCommitAtOldTerm: {
     section: '§5.4.2',
@@ -56,7 +56,7 @@ export const REPLICATION_BUGS = {
         context.out.persist(server)
       },
     }),
-    amendFact: afterMistake('EntriesKnown', { erasedRest: true }),
+    amendFact: afterBug('EntriesKnown', { erasedRest: true }),
   },
 
   skipConsistencyCheck: {
@@ -101,7 +101,7 @@ export const REPLICATION_BUGS = {
         commitsUnverified(server, request, 0, report, context)
       },
     }),
-    amendFact: afterMistake('CommitLearned', { isUnverified: true }),
+    amendFact: afterBug('CommitLearned', { isUnverified: true }),
   },
 
   lowerCommitIndex: {
@@ -178,7 +178,7 @@ export const REPLICATION_BUGS = {
         context.out.persist(server)
       },
     }),
-    amendFact: afterMistake('EntriesKnown', { appendedAgain: true }),
+    amendFact: afterBug('EntriesKnown', { appendedAgain: true }),
   },
 
   matchOwnLastIndex: {

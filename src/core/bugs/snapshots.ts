@@ -5,10 +5,10 @@ import { endSnapshotTransfer } from '../raft/replication/append-replies.ts'
 import { installSnapshot } from '../raft/replication/install-snapshot.ts'
 import { sendBareHeartbeat } from '../raft/replication/send-entries.ts'
 import { discardingLog } from '../raft/reports/snapshots.ts'
-import { afterMistake, blameGrantOn } from './amended-facts.ts'
+import { afterBug, blameGrantOn } from './amended-facts.ts'
 import { type Bug, LOST_ENTRY, MIXED_LOG } from './bug.ts'
 
-/** Mistakes with snapshots (§7; Figure 13). */
+/** Bugs with snapshots (§7; Figure 13). */
 export const SNAPSHOT_BUGS = {
   ignoreSnapshotBoundary: {
     section: '§7',
@@ -100,7 +100,7 @@ export const SNAPSHOT_BUGS = {
         installSnapshot(server, request, { ...request.snapshot, store: new Map(pairs), sessions }, context)
       },
     }),
-    amendFact: afterMistake('SnapshotInstalled', { partial: true }),
+    amendFact: afterBug('SnapshotInstalled', { partial: true }),
   },
 
   discardLogOnSnapshot: {
@@ -148,6 +148,6 @@ export const SNAPSHOT_BUGS = {
         correct.resetStateMachine(server, { ...snapshot, store: server.store }, context)
       },
     }),
-    amendFact: afterMistake('SnapshotInstalled', { partial: true }),
+    amendFact: afterBug('SnapshotInstalled', { partial: true }),
   },
 } satisfies Record<string, Bug>

@@ -106,9 +106,9 @@ const createReporter = (key: string): BugReporter => ({
 
 type Report = Parameters<RuleReporter['report']>
 
-/** The mistakes that a server makes while it handles one input. It holds the rule reports back, to mark them. */
+/** The bugs that are triggered while a server handles one input. It holds the rule reports back, to mark them. */
 class Transition implements RuleReporter {
-  private readonly mistakes = new Set<string>()
+  private readonly triggered = new Set<string>()
   private readonly reports: Report[] = []
   private readonly marks = new Map<RuleId, { readonly key: string; readonly values: object | undefined }>()
   private readonly server: Server
@@ -124,7 +124,7 @@ class Transition implements RuleReporter {
   emit(fact: AmendedFact): void {
     let amended = fact
     for (const [key, { amendFact }] of this.patches)
-      amended = amendFact?.(amended, this.mistakes.has(key), this.server) ?? amended
+      amended = amendFact?.(amended, this.triggered.has(key), this.server) ?? amended
     this.context.out.fact(amended)
   }
 
@@ -135,13 +135,13 @@ class Transition implements RuleReporter {
   }
 
   breakLast(key: string): void {
-    this.recordMistake(key)
+    this.recordBug(key)
     const last = this.reports.at(-1)
     if (last !== undefined) last[3] = key
   }
 
   breakNext(key: string, rule: RuleId, values: object | undefined): void {
-    this.recordMistake(key)
+    this.recordBug(key)
     this.marks.set(rule, { key, values: { ...values, ...this.marks.get(rule)?.values } })
   }
 
@@ -150,15 +150,15 @@ class Transition implements RuleReporter {
   }
 
   /** An unsafe setting is a mode that the user chose, so unlike a bug, it has no fact. */
-  private recordMistake(key: string): void {
-    this.mistakes.add(key)
+  private recordBug(key: string): void {
+    this.triggered.add(key)
     if (!(key in BUG_DEFINITIONS)) return
-    const broken = key as BugId
+    const bug = key as BugId
     this.context.out.fact({
-      kind: 'RuleBroken',
+      kind: 'BugTriggered',
       server: this.server.id,
-      rule: BUG_DEFINITIONS[broken].section,
-      broken,
+      rule: BUG_DEFINITIONS[bug].section,
+      bug,
     })
   }
 }

@@ -14,12 +14,7 @@ import type { Fact } from '../simulation/model/facts.ts'
 import type { Intervention } from '../simulation/model/script.ts'
 import { DEFAULT_SETTINGS, RAFT_EXTENSION_SETTING_KEYS } from '../simulation/model/settings.ts'
 import { World } from '../simulation/world.ts'
-import {
-  anyBrokenRuleFuzzPlans,
-  brokenRuleFuzzPlans,
-  safeFuzzPlans,
-  unsafeFuzzPlans,
-} from './testing/fuzz-plans.ts'
+import { anyBugFuzzPlans, bugFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/fuzz-plans.ts'
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
 const RUNS = byTestSize({ quick: 100, full: 200, long: 10_000 })
@@ -278,8 +273,8 @@ describe('under random interventions', () => {
       expect(ends, summary).toContain(end)
   })
 
-  it('broken rules cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
-    const ends = collectOutcomes(fc.oneof(brokenRuleFuzzPlans, anyBrokenRuleFuzzPlans))
+  it('bugs cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
+    const ends = collectOutcomes(fc.oneof(bugFuzzPlans, anyBugFuzzPlans))
     const summary = `outcomes: ${tally(ends)}`
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LogMatching', 'LeaderCompleteness'])
       expect(ends, summary).toContain(end)

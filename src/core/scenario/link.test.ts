@@ -321,7 +321,7 @@ describe('links from the first version', () => {
     expect(opened).toMatchObject({ ok: true, scenario: { script } })
   })
 
-  it('decode with no rule broken', async () => {
+  it('decode with no bug', async () => {
     const opened = await decodeScenarioLink(forged(0, Uint8Array.of(...start, 5, 1, 16, 1)))
     if (!opened.ok) throw new Error(opened.sentence)
     expect(opened.scenario.settings).toEqual({ ...BASIC_CLUSTER_SETTINGS, noOp: true })

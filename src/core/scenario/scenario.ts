@@ -32,7 +32,7 @@ export const describeOlderEngine = (...scenarios: readonly VersionedScenario[]):
 
 type VersionedScenario = Pick<Scenario, 'engine' | 'settings' | 'script'>
 
-/** Version 6 starts a run with the settings that are changed at time 0, and narrowed two bugs to one mistake each. */
+/** Version 6 starts a run with the settings that are changed at time 0, and narrowed two bugs to one behavior each. */
 const dependsOnVersion6 = ({ settings, script }: VersionedScenario): boolean =>
   script.some(isInitialSettingsChange) ||
   [settings, ...script.flatMap(({ act }) => (act.kind === 'Change' ? act.settings : []))].some(

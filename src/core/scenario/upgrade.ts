@@ -71,7 +71,7 @@ export function describeRemovedBug(scenario: unknown): string | null {
   const name = listSettings(scenario).flatMap(Object.keys).find(isRemovedBug)
   if (name === undefined) return null
   return t(
-    /* id: usesRemovedBug */ 'This scenario breaks a rule with “{name}”, which Whitewater no longer offers. You can make the same mistake in Build Raft.',
+    /* id: usesRemovedBug */ 'This scenario breaks a rule with “{name}”, which Whitewater no longer offers. You can introduce the same bug in Build Raft.',
     { name },
   )
 }

@@ -182,7 +182,7 @@ function parseIntervention([verb = '', ...words]: readonly string[]): Interventi
       return { kind: 'Isolate', server: serverOf(arg1) }
     case 'cut':
       return { kind: 'Cut', from: serverOf(arg1), to: serverOf(arg2) }
-    case 'mend':
+    case 'restore':
       return { kind: 'Mend', from: serverOf(arg1), to: serverOf(arg2) }
     case 'partition': {
       const groups = words.join(' ').split(' | ')

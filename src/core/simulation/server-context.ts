@@ -136,7 +136,7 @@ function heldRecipients(
   }
 }
 
-/** The broken rules under which a server may have cast a vote that votedFor does not show. */
+/** The bugs under which a server may have cast a vote that votedFor does not show. */
 const VOTE_FORGETTING_RULES = [
   'forgetVote',
   'forgetTerm',

@@ -69,7 +69,7 @@ async function resolveContent(source: string | null): Promise<Content | string> 
       { ...EXAMPLE, id: source, initialSource: buggy },
       {
         title: t('Find bug {number}', { number }),
-        task: t('This Raft came with one mistake. Press Run, study the failure, and fix the code.'),
+        task: t('This Raft came with one bug. Press Run, study the failure, and fix the code.'),
       },
     )
   const link = await decodeBuildLink(source)

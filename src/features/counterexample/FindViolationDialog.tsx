@@ -11,7 +11,7 @@ import { unreachable } from '#core/base/assert.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { listBrokenRuleNames, listBrokenRules } from '#services/actions/broken-rules.ts'
+import { listActiveBugNames, listActiveBugs } from '#services/actions/active-bugs.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
@@ -37,13 +37,13 @@ const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.incl
 export function FindViolationDialog() {
   const run = useRun()
   const [target, setTarget] = useState<ViolationSearchTarget>(() =>
-    isOnlyProgressAtRisk(listBrokenRules(run.state.getState())) ? 'recovery' : 'best',
+    isOnlyProgressAtRisk(listActiveBugs(run.state.getState())) ? 'recovery' : 'best',
   )
   const [optionalFaults, setOptionalFaults] = useState<readonly OptionalFaultGroup[]>([])
-  const currentlyBroken = useThrottledRunState(useShallow(listBrokenRuleNames))
+  const activeBugNames = useThrottledRunState(useShallow(listActiveBugNames))
   // Results refer to the settings with which the search started, which may have changed since.
   const input = useSearchState((state) => state.input)
-  const broken = input?.brokenRuleNames ?? currentlyBroken
+  const bugNames = input?.bugNames ?? activeBugNames
   const sessions = useThrottledRunState(
     ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
   )
@@ -68,17 +68,17 @@ export function FindViolationDialog() {
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, optionalFaults)} />}
     >
       <div className="find">
-        {input !== null && !shallow(broken, currentlyBroken) && (
+        {input !== null && !shallow(bugNames, activeBugNames) && (
           <p className="find-note">
             {t(
               'Your cluster has changed since the search began. These results are for the earlier settings.',
             )}
           </p>
         )}
-        <BrokenRuleList names={broken} />
+        <BugList names={bugNames} />
         <TargetSelect
           value={target}
-          anyBroken={broken.length > 0}
+          hasBugs={bugNames.length > 0}
           disabled={isBusy}
           onChange={changeTarget}
         />
@@ -90,16 +90,16 @@ export function FindViolationDialog() {
           </p>
         )}
         <OptionalFaultPicker chosen={optionalFaults} disabled={isBusy} onChange={changeFaults} />
-        <SearchStatus anyBroken={broken.length > 0} isBest={target === 'best'} />
+        <SearchStatus hasBugs={bugNames.length > 0} isBest={target === 'best'} />
         <SearchMetrics />
         {!sessions && target !== 'recovery' && !dependsOnSessions(target) && (
           <p className="find-note">
-            {broken.length === 0
+            {bugNames.length === 0
               ? t(
                   /* id: searchIgnoresDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). The search does not count that, or any other anomaly that clients see, as a violation.',
                 )
               : t(
-                  /* id: searchMayCountDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). Like any other anomaly that clients see, this counts as a violation only if it reveals the broken rule.',
+                  /* id: searchMayCountDuplicates */ 'Client sessions are off, so a retried command can be applied twice (§8). Like any other anomaly that clients see, this counts as a violation only if it reveals the bug.',
                 )}
           </p>
         )}
@@ -129,8 +129,8 @@ const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
 /** How many broken Raft rules a long list shows before "and N more". */
 const MAX_LISTED_RULES = 4
 
-function BrokenRuleList({ names }: { names: readonly string[] }) {
-  const heading = t('Currently broken rules')
+function BugList({ names }: { names: readonly string[] }) {
+  const heading = t('Bugs in this cluster')
   const [first, rest] =
     names.length > MAX_LISTED_RULES + 1
       ? [names.slice(0, MAX_LISTED_RULES), names.slice(MAX_LISTED_RULES)]
@@ -140,9 +140,7 @@ function BrokenRuleList({ names }: { names: readonly string[] }) {
       <h3>{heading}</h3>
       {names.length === 0 ? (
         <p>
-          {t(
-            /* id: noBrokenRules */ 'None, so this cluster should be safe. Use “Break a rule” to introduce a bug.',
-          )}
+          {t(/* id: noBugs */ 'None, so this cluster should be safe. Use “Break a rule” to introduce a bug.')}
         </p>
       ) : (
         <ul>
@@ -165,12 +163,12 @@ function BrokenRuleList({ names }: { names: readonly string[] }) {
 
 interface TargetSelectProps {
   readonly value: ViolationSearchTarget
-  readonly anyBroken: boolean
+  readonly hasBugs: boolean
   readonly disabled: boolean
   readonly onChange: (target: ViolationSearchTarget) => void
 }
 
-function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProps) {
+function TargetSelect({ value, hasBugs, disabled, onChange }: TargetSelectProps) {
   const id = useId()
   const options = (ids: readonly SafetyPropertyId[]) =>
     ids.map((property) => (
@@ -188,10 +186,8 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
         disabled={disabled}
         onChange={({ currentTarget }) => onChange(currentTarget.value as ViolationSearchTarget)}
       >
-        <option value="best">
-          {anyBroken ? t('The clearest effect of the broken rules') : t('Any violation')}
-        </option>
-        {anyBroken && <option value="any">{t('Any violation, including the broken rule itself')}</option>}
+        <option value="best">{hasBugs ? t('The clearest effect of the bugs') : t('Any violation')}</option>
+        {hasBugs && <option value="any">{t('Any violation, even of the rule itself')}</option>}
         <optgroup label={t('Safety properties')}>{options(FIGURE_3_PROPERTIES)}</optgroup>
         <optgroup label={t('Invariants and client guarantees')}>{options(OTHER_PROPERTIES)}</optgroup>
         <optgroup label={t('Liveness')}>
@@ -203,13 +199,13 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
 }
 
 /** Describes the search's progress or result, and any worker failure. */
-function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
+function SearchStatus({ hasBugs, isBest }: { hasBugs: boolean; isBest: boolean }) {
   const state = useSearchState((current) => current)
   return (
     <>
       <p className="find-outcome" role="status">
         {joinSentences(
-          describeStatus(state, anyBroken),
+          describeStatus(state, hasBugs),
           describeOptionalFaults(state.kind === 'stopped' ? (state.input?.optionalFaults ?? []) : []),
         )}
       </p>
@@ -240,7 +236,7 @@ function TargetProperties({ kind, targets }: ViolationSearchState) {
 
 function describeStatus(
   { kind, input, tried, found, workers }: ViolationSearchState,
-  anyBroken: boolean,
+  hasBugs: boolean,
 ): string {
   const isRecovery = input?.wanted === 'recovery'
   switch (kind) {
@@ -253,7 +249,7 @@ function describeStatus(
         }),
         isRecovery
           ? t('No failure to recover so far.')
-          : anyBroken
+          : hasBugs
             ? t('Nothing found so far. For some rules, the search takes a while.')
             : t(/* id: noViolationYet */ 'No violation so far. A search cannot prove that none exists.'),
       )
@@ -274,13 +270,13 @@ function describeStatus(
             /* id: recoverySearchStopped */ 'No failure to recover in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
             { tried: formatStats(tried) },
           ),
-          anyBroken
+          hasBugs
             ? t(
-                /* id: searchMissesDelays */ 'The search does not report a mistake that only delays progress, or that blocks it only until the network heals. To see such harm, use “Show the harm” under “Break a rule”.',
+                /* id: searchMissesDelays */ 'The search does not report a bug that only delays progress, or that blocks it only until the network heals. To see such harm, use “Show the harm” under “Break a rule”.',
               )
             : '',
         )
-      return anyBroken
+      return hasBugs
         ? t(
             'Nothing found in {tried}. That does not prove that the cluster is safe. Keep searching, or look for a different violation.',
             { tried: formatStats(tried) },

@@ -14,7 +14,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '#engine/client/workers/worker-port.ts'
-import { listBrokenRuleNames } from '#services/actions/broken-rules.ts'
+import { listActiveBugNames } from '#services/actions/active-bugs.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -45,7 +45,7 @@ interface SearchInput {
   readonly settings: Settings
   readonly clocks: readonly number[]
   /** The names of the Raft rules that the user has deliberately broken, one per line. */
-  readonly brokenRuleNames: readonly string[]
+  readonly bugNames: readonly string[]
 }
 
 /** The status and progress of a counterexample search, as shown in its dialog. */
@@ -269,7 +269,7 @@ function captureCluster(run: Run): Omit<SearchInput, 'wanted' | 'optionalFaults'
     servers: scenario.servers,
     settings,
     clocks,
-    brokenRuleNames: listBrokenRuleNames(state),
+    bugNames: listActiveBugNames(state),
   }
 }
 

@@ -32,11 +32,11 @@ test('an empty search lists everything, and scattered letters match nothing', ()
   expect(findLabels('hrtbt')).toEqual([])
 })
 
-test('a mistake is found by its description and by the text of its rules', () => {
-  const mistakes = items.filter(({ category }) => category === 'Rule')
+test('a bug is found by its description and by the text of its rules', () => {
+  const bugs = items.filter(({ category }) => category === 'Rule')
   for (const { requirement, about, rules } of UNSAFE_RAFT_VARIANTS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])
-      expect(searchPaletteItems(mistakes, query).map(({ label }) => label)).toContain(requirement)
+      expect(searchPaletteItems(bugs, query).map(({ label }) => label)).toContain(requirement)
 })
 
 test.for(['nextIndex', 'matchIndex'])('%s opens a moment at which the two differ', (term) => {

@@ -8,12 +8,12 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
-import { MistakeField } from './MistakeField.tsx'
-import { listMistakeSections } from './mistake-sections.ts'
+import { BugField } from './BugField.tsx'
+import { listBugSections } from './bug-sections.ts'
 import { RunEndedNotice } from './SettingField.tsx'
 import { useDraftSettings, useRevealSetting } from './use-draft-settings.ts'
 import './settings-dialog.css'
-import './mistakes.css'
+import './bugs.css'
 
 /** Side dialog that lists every way to break a rule on purpose, under the sections of the Algorithm panel. */
 export function BreakRuleDialog() {
@@ -22,9 +22,9 @@ export function BreakRuleDialog() {
   const broken = listActiveUnsafeVariants(settings, clockRates)
   const restoreAll = () => commit(Object.assign({}, ...broken.map(({ safeSettings }) => safeSettings)))
   const focused = useUiState((state) => state.focusedSetting)
-  useRevealSetting(focused, '.mistake[data-broken]')
+  useRevealSetting(focused, '.bug[data-broken]')
   const [query, setQuery] = useState('')
-  const sections = listMistakeSections(query)
+  const sections = listBugSections(query)
   const isSearching = query.trim() !== ''
   // Restoring a rule must not close its section, so this is decided only once.
   const [initiallyOpen] = useState(() => {
@@ -52,7 +52,7 @@ export function BreakRuleDialog() {
       {disabled && <RunEndedNotice />}
       <input
         type="search"
-        className="field mistake-search"
+        className="field bug-search"
         aria-label={t('Search the rules')}
         placeholder={t('Search the rules')}
         value={query}
@@ -65,7 +65,7 @@ export function BreakRuleDialog() {
           <details
             // A new key discards what the user has opened or closed, so that every match is visible.
             key={title + query.trim()}
-            className="mistake-section"
+            className="bug-section"
             open={isSearching || initiallyOpen.includes(title)}
           >
             <summary>
@@ -73,22 +73,19 @@ export function BreakRuleDialog() {
               {count > 0 && <b>{t('{count} broken', { count })}</b>}
             </summary>
             {variants.map((variant) => (
-              <MistakeField key={variant.id} variant={variant} editor={editor} />
+              <BugField key={variant.id} variant={variant} editor={editor} />
             ))}
           </details>
         )
       })}
-      <p className="mistake-other">
-        {tRich(
-          'To try any other mistake, change a line of <link>the working solution in Build Raft</link>.',
-          {
-            link: (text) => (
-              <a href={BUILD_SOLUTION_URL_FRAGMENT} onClick={closeDialog}>
-                {text}
-              </a>
-            ),
-          },
-        )}
+      <p className="bug-other">
+        {tRich('To try any other bug, change a line of <link>the working solution in Build Raft</link>.', {
+          link: (text) => (
+            <a href={BUILD_SOLUTION_URL_FRAGMENT} onClick={closeDialog}>
+              {text}
+            </a>
+          ),
+        })}
       </p>
     </DialogFrame>
   )

@@ -41,6 +41,6 @@ export const settingsFeatureModule: FeatureModule = {
     rules: lazyDialog(() => import('./BreakRuleDialog.tsx').then((module) => module.BreakRuleDialog)),
   },
   slots: {
-    ruleMistakes: lazyComponent(() => import('./RuleMistakes.tsx').then((module) => module.RuleMistakes)),
+    ruleBugs: lazyComponent(() => import('./RuleBugs.tsx').then((module) => module.RuleBugs)),
   },
 }

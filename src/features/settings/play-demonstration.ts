@@ -14,7 +14,7 @@ import {
 } from '#services/ui-state/ui-store.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
-/** Saves the open scenario, opens the demonstration of a mistake in its place, and plays it to its outcome. */
+/** Saves the open scenario, opens the demonstration of a bug in its place, and plays it to its outcome. */
 export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): Promise<void> {
   const module = await import('#content/algorithm/demonstrations/explain-demonstration.ts').catch(
     notifyChunkLoadError,

@@ -51,7 +51,7 @@ export interface FeatureSlotProps {
   /** Slot for buttons beside a statement that the cluster has lost its quorum. */
   quorumLossActions: object
   /** Slot for the ways to break a rule, under its row in the Algorithm panel. */
-  ruleMistakes: { rule: RuleId }
+  ruleBugs: { rule: RuleId }
   /** Slot for the questions about the whole cluster in the Inspect tab. */
   clusterQuestions: object
   /** Slot for buttons below a safety violation. `event` is the index of the event that caused it. */

@@ -117,7 +117,7 @@ test('a wrong decision can be tried again, but the first answer is the one that 
   expect(getLessonState().chosenAnswers).toEqual([VOTE_ANSWERS.refuse])
 })
 
-test('the introduction shows the harm of a mistake on its own cluster, and still omits names', async () => {
+test('the introduction shows the harm of a bug on its own cluster, and still omits names', async () => {
   const { answer, click, perform } = await renderDecision(
     findLesson('raft-in-ten-minutes') ?? expect.fail(),
     'check',

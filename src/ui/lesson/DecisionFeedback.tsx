@@ -1,6 +1,6 @@
 import { Play, RotateCcw } from 'lucide-react'
 import { type ComponentType, useMemo } from 'react'
-import { findMistake } from '#analysis/decisions/decision.ts'
+import { findBug } from '#analysis/decisions/decision.ts'
 import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { buildPlainHarmScenario } from '#content/decisions/plain-harm.ts'
@@ -25,7 +25,7 @@ interface Props {
 
 /**
  * Explains a server's decision with the rule that the core applied, ahead of the author's reply. After a mistake, it
- * offers another try, and a run in which that mistake does harm if one is known.
+ * offers another try, and a run in which the matching bug does harm if one is known.
  */
 export function DecisionFeedback({ question, Feedback }: Props) {
   const run = useRun()
@@ -60,15 +60,15 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const isPlain = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
-    const mistake = findMistake(decision, chosen)
-    const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === mistake)
+    const bug = findBug(decision, chosen)
+    const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === bug)
     if (variant === undefined) return null
     return isPlain ? buildPlainHarmScenario(scene, decision, variant) : buildHarmScenario(variant)
   }, [decision, chosen, scene, isPlain])
   if (harmScenario === null) return null
   return (
     <Button onClick={() => onSelect(harmScenario)}>
-      <Play aria-hidden="true" /> {t('Watch this mistake do harm')}
+      <Play aria-hidden="true" /> {t('Watch this bug do harm')}
     </Button>
   )
 }

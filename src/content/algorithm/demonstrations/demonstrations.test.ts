@@ -35,7 +35,7 @@ function findOutcome(setup: SimulationConfig, outcome: DemonstrationOutcome): nu
     run.facts.some(({ at, fact }) => at >= millis(fromMs) && fact.kind === kind)
   if (outcome.kind === 'stall') return occurs(outcome.missing, outcome.fromMs) ? null : outcome.atMs
   if (outcome.kind === 'disruption') return occurs('BecameCandidate', outcome.fromMs) ? outcome.atMs : null
-  return occurs('RuleBroken', 0) && occurs('CommandAnswered', 0) ? outcome.atMs : null
+  return occurs('BugTriggered', 0) && occurs('CommandAnswered', 0) ? outcome.atMs : null
 }
 
 /** Returns the same run with other settings, which its script does not override. */
@@ -54,7 +54,7 @@ function expectSameUntilReported(setup: SimulationConfig, rule: BugId, maxEvents
   const scout = start(true)
   let events = 0
   while (events < maxEvents && scout.world.advance()) {
-    if (scout.facts.splice(0).some(({ fact }) => fact.kind === 'RuleBroken')) break
+    if (scout.facts.splice(0).some(({ fact }) => fact.kind === 'BugTriggered')) break
     events++
   }
   const [broken, intact] = [start(true), start(false)].map(({ world, flights }) => {
@@ -71,7 +71,7 @@ function isReported(plan: FuzzPlan, rule: BugId): boolean {
   const ignore = () => undefined
   const observer: SimulationObserver = {
     fact(fact) {
-      isFound ||= fact.kind === 'RuleBroken' && fact.broken === rule
+      isFound ||= fact.kind === 'BugTriggered' && fact.bug === rule
     },
     event: ignore,
     sent: ignore,
@@ -100,21 +100,21 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
 
   const rule = BUG_IDS.find((key) => key === variant.key)
   if (rule === undefined) return
-  it('reports the broken rule, and follows Raft until then', () => {
+  it('reports the bug, and follows Raft until then', () => {
     const { run } = runChecked(scenario, outcome.atMs)
-    expect(new Set(run.factsOfKind('RuleBroken').map(({ broken }) => broken))).toEqual(new Set([rule]))
+    expect(new Set(run.factsOfKind('BugTriggered').map(({ bug }) => bug))).toEqual(new Set([rule]))
     expectSameUntilReported(scenario, rule, run.world.events)
   })
 
   if (outcome.kind !== 'violation') return
-  it('has its violation blamed on the broken rule', () => {
+  it('has its violation blamed on the bug', () => {
     const history = createSafetyCheckedHistory(scenario)
     history.goTo({ kind: 'time', at: millis(outcome.atMs), skip: null })
     const { notes } = summarizeSafetyChecks(history)
     const violation = listViolations(notes).find(({ kind }) => kind === outcome.property) ?? null
     const facts = history.recording.facts.filter(({ event }) => event <= (violation?.event ?? -1))
     expect(findViolationCause(facts, violation, notes, NO_HARMLESS_FAULTS)).toMatchObject({
-      record: { fact: { broken: rule } },
+      record: { fact: { bug: rule } },
     })
   })
 })

@@ -6,7 +6,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 
-/** Builds the scenario of a variant's demonstration, with the rule broken. It opens at time 0. */
+/** Builds the scenario of a variant's demonstration, with the bug. It opens at time 0. */
 export function buildDemonstrationScenario({
   label,
   unsafeSettings,

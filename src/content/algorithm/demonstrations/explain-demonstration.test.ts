@@ -5,7 +5,7 @@ import { validateScenario } from '#core/scenario/validate.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { explainDemonstration } from './explain-demonstration.ts'
 
-test.for(UNSAFE_RAFT_VARIANTS)('the steps of $id lead from the mistake to the outcome', (variant) => {
+test.for(UNSAFE_RAFT_VARIANTS)('the steps of $id lead from the bug to the outcome', (variant) => {
   const scenario = explainDemonstration(variant)
   const { outcome } = variant.demonstration
   const subject =

@@ -9,7 +9,7 @@ import type { Step } from '#core/scenario/step.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
-/** Builds a variant's demonstration with two steps: the mistake, and what has come of it. */
+/** Builds a variant's demonstration with two steps: the bug, and what has come of it. */
 export function explainDemonstration(variant: UnsafeRaftVariant): Scenario {
   const { outcome } = variant.demonstration
   const { label, requirement, about } = variant
@@ -17,10 +17,7 @@ export function explainDemonstration(variant: UnsafeRaftVariant): Scenario {
   return {
     ...buildDemonstrationScenario(variant),
     steps: [
-      buildStep(
-        0,
-        t('**The mistake: {label}.** It breaks the rule “{requirement}”.', { label, requirement }),
-      ),
+      buildStep(0, t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })),
       buildStep(outcome.atMs, joinSentences(about, `**${claim}**`, comparison)),
     ],
   }
@@ -37,7 +34,7 @@ const buildStep = (ms: number, text: string): Step => ({
 })
 
 /**
- * Says no more than demonstrations.test.ts checks, with the rule broken and intact. A step's text is already shown
+ * Says no more than demonstrations.test.ts checks, with and without the bug. A step's text is already shown
  * while playback moves toward it, so it names times instead of saying "now".
  */
 function describeOutcome(outcome: DemonstrationOutcome): [claim: string, comparison: string] {

@@ -87,7 +87,7 @@ const initialStateSyntax: Syntax<InitialServerState> = {
   write: initialFieldsSyntax.write,
 }
 
-const SETTING_BY_MISTAKE = new Map(BUG_IDS.map((id) => [formatBugName(id), id as SettingKey]))
+const SETTING_BY_BUG = new Map(BUG_IDS.map((id) => [formatBugName(id), id as SettingKey]))
 
 interface SceneFields {
   /** The name by which later scenes refer to this one. */
@@ -114,7 +114,7 @@ const sceneSyntax = objectSyntax<SceneFields>({
   seed: integerSyntax,
   servers: integerSyntax,
   settings: settingsSyntax,
-  break: listSyntax(choiceSyntax([...SETTING_BY_MISTAKE.keys()])),
+  break: listSyntax(choiceSyntax([...SETTING_BY_BUG.keys()])),
   select: serverSyntax,
   initial: listSyntax(initialStateSyntax),
   script: listSyntax(scriptItemSyntax),
@@ -149,8 +149,8 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
     from === undefined
       ? DEFAULT_SCENE
       : (named.get(from) ?? unknownName(lineOf('from'), from, [...named.keys()]))
-  // Listing the broken rules again restores those that are left out.
-  const switches = [...SETTING_BY_MISTAKE].flatMap(([name, key]) =>
+  // Listing the bugs again turns off those that are left out.
+  const switches = [...SETTING_BY_BUG].flatMap(([name, key]) =>
     fields.break === undefined ? [] : [[key, fields.break.includes(name)]],
   )
   const scene: Scenario = {
@@ -190,15 +190,15 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
 /** Formats a scene as a `scenario` block that refers to no other. */
 export function formatScene({ seed, servers, settings, initial, script, view }: Scenario): string {
   const changed = Object.entries(diffSettings(DEFAULT_SCENE.settings, settings))
-  const bugKeys: readonly string[] = [...SETTING_BY_MISTAKE.values()]
+  const bugKeys: readonly string[] = [...SETTING_BY_BUG.values()]
   const others = changed.filter(([key]) => !bugKeys.includes(key))
-  const broken = [...SETTING_BY_MISTAKE].flatMap(([name, key]) => (settings[key] ? name : []))
+  const bugs = [...SETTING_BY_BUG].flatMap(([name, key]) => (settings[key] ? name : []))
   const fields: SceneFields = {
     seed,
     servers,
     ...(initial && { initial }),
     ...(others.length > 0 && { settings: Object.fromEntries(others) }),
-    ...(broken.length > 0 && { break: broken }),
+    ...(bugs.length > 0 && { break: bugs }),
     ...(view.selection?.kind === 'server' && { select: view.selection.server }),
     ...(script.length > 0 && { script }),
   }

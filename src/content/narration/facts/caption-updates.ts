@@ -23,7 +23,7 @@ export const CAPTION_UPDATES = {
   guaranteeAssumesDisks: claim('guaranteeAssumesDisks', 'Raft’s guarantee assumes that no disk fails.'),
   guaranteeExcludesUnsafeSettings: claim(
     'guaranteeExcludesUnsafeSettings',
-    'A broken rule or unsafe setting has voided Raft’s guarantees.',
+    'A bug or unsafe setting has voided Raft’s guarantees.',
   ),
   entryIsCommitted: claim('entryIsCommitted', 'It is now committed.'),
   leaderWasSuperseded: (server: ServerId) =>

@@ -69,8 +69,8 @@ function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDes
         claim('linkCarriesMessagesBothWays', '{sender} and {recipient} can reach each other again.', ends),
       ],
       statement: claim(
-        'linkWasMendedBothWays',
-        '<b>Link repaired</b> between {sender} and {recipient} in both directions.',
+        'linkWasRestoredBothWays',
+        '<b>Link restored</b> between {sender} and {recipient} in both directions.',
         ends,
       ),
     }
@@ -81,7 +81,7 @@ function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDes
     ],
     statement: claim(
       'linkIsCutOneWay',
-      '<b>Link cut</b> from {sender} to {recipient}, and repaired in the other direction.',
+      '<b>Link cut</b> from {sender} to {recipient}, and restored in the other direction.',
       ends,
     ),
   }

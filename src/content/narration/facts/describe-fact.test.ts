@@ -56,8 +56,8 @@ it('each summary has at most two statements and fits on one line', () => {
   expect(statements.filter((text) => !/^[A-Z].*\.$/.test(text) || text.includes('. '))).toEqual([])
 })
 
-it('each broken rule has a distinct description', () => {
-  const texts = SAMPLE_FACTS.filter(({ kind }) => kind === 'RuleBroken')
+it('each bug has a distinct description', () => {
+  const texts = SAMPLE_FACTS.filter(({ kind }) => kind === 'BugTriggered')
     .map(describeFact)
     .map(formatEventSentenceAsText)
   expect(new Set(texts).size).toBe(texts.length)

@@ -4,7 +4,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { type ExecutedEvent, factImportance } from '#core/simulation/history/notable-events.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import { type EventSentence, formatSentenceParts, type SentencePart } from '../sentence.ts'
-import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
+import { BUG_FORMATTERS } from './bugs.ts'
 import { claim, formatClaim, formatClaimParts } from './claim.ts'
 import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
 import { COMBINED_FACT_FORMATTERS } from './combined.ts'
@@ -36,7 +36,7 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...SITE_FACT_FORMATTERS,
   ...EDIT_FACT_FORMATTERS,
   ...COMBINED_FACT_FORMATTERS,
-  ...BROKEN_RULE_FORMATTERS,
+  ...BUG_FORMATTERS,
 }
 
 /** Describes a fact with a summary, a technical explanation and the section of the paper. */

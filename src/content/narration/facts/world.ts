@@ -80,13 +80,13 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     summary: [claim('linkIsCut', 'Messages from {sender} no longer reach {recipient}.', nameLinkEnds(fact))],
     statement: claim('linkIsCut', '<b>Link cut</b> from {sender} to {recipient}.', nameLinkEnds(fact)),
   }),
-  LinkMended: (fact) => ({
+  LinkRestored: (fact) => ({
     summary: [
       claim('linkCarriesMessages', 'Messages from {sender} can reach {recipient} again.', nameLinkEnds(fact)),
     ],
     statement: claim(
-      'linkWasMended',
-      '<b>Link repaired</b> from {sender} to {recipient}.',
+      'linkWasRestored',
+      '<b>Link restored</b> from {sender} to {recipient}.',
       nameLinkEnds(fact),
     ),
   }),

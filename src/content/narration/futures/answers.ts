@@ -45,7 +45,7 @@ function addConflicts(
 
 function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
-  if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
+  if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BUG
   if (outcome === 'replaced')
     return explained(
       t(/* id: alreadyLost */ 'It has already been lost.'),
@@ -93,7 +93,7 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
           t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
           [
             t(
-              /* id: storedEverywhereWithBrokenRule */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
+              /* id: storedEverywhereWithBug */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
               { servers },
             ),
             t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.'),
@@ -182,7 +182,7 @@ function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
           [t(/* id: replaced */ 'Another entry has been committed in its place.')],
           '§5.3',
         )
-      : REPLACED_UNDER_BROKEN_RULE
+      : REPLACED_UNDER_BUG
   const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
   const isOld =
     !commit.commitsOldTerms &&
@@ -419,8 +419,8 @@ function describeStep(step: CommitRecoveryStep): string {
  * The answer shown when an entry has been replaced by a committed one, but might return because a Raft rule
  * is broken.
  */
-const REPLACED_UNDER_BROKEN_RULE: ClusterQuestionAnswerText = {
-  answer: t(/* id: replacedWithBrokenRule */ 'Another entry was committed at its index.'),
+const REPLACED_UNDER_BUG: ClusterQuestionAnswerText = {
+  answer: t(/* id: replacedWithBug */ 'Another entry was committed at its index.'),
   reasons: [
     t(
       /* id: mayNotBeFinal */ 'A Raft rule or assumption was broken in this run, so that outcome may not be final.',

@@ -19,7 +19,7 @@ const links = (latency: number, chance: fc.Arbitrary<number>) => ({
 
 /**
  * The rules that are drawn along with the other settings. Drawing one more, or in another order, would change every seeded plan, so
- * only `anyBrokenRuleFuzzPlans` breaks the rest.
+ * only `anyBugFuzzPlans` breaks the rest.
  */
 const DRAWN_RULES = [
   'voteWithoutComparing',
@@ -113,7 +113,7 @@ const unsafe = {
 }
 
 /** Generators for unsafe settings. Each injected bug has a one-in-six chance of being enabled. */
-const broken = {
+const bugs = {
   ...unsafe,
   ...(Object.fromEntries(
     DRAWN_RULES.map((rule) => [rule, between(0, 5).map((n) => n === 0)]),
@@ -279,18 +279,18 @@ export const editFuzzPlans = plansWith(
 export const runRandomEdits = (seed: number): FuzzRun =>
   runFuzzPlan(fc.sample(editFuzzPlans, { seed, numRuns: 1 })[0] as FuzzPlan, { mayBreak: true })
 
-/** Generates plans in which random Raft rules are broken. */
-export const brokenRuleFuzzPlans = plansWith(broken, { ...WEIGHTS, RestartWithout: 2 })
+/** Generates plans with random bugs. */
+export const bugFuzzPlans = plansWith(bugs, { ...WEIGHTS, RestartWithout: 2 })
 
-/** Returns a plan in which the given rules are broken from start to end. */
+/** Returns a plan with the given bugs from start to end. */
 export function breakRulesInPlan(plan: FuzzPlan, rules: readonly BugId[]): FuzzPlan {
   const flags = Object.fromEntries(rules.map((rule) => [rule, true]))
   const moves = plan.moves.map((move) => ({ ...move, settings: { ...move.settings, ...flags } }))
   return { ...plan, settings: { ...plan.settings, ...flags }, moves }
 }
 
-/** Generates plans in which up to five of all the breakable rules are broken. */
-export const anyBrokenRuleFuzzPlans = fc
+/** Generates plans with up to five of all the bugs. */
+export const anyBugFuzzPlans = fc
   .tuple(safeFuzzPlans, fc.shuffledSubarray([...BUG_IDS], { minLength: 1, maxLength: 5 }))
   .map(([plan, rules]) => breakRulesInPlan(plan, rules))
 
@@ -316,8 +316,8 @@ export const oneWayCutFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
   return { ...plan, servers: 3 + (plan.seed % 3), settings, before: 0, moves, after: 100 }
 })
 
-/** Generates plans with one-way cuts and up to three broken rules. Half of them repair the rules midway. */
-export const oneWayCutAndBrokenRuleFuzzPlans = fc
+/** Generates plans with one-way cuts and up to three bugs. Half of them turn the bugs off midway. */
+export const oneWayCutAndBugFuzzPlans = fc
   .tuple(oneWayCutFuzzPlans, fc.shuffledSubarray([...BUG_IDS], { minLength: 1, maxLength: 3 }))
   .map(([plan, rules]): FuzzPlan => {
     const { settings, moves } = breakRulesInPlan(plan, rules)

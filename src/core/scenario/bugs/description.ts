@@ -11,7 +11,7 @@ import type { Settings } from '../../simulation/model/settings.ts'
 
 /** How a bug or an unsafe setting is explained, in words and by a run. */
 export interface BugDescription {
-  /** The mistake, as a short command. */
+  /** The bug, as a short command. */
   readonly label: string
   /** The correct behavior, worded so that a switch beside it is on while the rule is enforced. */
   readonly requirement: string
@@ -29,7 +29,7 @@ export interface BugDescription {
 export interface Demonstration {
   /** Defaults to the length of `initial`, or to 3. */
   readonly servers?: number
-  /** Changes to basic Raft, apart from the broken rule. */
+  /** Changes to basic Raft, apart from the bug. */
   readonly settings?: Partial<Settings>
   readonly initial?: readonly InitialServerState[]
   /** The interventions, grouped by their time in milliseconds. */
@@ -47,7 +47,7 @@ export type DemonstrationOutcome = { readonly atMs: number } & (
   | { readonly kind: 'stall'; readonly missing: ProgressFactKind; readonly fromMs: number }
   /** An election starts after `fromMs`, although nothing has failed. */
   | { readonly kind: 'disruption'; readonly fromMs: number }
-  /** The rule is broken, and a client's command succeeds all the same. */
+  /** The bug takes effect, and a client's command succeeds all the same. */
   | { readonly kind: 'harmless' }
 )
 

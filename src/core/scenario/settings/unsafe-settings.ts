@@ -22,8 +22,8 @@ export function findUnsafeSettingKeys(
   return found
 }
 
-/** Whether `listActiveUnsafeVariants` lists anything, even a mistake that leaves Raft safe. */
-export const isAnyRuleBroken = (settings: Settings, clocks: readonly number[]): boolean =>
+/** Whether `listActiveUnsafeVariants` lists anything, even a bug that leaves Raft safe. */
+export const hasActiveBug = (settings: Settings, clocks: readonly number[]): boolean =>
   BUG_IDS.some((rule) => settings[rule]) || findUnsafeSettingKeys(settings, clocks).length > 0
 
 const differ = (clocks: readonly number[]): boolean => Math.min(...clocks) < Math.max(...clocks)

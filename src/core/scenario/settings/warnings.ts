@@ -286,12 +286,12 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
 }
 
 /**
- * Warns about broken rules and unsafe settings. `clocks` are the servers' clock rates (1000 is normal).
+ * Warns about bugs and unsafe settings. `clocks` are the servers' clock rates (1000 is normal).
  */
 function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
   const others = findUnsafeSettingKeys(settings, clocks).filter((key) => !(key in BUGS))
   return [
-    ...BUG_IDS.filter((rule) => settings[rule]).map((rule) => brokenRuleWarning(rule, settings)),
+    ...BUG_IDS.filter((rule) => settings[rule]).map((rule) => bugWarning(rule, settings)),
     ...others.map((key): SettingsWarning => {
       const isLease = key === 'reads' && settings.reads === 'lease'
       const sentence = isLease ? leaseSentence(clocks) : (UNSAFE_SETTING_TEXT[key] ?? '')
@@ -306,14 +306,14 @@ const HARM_TEXT: Readonly<Record<BugHarm, string>> = {
   none: t('Raft stays safe without this rule.'),
 }
 
-function brokenRuleWarning(rule: BugId, settings: Settings): SettingsWarning {
+function bugWarning(rule: BugId, settings: Settings): SettingsWarning {
   const { harm } = BUGS[rule]
   const { warning = HARM_TEXT[harm] } = BUG_DESCRIPTIONS[rule]
   const sentence = joinSentences(warning, noEffectNote(rule, settings))
   return { keys: [rule], sentence, ...(harm === 'safety' && { unsafe: true }) }
 }
 
-/** Explains why a broken rule has no effect under the current settings. Returns '' if it can have one. */
+/** Explains why a bug has no effect under the current settings. Returns '' if it can have one. */
 function noEffectNote(rule: BugId, { reads, followerReads, snapshotAt }: Settings): string {
   const { needs } = BUG_DEFINITIONS[rule]
   if (needs === 'reads' && reads !== 'readIndex' && reads !== 'lease' && followerReads !== 'readIndex')

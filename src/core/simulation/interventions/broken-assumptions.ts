@@ -41,7 +41,7 @@ const BROKEN_ASSUMPTIONS: Readonly<
   ServerAdded: null,
   DiskChanged: null,
   ClockChanged: null,
-  // A server reports a broken rule itself, when it acts on it.
+  // A server reports a bug itself, when it acts on it.
   SettingsChanged: null,
   LinkChanged: null,
 }

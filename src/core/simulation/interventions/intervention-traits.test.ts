@@ -36,7 +36,7 @@ describe('hasBrokenRaftAssumptions', () => {
     expect(isBroken({}, [act])).toBe(true)
   })
 
-  it('stays true after a broken rule is restored', () => {
+  it('stays true after a bug is turned off', () => {
     const acts = [change({ voteTwice: true }), change({ voteTwice: false })]
     expect([0, 1, 2].map((done) => isBroken({}, acts, done))).toEqual([false, true, true])
   })

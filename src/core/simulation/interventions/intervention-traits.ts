@@ -136,7 +136,7 @@ interface RunProgress {
 }
 
 /**
- * Whether a broken rule or another setting has put Raft's invariants at risk so far. The damage may outlast the
+ * Whether a bug or another setting has put Raft's invariants at risk so far. The damage may outlast the
  * setting, so turning it off does not restore the guarantees.
  */
 export const hasHadUnsafeSetting = (run: RunProgress): boolean =>

@@ -326,7 +326,7 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
       return world.fact({ kind: 'LinkCut', from: intervention.from, to: intervention.to })
     case 'Mend':
       setCuts((from, to) => (from !== intervention.from || to !== intervention.to) && isCutNow(from, to))
-      return world.fact({ kind: 'LinkMended', from: intervention.from, to: intervention.to })
+      return world.fact({ kind: 'LinkRestored', from: intervention.from, to: intervention.to })
     case 'Heal':
       setCuts(() => false)
       return world.fact({ kind: 'Healed' })

@@ -22,7 +22,7 @@ export type SimulatorFact =
       readonly unwritten: number | null
       /**
        * Set if the disk may lack the server's latest term, vote or log, due to an unfinished write, a disk
-       * failure or a broken rule of persistence.
+       * failure or a bug in persistence.
        */
       readonly diskIncomplete?: true
       /** Set if the crash erased changes in the page cache that the server had treated as durable. */
@@ -39,7 +39,7 @@ export type SimulatorFact =
   | { readonly kind: 'Partitioned'; readonly groups: readonly (readonly ServerId[])[] }
   | { readonly kind: 'Isolated'; readonly server: ServerId }
   | { readonly kind: 'LinkCut'; readonly from: ServerId; readonly to: ServerId }
-  | { readonly kind: 'LinkMended'; readonly from: ServerId; readonly to: ServerId }
+  | { readonly kind: 'LinkRestored'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'Healed' }
   | EnvironmentChangeFact
   | SiteFact

@@ -112,6 +112,7 @@ export const INTERVENTION_SCHEMAS = {
   Isolate: [10, { server: 'server' }],
   /** Cuts one direction of one link. */
   Cut: [11, { from: 'server', to: 'server' }],
+  /** Restores one direction of one link. Everything else says "restore", but files and saved work store this name. */
   Mend: [12, { from: 'server', to: 'server' }],
   /** Restores every cut link. */
   Heal: [13, {}],

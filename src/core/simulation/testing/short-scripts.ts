@@ -27,7 +27,7 @@ export const retry = (server: number, peer: number): Act => ({ kind: 'Retry', se
 export const loseTail = (server: number): Act => ({ kind: 'RestartWithoutTail', server, count: 1 })
 export const disk = (server: number, ms: number): Act => ({ kind: 'SetDisk', server, latency: millis(ms) })
 export const cut = (from: number, to: number): Act => ({ kind: 'Cut', from, to })
-export const mend = (from: number, to: number): Act => ({ kind: 'Mend', from, to })
+export const restore = (from: number, to: number): Act => ({ kind: 'Mend', from, to })
 export const put = (server = 1): Act => ({
   kind: 'Command',
   server,

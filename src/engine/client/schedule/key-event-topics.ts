@@ -47,7 +47,7 @@ const KEY_EVENT_TOPICS = {
   retry: { ...REPEATABLE, allowance: 2, isBrief: true },
   staleTerm: { ...REPEATABLE, allowance: 1, isBrief: true, isMinor: true },
   messageFault: REPEATABLE,
-  ruleBroken: REPEATABLE,
+  bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
 } as const satisfies Record<string, KeyEventTraits>
 
@@ -86,7 +86,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   Isolated: 'environment',
   Healed: 'environment',
   LinkCut: 'environment',
-  LinkMended: 'environment',
+  LinkRestored: 'environment',
   LinkChanged: 'environment',
   SiteDisconnected: 'environment',
   SiteReconnected: 'environment',
@@ -124,7 +124,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   CommandRedirected: 'retry',
   MessageDelayed: 'messageFault',
   MessageHurried: 'messageFault',
-  RuleBroken: 'ruleBroken',
+  BugTriggered: 'bug',
   ClientNeedsSession: 'request',
 }
 

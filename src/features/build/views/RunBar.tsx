@@ -105,7 +105,7 @@ function describeCheck(check: ProgramSessionState['check']): string {
   }
 }
 
-/** An error appears at once. A broken rule waits for its run, whose servers the sentence is about. */
+/** An error appears at once. A violation waits for its run, whose servers the sentence is about. */
 function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
   const check = useProgramState((state) => state.check)
   const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)

@@ -28,7 +28,7 @@ async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof 
   const build = await rolldown({
     input: join(SRC, 'core/check/testing/fuzz-run.ts'),
     platform: 'node',
-    plugins: [{ name: 'mistake', transform: replace }],
+    plugins: [{ name: 'bug', transform: replace }],
   })
   const { output } = await build.generate({ format: 'esm', codeSplitting: false })
   await build.close()
@@ -99,7 +99,7 @@ const SNAPSHOTS: Partial<Settings> = { snapshotAt: 2, clientRate: 60 }
 const ofSnapshots = (place: string): Partial<Settings> =>
   /snapshot|compaction/i.test(place) ? SNAPSHOTS : {}
 
-/** The mistakes that look like correct Raft in a trace. */
+/** The bugs that look like correct Raft in a trace. */
 const UNTRACEABLE: readonly BugId[] = [
   // A trace records the index and term of a snapshot, but neither its chunks nor its contents.
   'installPartialSnapshot',

@@ -62,7 +62,7 @@ export function listResets(moment: PlaybackMoment, { before, after, arrows }: Tr
   }
   if (resetsTimer) resets.push(t('election timer reset'))
   if (role !== 'leader') return resets
-  const isByTheRules = listFacts(moment, ['RuleBroken'], event)[0]?.event !== event
+  const isByTheRules = listFacts(moment, ['BugTriggered'], event)[0]?.event !== event
   return [
     ...resets,
     ...(isByTheRules ? [t('nextIndex and matchIndex initialized')] : []),

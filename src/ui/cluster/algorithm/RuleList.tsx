@@ -5,7 +5,7 @@ import { groupRulesIntoSections } from '#content/algorithm/rule-text.ts'
 import { formatList } from '#core/i18n/join.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { affectsRule } from '#core/scenario/settings/unsafe-variants.ts'
-import { listBrokenRules } from '#services/actions/broken-rules.ts'
+import { listActiveBugs } from '#services/actions/active-bugs.ts'
 import { useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type RuleResult, RuleRow } from './RuleRow.tsx'
 import './algorithm.css'
@@ -35,7 +35,7 @@ export function RuleList({
   compact = false,
 }: RuleListProps) {
   const breakpoints = useRunState((state) => state.breakpoints)
-  const variants = useThrottledRunState(useShallow(listBrokenRules))
+  const variants = useThrottledRunState(useShallow(listActiveBugs))
   const brokenBy = (id: RuleId) =>
     formatList(variants.filter((variant) => affectsRule(variant, id)).map(({ label }) => label))
   // A section that the user opens stays open. One that the user closes stays closed for the same results only.

@@ -49,12 +49,12 @@ export const RuleRow = memo(function RuleRow({
 }: RuleRowProps) {
   const run = useRun()
   const { text, citation } = RULE_TEXT[id]
-  const [showsMistakes, setShowsMistakes] = useState(false)
+  const [showsBugs, setShowsBugs] = useState(false)
   const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
   const canBreak = showsLinks && listVariantsBreakingRule(id).length > 0 && isStandaloneSimulator()
-  if (showsMistakes && !isExpanded) setShowsMistakes(false)
+  if (showsBugs && !isExpanded) setShowsBugs(false)
   // The results that had an effect matter most, so they are never the ones left out.
   const effective = results.filter(({ outcome }) => outcome !== 'none')
   const listed = (results.length > MAX_RESULTS && effective.length > 0 ? effective : results).slice(
@@ -66,10 +66,10 @@ export const RuleRow = memo(function RuleRow({
     onExpand?.(id)
     void seekToRuleEffect(run, id, direction)
   }
-  const toggleMistakes = () => {
+  const toggleBugs = () => {
     // Breaking the rule is an event of its own, after which this row is no longer the deciding one.
     onExpand?.(id)
-    setShowsMistakes(!showsMistakes)
+    setShowsBugs(!showsBugs)
   }
   return (
     <li
@@ -136,7 +136,7 @@ export const RuleRow = memo(function RuleRow({
                   {t('Next time')} <ChevronRight aria-hidden="true" />
                 </button>
                 {canBreak && (
-                  <button type="button" aria-expanded={showsMistakes} onClick={toggleMistakes}>
+                  <button type="button" aria-expanded={showsBugs} onClick={toggleBugs}>
                     {t('Break this rule')} <ChevronDown aria-hidden="true" />
                   </button>
                 )}
@@ -144,7 +144,7 @@ export const RuleRow = memo(function RuleRow({
             )}
           </p>
         )}
-        {showsMistakes && <FeatureSlot name="ruleMistakes" rule={id} />}
+        {showsBugs && <FeatureSlot name="ruleBugs" rule={id} />}
       </div>
     </li>
   )

@@ -9,10 +9,10 @@ import { SAMPLE_CLAIMS, SAMPLE_FACTS } from '#content/narration/facts/testing/cl
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import {
-  anyBrokenRuleFuzzPlans,
-  brokenRuleFuzzPlans,
+  anyBugFuzzPlans,
+  bugFuzzPlans,
   crashFuzzPlans,
-  oneWayCutAndBrokenRuleFuzzPlans,
+  oneWayCutAndBugFuzzPlans,
   oneWayCutFuzzPlans,
   runRandomEdits,
   safeFuzzPlans,
@@ -81,8 +81,8 @@ const plans = fc.oneof(
   lostTailPlans,
   crashFuzzPlans,
   learnerAndReadPlans,
-  brokenRuleFuzzPlans,
-  anyBrokenRuleFuzzPlans,
+  bugFuzzPlans,
+  anyBugFuzzPlans,
 )
 
 /** Returns the number of events checked. */
@@ -122,12 +122,12 @@ test('a leader whose snapshot has passed its commitIndex can be shown', () => {
 
 const ONE_WAY_RUNS = byTestSize({ quick: 4, full: 60, long: 600 })
 
-test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and broken rules`, {
+test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`, {
   tags: 'sized',
 }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * ONE_WAY_RUNS + 1; seed <= FUZZ_SEED * ONE_WAY_RUNS; seed++)
-    checkRandomRun(checker, seed, seed % 4 === 0 ? oneWayCutFuzzPlans : oneWayCutAndBrokenRuleFuzzPlans)
+    checkRandomRun(checker, seed, seed % 4 === 0 ? oneWayCutFuzzPlans : oneWayCutAndBugFuzzPlans)
   expect([...checker.failures.values()]).toEqual([])
 })
 

@@ -83,7 +83,7 @@ function findSubjectOfGroup(
   const followsLatest = group.topic === 'serverFault' || group.topic === 'environment'
   const key = keys.findLast((other) => followsLatest || (first !== undefined && isSameDeed(other, first)))
   if (key === undefined) return null
-  // A broken rule or a lost disk explains the key event. A candidate that gives up its own election does not.
+  // A bug or a lost disk explains the key event. A candidate that gives up its own election does not.
   const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')
   const record = pickRecord([key, ...others], facts, factCount)
   return record && { firstEvent: group.event, record, neighbors }

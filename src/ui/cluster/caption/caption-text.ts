@@ -120,7 +120,7 @@ function describeLeadership(frame: Frame): Omit<CaptionText, 'event' | 'rule'> |
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders
   const oneWay = joinSentences(...listOneWayLinks(frame).map(describeOneWayLinks))
-  // A broken rule may do without a majority.
+  // A bug may do without a majority.
   const explain = (rule: string) => oneWay || (frame.safety.hasHadUnsafeSetting ? '' : rule)
   const isCutOff = oneWay !== '' || leaders.some((other) => !canServerReachQuorum(frame, other))
   if (leader === undefined)

@@ -50,7 +50,7 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
 
 const isCrashOrRestart = (fact: Fact) => fact.kind === 'ServerCrashed' || fact.kind === 'ServerRestarted'
 const isLinkChange = (fact: Fact) =>
-  fact.kind === 'LinkCut' || fact.kind === 'LinkMended' || fact.kind === 'LinkChanged'
+  fact.kind === 'LinkCut' || fact.kind === 'LinkRestored' || fact.kind === 'LinkChanged'
 
 /** Keeps the last record with each key, and none whose key is `null`. */
 function keepLast(records: readonly FactRecord[], keyOf: (fact: Fact) => number | null): FactRecord[] {
@@ -77,7 +77,7 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
     case 'ServerAdded':
       return { kind: 'ServersAdded', servers }
     case 'LinkCut':
-    case 'LinkMended': {
+    case 'LinkRestored': {
       const cuts = facts.filter((fact) => fact.kind === 'LinkCut')
       const { from, to } = cuts[0] ?? first
       return {

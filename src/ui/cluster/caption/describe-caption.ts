@@ -98,7 +98,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
       return ids.every((id) => id === fact.server || isCut(frame, fact.server, id))
     case 'LinkCut':
       return isCut(frame, fact.from, fact.to)
-    case 'LinkMended':
+    case 'LinkRestored':
       return canSendMessage(frame, fact.from, fact.to)
     case 'LinkSetBothWays': {
       const { from, to, cut } = fact
@@ -170,7 +170,7 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): bool
       return refusalHolds(fact.why, server, fact.candidate, frame)
     case 'BecameLeader':
     case 'LeaderHasNoElectionTimer':
-      // With a broken rule, two servers can lead the latest term.
+      // With a bug, two servers can lead the latest term.
       return role === 'leader' && isSameTerm && currentLeader(frame.servers)?.currentTerm === currentTerm
     case 'TermAdopted':
     case 'SteppedDown':

@@ -73,7 +73,7 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   const isPrediction = useLessonState(isPredictionStep)
   const board = buildBoard(decision, { chosen, isRevealed, isPlain, hasAudience })
   const { kind, message, server } = decision
-  // Erasing for a request without entries is a classic mistake, but it would only distract a beginner.
+  // Erasing for a request without entries is a classic bug, but it would only distract a beginner.
   const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
   const offersErasing = kind === 'append' && server.log.length > server.log.base && !(isPlain && isHeartbeat)
   const formatAnswer = (answer: DecisionAnswer) => {

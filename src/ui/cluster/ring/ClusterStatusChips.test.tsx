@@ -41,27 +41,24 @@ test.for<[boolean | null, string[]]>([
   expect(await listChips(FRESH_SCENARIO, hasDebugger)).toEqual(expected)
 })
 
-test.for([true, false, null])(
-  'a past violation and a broken rule show in every view (%s)',
-  async (hasDebugger) => {
-    const staleRead = SCENARIO_LIBRARY.find(({ id }) => id === 'stale-read')?.scenario ?? FRESH_SCENARIO
-    expect(await listChips(staleRead, hasDebugger)).toEqual([
-      '1 violated',
-      expect.stringMatching(/^1 rule broken/),
-    ])
-    expect(screen.queryAllByRole('button')).toHaveLength(hasDebugger === null ? 0 : 2)
-  },
-)
+test.for([true, false, null])('a past violation and a bug show in every view (%s)', async (hasDebugger) => {
+  const staleRead = SCENARIO_LIBRARY.find(({ id }) => id === 'stale-read')?.scenario ?? FRESH_SCENARIO
+  expect(await listChips(staleRead, hasDebugger)).toEqual([
+    '1 violated',
+    expect.stringMatching(/^1 bug added/),
+  ])
+  expect(screen.queryAllByRole('button')).toHaveLength(hasDebugger === null ? 0 : 2)
+})
 
-/** One mistake for each kind of harm. */
-const MISTAKES = [...new Map(UNSAFE_RAFT_VARIANTS.toReversed().map((each) => [each.harm, each])).values()]
+/** One bug for each kind of harm. */
+const BUGS = [...new Map(UNSAFE_RAFT_VARIANTS.toReversed().map((each) => [each.harm, each])).values()]
 
-test.for(MISTAKES)(
+test.for(BUGS)(
   '$id gets a chip, which is an alarm only if it harms safety',
   async ({ label, harm, unsafeSettings }) => {
     const settings = { ...FRESH_SCENARIO.settings, ...unsafeSettings }
     await listChips({ ...FRESH_SCENARIO, settings }, false)
-    const chip = screen.getByRole('button', { name: `1 rule broken: ${label}` })
+    const chip = screen.getByRole('button', { name: `1 bug added: ${label}` })
     expect(chip.classList.contains('unsafe')).toBe(harm === 'safety')
   },
 )

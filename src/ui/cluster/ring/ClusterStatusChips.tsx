@@ -5,7 +5,7 @@ import { listLeaders, type ServerStatus } from '#analysis/queries/cluster.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isAnyRuleBroken } from '#core/scenario/settings/unsafe-settings.ts'
+import { hasActiveBug } from '#core/scenario/settings/unsafe-settings.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { formatServerName } from '../../components/format.ts'
@@ -19,9 +19,7 @@ import { describeRequiredMajority } from '../selectors/members.ts'
 import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
-const BrokenRulesChip = lazyComponent(() =>
-  import('./BrokenRulesChip.tsx').then((module) => module.BrokenRulesChip),
-)
+const BugsChip = lazyComponent(() => import('./BugsChip.tsx').then((module) => module.BugsChip))
 
 /** The number of safety properties in Figure 3 of the Raft paper. */
 export const SAFETY_PROPERTY_COUNT = 5
@@ -35,7 +33,7 @@ interface Props {
 }
 
 /**
- * What the picture does not show, in the corner of the ring's pane: a violation, broken rules, unsafe edits, stalled
+ * What the picture does not show, in the corner of the ring's pane: a violation, bugs, unsafe edits, stalled
  * disks and, outside lessons and questions, the required majority. "Safe" appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
@@ -51,8 +49,8 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   // A lesson may be asking what is about to go wrong.
   const isAsking = useLessonState(hasUnrevealedAnswer)
   const hidesWarnings = isAsking && isLesson
-  const hasBrokenRule = useRunState(({ frame, scenario }) =>
-    isAnyRuleBroken(
+  const hasBug = useRunState(({ frame, scenario }) =>
+    hasActiveBug(
       frame?.settings ?? scenario.settings,
       frame?.servers.map(({ clockRate }) => clockRate) ?? [],
     ),
@@ -61,7 +59,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   return (
     <div ref={ref} className="status-chips">
       {safetyChip ?? (!hidesWarnings && !run.hasProgram && (showsSafe || isBroken) && <SafetyChip />)}
-      {hasBrokenRule && !run.isRecorded && !hidesWarnings && <BrokenRulesChip />}
+      {hasBug && !run.isRecorded && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
       {stalled.length > 0 && (
         <span className="chip unsafe stalled">

@@ -18,7 +18,7 @@ import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { listBrokenRuleNames } from '#services/actions/broken-rules.ts'
+import { listActiveBugNames } from '#services/actions/active-bugs.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
 import {
   findCauseOfFrameViolation,
@@ -177,7 +177,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
         </h3>
         <ViolationText frame={frame} />
       </div>
-      {isGuaranteed && <BrokenRules frame={frame} />}
+      {isGuaranteed && <ActiveBugs frame={frame} />}
       {isAtPlayhead && <Evidence violation={violation} />}
       {isAtPlayhead && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="panel-actions">
@@ -245,12 +245,12 @@ function ViolationText({ frame }: { frame: Frame }) {
 }
 
 /** Lists the Raft rules that were deliberately broken in `frame`. */
-function BrokenRules({ frame }: { frame: Frame }) {
-  const names = useThrottledRunState(useShallow((state) => listBrokenRuleNames({ ...state, frame })))
+function ActiveBugs({ frame }: { frame: Frame }) {
+  const names = useThrottledRunState(useShallow((state) => listActiveBugNames({ ...state, frame })))
   if (names.length === 0) return null
   return (
     <p className="safety-explanation">
-      {t('{count, plural, one {Rule} other {Rules}} broken on purpose: {rules}.', {
+      {t('{count, plural, one {Bug} other {Bugs}} added on purpose: {rules}.', {
         count: names.length,
         rules: formatList(names.map((name) => `“${name}”`)),
       })}

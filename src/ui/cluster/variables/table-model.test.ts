@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { brokenRuleFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
+import { bugFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { copyHost, crashHost, type Host } from '#core/simulation/cluster/host.ts'
@@ -67,7 +67,7 @@ test('in random runs, the table marks exactly what each event changed, however t
   tags: 'slow',
 }, () => {
   const seen = new Set<string>()
-  const plans = [safeFuzzPlans, brokenRuleFuzzPlans].flatMap((all) =>
+  const plans = [safeFuzzPlans, bugFuzzPlans].flatMap((all) =>
     fc.sample(all, { seed: 27, numRuns: byTestSize({ quick: 5, long: 20 }) }),
   )
   for (const plan of plans) {

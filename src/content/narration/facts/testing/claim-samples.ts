@@ -10,10 +10,10 @@ import type { FactDescription } from '../fact-description.ts'
 import { summarizeFactGroup } from '../groups.ts'
 import { FACT_SAMPLES } from './fact-samples.ts'
 
-const RuleBroken = BUG_IDS.map((broken) => ({ server: 2, rule: '§5.2', broken }))
+const BugTriggered = BUG_IDS.map((bug) => ({ server: 2, rule: '§5.2', bug }))
 
 /** The sample facts as one list, in which those of a kind are adjacent. */
-export const SAMPLE_FACTS: readonly Fact[] = Object.entries({ ...FACT_SAMPLES, RuleBroken }).flatMap(
+export const SAMPLE_FACTS: readonly Fact[] = Object.entries({ ...FACT_SAMPLES, BugTriggered }).flatMap(
   ([kind, samples]) => samples.map((fields) => ({ kind, ...fields }) as unknown as Fact),
 )
 

@@ -6,7 +6,7 @@ import {
   SNAPSHOT_FACT_SAMPLES,
 } from './extension-fact-samples.ts'
 import type { FactSamples } from './fact-sample-types.ts'
-import { BROKEN_RULE_FACT_SAMPLES, WORLD_FACT_SAMPLES } from './world-fact-samples.ts'
+import { BUG_FACT_SAMPLES, WORLD_FACT_SAMPLES } from './world-fact-samples.ts'
 
 /** Sample facts of every kind. A missing kind is a compile error. */
 export const FACT_SAMPLES: FactSamples = {
@@ -17,5 +17,5 @@ export const FACT_SAMPLES: FactSamples = {
   ...SNAPSHOT_FACT_SAMPLES,
   ...PERFORMANCE_FACT_SAMPLES,
   ...WORLD_FACT_SAMPLES,
-  ...BROKEN_RULE_FACT_SAMPLES,
+  ...BUG_FACT_SAMPLES,
 }

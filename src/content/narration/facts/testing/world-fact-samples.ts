@@ -44,7 +44,7 @@ export const WORLD_FACT_SAMPLES = {
   Partitioned: [{ groups: [threeVoters.voters, [4, 5]] }, { groups: [threeVoters.voters] }],
   Isolated: [{ server: 4 }],
   LinkCut: [{ from: 1, to: 2 }],
-  LinkMended: [{ from: 1, to: 2 }],
+  LinkRestored: [{ from: 1, to: 2 }],
   LinkSetBothWays: [
     { from: 1, to: 2, cut: 'both' },
     { from: 1, to: 2, cut: 'forward' },
@@ -197,9 +197,9 @@ export const WORLD_FACT_SAMPLES = {
 
 const figure3 = { server: 3, rule: 'Fig. 3' } as const
 
-/** Sample facts about broken rules. */
-export const BROKEN_RULE_FACT_SAMPLES = {
-  RuleBroken: [{ server: 2, rule: '§5.2', broken: 'voteTwice' }],
+/** Sample facts about bugs. */
+export const BUG_FACT_SAMPLES = {
+  BugTriggered: [{ server: 2, rule: '§5.2', bug: 'voteTwice' }],
   Impossible: [
     { ...figure3, what: { kind: 'TwoLeaders', term: 4, other: 2 } },
     { ...figure3, what: { kind: 'CommitMovesBack', from: 7, to: 5 } },

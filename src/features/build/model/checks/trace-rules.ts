@@ -61,7 +61,7 @@ export interface TracedCall {
   readonly step: HandlerStep
 }
 
-/** A broken rule of the trace checker. `line` is in the program, and `trace` has what describing it takes. */
+/** A violation of one of the trace checker's rules. `line` is in the program, and `trace` has what describing it takes. */
 export interface TracedFinding {
   readonly finding: TraceFinding
   readonly trace: Pick<ParsedTrace, 'names' | 'conventions'>

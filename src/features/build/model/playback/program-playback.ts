@@ -1,5 +1,5 @@
 // A run of a learner's program that can be played, edited and rewound like any other. No rule is checked here, so that
-// the learner can play on after a mistake and see the harm. Only an error ends the run.
+// the learner can play on after a violation and see the harm. Only an error ends the run.
 
 import { range } from 'd3'
 import { logIndex } from '#core/base/ids.ts'

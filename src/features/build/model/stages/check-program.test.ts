@@ -115,7 +115,7 @@ test('a stall names the handler that is misspelled', async () => {
   })
 })
 
-test('a broken rule is reported instead of the exception that follows it', async () => {
+test('a violation is reported instead of the exception that follows it', async () => {
   const throwsLater = edit('this.votes.add(peer)', 'this.votes.add(this.peers.length === 4 ? null.x : peer)')
   expect((await check(throwsLater)).finding?.rule).toBe('exception')
   expect((await check(edit('&& isFree', '', throwsLater))).finding?.rule).toBe('VotesOncePerTerm')

@@ -13,7 +13,7 @@ export interface ProgramFinding {
   readonly section: string | null
   /** Counts from 1. Where code is missing or the cluster stalls, it is the line of the likeliest handler. */
   readonly line: number
-  /** A stable name for the broken rule, the stall or the kind of error. */
+  /** A stable name for the violated rule, the stall or the kind of error. */
   readonly rule: string
 }
 

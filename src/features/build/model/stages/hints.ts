@@ -1,4 +1,4 @@
-// A hint asks the question that leads to the mistake. The finding says what happened, and neither says what to write.
+// A hint asks the question that leads to the bug. The finding says what happened, and neither says what to write.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

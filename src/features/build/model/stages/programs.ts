@@ -192,7 +192,7 @@ const PLANTED_BUGS = [
   ["'candidate' || request.term !== this.currentTerm", "'candidate'"],
 ] as const
 
-/** Copies of the solution with one typical mistake each. Links refer to them by position, so add new ones at the end. */
+/** Copies of the solution with one typical bug each. Links refer to them by position, so add new ones at the end. */
 export const BUGGY_PROGRAMS: readonly string[] = PLANTED_BUGS.map(([right, wrong]) =>
   SOLUTION_PROGRAM.replace(right, wrong),
 )

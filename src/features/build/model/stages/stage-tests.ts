@@ -26,7 +26,7 @@ const HEAL: Intervention = { kind: 'Heal' }
 const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
 
 /**
- * How many entries a follower lacks. Some mistakes show only in a request that ends before the leader's log does, so
+ * How many entries a follower lacks. Some bugs show only in a request that ends before the leader's log does, so
  * the longest backlog exceeds a batch of 256. The shorter ones give a shorter failing run for smaller batches.
  */
 const BACKLOGS = [12, 70, 260]

@@ -1,4 +1,4 @@
-// Links a violation of a property in Figure 3 to the earlier mistake that explains it. Coming first is no
+// Links a violation of a property in Figure 3 to the earlier bug that explains it. Coming first is no
 // evidence: the two must be on one line, or concern the same election or the same entry.
 
 import type { TraceFinding, TraceFindingDetails, TraceRuleId } from './finding.ts'

@@ -66,7 +66,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
       if (right !== null && premature === 'commits') right.server.commitIndex = host.server.commitIndex
       if (right !== null && premature === 'commits') right.server.lastApplied = host.server.commitIndex
       if (right !== null && premature !== 'leads')
-        this.what ??= mistakeIn(host.server, was, right.server, this.outgoing, sent, input)
+        this.what ??= bugIn(host.server, was, right.server, this.outgoing, sent, input)
       this.right[host.id] = rightOf(host.server, premature === null ? right : null)
       this.noteCommitted(host)
     }
@@ -175,7 +175,7 @@ function knownRightly(peer: RaftPeerState, right: readonly RaftPeerState[]): Raf
 }
 
 /** Returns a label for the first forbidden deviation from the correct server, or `null`. */
-function mistakeIn(
+function bugIn(
   now: Server,
   was: Server,
   right: Server,

@@ -17,7 +17,7 @@ import { describeProgress, type ReportedProgress } from './run-progress.ts'
 export interface TraceReport {
   readonly servers: number
   readonly events: number
-  /** The safety rules that were broken, with the one to investigate first at the top. */
+  /** The safety rules that were violated, with the one to investigate first at the top. */
   readonly problems: readonly ReportedTraceProblem[]
   /** Other departures from the paper, and the reasons for a lack of progress. */
   readonly warnings: readonly ReportedTraceProblem[]

@@ -15,12 +15,12 @@ import {
   get,
   heartbeat,
   loseTail,
-  mend,
   pause,
   promote,
   put,
   replay,
   restart,
+  restore,
   resume,
   retry,
   shortRun,
@@ -98,7 +98,7 @@ const ELECTIONS = {
     { settings: { ignoreTermsInReplies: true, noOp: true, reads: 'readIndex' } },
     ELECT_S1,
     [45, cut(2, 1), cut(2, 3), timeOut(2)],
-    [55, mend(2, 1), get()],
+    [55, restore(2, 1), get()],
   ),
 }
 
@@ -170,7 +170,7 @@ const REPLICATION = {
   'a snapshot reaches a later term': shortRun(
     { settings: { snapshotAt: 1, noOp: true, ignoreTermsInReplies: true } },
     [1, cut(1, 3), cut(3, 1), cut(3, 2), timeOut(1), timeOut(3), timeOut(3)],
-    [60, mend(1, 3), mend(3, 1)],
+    [60, restore(1, 3), restore(3, 1)],
   ),
 }
 
@@ -358,7 +358,7 @@ const FAULTS = {
   'links and messages are handled by hand': shortRun(
     {},
     [1, timeOut(1), ...replay(1, 2, 1, 5), { kind: 'Deliver', message: { from: 1, to: 3, n: 1, copy: 0 } }],
-    [50, cut(1, 2), mend(1, 2), { kind: 'Partition', groups: [[1, 2, 3]] }],
+    [50, cut(1, 2), restore(1, 2), { kind: 'Partition', groups: [[1, 2, 3]] }],
   ),
   'a message is sped up': shortRun({}, [
     1,

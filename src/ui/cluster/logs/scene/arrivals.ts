@@ -37,7 +37,7 @@ export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
   if (fact.kind === 'EntriesAppended') {
     const index = fact.first - 1 - (fact.known ?? 0)
     const [leaderTerm, followerTerm] = [termAt(fact.leader, index), termAt(fact.server, index)]
-    // A broken rule can accept a request whose check fails.
+    // A bug can accept a request whose check fails.
     if (leaderTerm === null || leaderTerm !== followerTerm) return null
     return { server: fact.server, index, leaderTerm, followerTerm, matches: true }
   }

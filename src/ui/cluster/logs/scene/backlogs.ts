@@ -7,7 +7,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 /** Whether a fact reports that messages can reach some server again. */
 export const isReconnection = ({ kind }: FactRecord['fact']): boolean =>
   kind === 'Healed' ||
-  kind === 'LinkMended' ||
+  kind === 'LinkRestored' ||
   kind === 'ServerRestarted' ||
   kind === 'ServerResumed' ||
   kind === 'SiteReconnected'
@@ -68,6 +68,6 @@ export class Backlogs {
   }
 }
 
-/** A new leader and a mended network may concern any follower. */
+/** A new leader and a restored link may concern any follower. */
 const concerns = (fact: FactRecord['fact'], server: number): boolean =>
   fact.kind === 'BecameLeader' || !('server' in fact) || fact.server === server

@@ -102,7 +102,7 @@ test.for([
 })
 
 test.for([false, true])(
-  'a note says that a crashed leader’s pale entry is committed, unless a rule is broken (%s)',
+  'a note says that a crashed leader’s pale entry is committed, unless there is a bug (%s)',
   (voteTwice) => {
     const command = { kind: 'Put', key: 'k', value: '2' } as const
     const acts = [

@@ -30,7 +30,7 @@ const PANES = {
   'reduced motion': { ...LAPTOP, reducedMotion: true },
 }
 
-/** Returns about the size that a browser gives to "Safe", or to that and "1 rule broken" below it. */
+/** Returns about the size that a browser gives to "Safe", or to that and "1 bug added" below it. */
 function measureChips(count: 1 | 2, { width, minFontSize = width < 400 ? 11 : 12 }: RingOptions) {
   return {
     width: (count === 1 ? 5.6 : width < 400 ? 7.6 : 9.6) * minFontSize,

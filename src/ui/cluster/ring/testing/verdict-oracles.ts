@@ -113,7 +113,7 @@ export const ENTRY_ORACLES: VerdictOracles<EntryContext> = {
     run.commits.get(entry.index)?.some(({ term }) => term === entry.term) === true,
   neverCommitted: ({ run, entry }) => !attack(run).isCommitted(entry),
   replaced: isReplaced,
-  replacedWithBrokenRule: isReplaced,
+  replacedWithBug: isReplaced,
   alreadyLost: isReplaced,
   majorityOnDisk: (context, values) => isStoredCountRight(context, values, true),
   shortOfQuorumOnDisk: (context, values) => isStoredCountRight(context, values, false),
@@ -173,13 +173,7 @@ export const IDS_WITHOUT_ORACLE: readonly string[] = [
   ],
   ...['noneWon', 'leadsUnconfirmed', 'futuresSimulated', 'clientWasMoved'],
   // Not checked against random runs.
-  ...[
-    'ruleWasBroken',
-    'ruleWasBrokenToo',
-    'mayNotBeFinal',
-    'storedEverywhere',
-    'storedEverywhereWithBrokenRule',
-  ],
+  ...['ruleWasBroken', 'ruleWasBrokenToo', 'mayNotBeFinal', 'storedEverywhere', 'storedEverywhereWithBug'],
   ...['inEveryLog', 'awaitsLeader', 'awaitsOwnTermEntry', 'awaitsAcknowledgments', 'awaitsReplicas'],
   ...['awaitsBothMajorities', 'otherRemedies', 'startsNoElection', 'winnerCount', 'noneCanWin'],
 ]

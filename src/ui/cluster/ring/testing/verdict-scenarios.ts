@@ -68,12 +68,8 @@ export const VERDICT_SCENARIOS: Readonly<Record<string, { setup: SimulationConfi
   'a deposed leader is cut off': state({}, ...DEPOSED_S1, at(100)),
   'a deposed leader is reconnected': state({}, ...DEPOSED_S1, [100, heal]),
   'a new leader lacks an entry': state({}, ELECT_S1, [30, isolate(1), put(), timeOut(2)], at(55)),
-  'a replaced entry and a broken rule': state(
-    { settings: { voteWithoutComparing: true } },
-    ...DEPOSED_S1,
-    at(100),
-  ),
-  'a committed entry and a broken rule': state(
+  'a replaced entry and a bug': state({ settings: { voteWithoutComparing: true } }, ...DEPOSED_S1, at(100)),
+  'a committed entry and a bug': state(
     { settings: { voteWithoutComparing: true } },
     ELECT_S1,
     [30, isolate(3), put()],

@@ -2,7 +2,7 @@ import type { FailureName } from '../../failed-run.ts'
 import type { LegalChoices } from './legal-choices.ts'
 
 /**
- * A mistake in the solution. `rule` and `culprit`, a part of the line at fault, are what the check reports.
+ * A bug in the solution. `rule` and `culprit`, a part of the line at fault, are what the check reports.
  * Other choices can lead to another report. With those for which `hasNoEffect` holds, the program is still correct Raft.
  */
 type PlantedBug = readonly [
@@ -26,7 +26,7 @@ const COMMITS = 'this.commitIndex ='
 const LAST_NEW_ENTRY = 'Math.min(leaderCommit, prevLogIndex + entries.length)'
 const OWN_TERM = 'this.log[index].term !== this.currentTerm'
 
-/** At least one mistake for each sentence of the stages' tasks, in their order. */
+/** At least one bug for each sentence of the stages' tasks, in their order. */
 // biome-ignore format: a table
 export const PLANTED_BUGS: readonly PlantedBug[] = [
   [1, 'TimeoutRaisesTerm', 'this.currentTerm++', '', 'onElectionTimeout'],

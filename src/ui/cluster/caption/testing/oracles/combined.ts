@@ -31,7 +31,7 @@ export const COMBINED_ORACLES: Oracles = {
     ),
   linkIsCutBothWays: findLink(true, true),
   linkIsCutOneWay: findLink(true, false),
-  linkWasMendedBothWays: findLink(false, false),
+  linkWasRestoredBothWays: findLink(false, false),
   linkCarriesMessagesBothWays: findLink(false, false, isRunning),
   linkChangedBothWays: findSymmetricLink,
   linkDirectionsDiffer: listUnequalDirections,

@@ -67,7 +67,7 @@ export const CANDIDATE_ORACLES: Oracles = {
   wasElectedAlone: (e) => listSupporters(e).every((id) => id === e.id) && wasElected(e),
   wasElectedByOthers: (e) => listSupporters(e).some((id) => id !== e.id) && wasElected(e),
   isOnlyMember: (e) => `${votersOf(currentConfiguration(e.is))}` === `${e.id}`,
-  // With a broken rule, two servers can lead the latest term.
+  // With a bug, two servers can lead the latest term.
   isLeader: (e) => isCurrentLeader(e.now, e.id),
   leadsTerm: (e) => e.is.role === 'leader' && { term: e.is.currentTerm },
   hasNoElectionTimer: (e) => e.current.electionDue === Infinity,
@@ -187,7 +187,7 @@ const hadVotedForSender = (e: Evidence) => previousVote(e) === e.got()?.from
 const heardLeaderRecently = ({ was, clock, settings }: Evidence) =>
   was.role === 'leader' || clock - was.heardAt < settings.electionTimeoutMin
 
-/** Whether the server began an election and gave itself its vote. Broken rules can skip the new term or the record. */
+/** Whether the server began an election and gave itself its vote. Bugs can skip the new term or the record. */
 export function votedForItself({ was, is, settings, clock }: Evidence): boolean {
   const retries = settings.retryInSameTerm && was.role === 'candidate' && is.electionSetAt === clock
   return (
@@ -270,7 +270,7 @@ const answered = (e: Evidence, kind: 'RequestVoteReply' | 'PreVoteReply', isGran
     ({ voteGranted, to, requestTerm, term }) =>
       voteGranted === isGranted && {
         candidate: to,
-        // A vote uses up the voter's own term, even if a broken rule lets an older request have it.
+        // A vote uses up the voter's own term, even if a bug lets an older request have it.
         term: voteGranted && kind === 'RequestVoteReply' ? term : requestTerm,
       },
   )

@@ -27,9 +27,9 @@ export const NETWORK_ORACLES: Oracles = {
       }
     )
   },
-  linkWasMended: findMendedLink,
+  linkWasRestored: findRestoredLink,
   linkCarriesMessages(e) {
-    const link = findMendedLink(e)
+    const link = findRestoredLink(e)
     return link && [link.sender, link.recipient].every((id) => isRunning(hostIn(e.now, id))) && link
   },
   linkChanged(e) {
@@ -133,7 +133,7 @@ function listSides(e: Evidence): readonly (readonly NodeId[])[] {
   return rest.length === 0 ? groups : [...groups, rest]
 }
 
-function findMendedLink(e: Evidence) {
+function findRestoredLink(e: Evidence) {
   const act = e.act('Mend')
   return act && !e.now.network.isCut(act.from, act.to) && { sender: act.from, recipient: act.to }
 }

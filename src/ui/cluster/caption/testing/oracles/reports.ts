@@ -10,7 +10,7 @@ import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
  */
 export const REPORT_ORACLES: Oracles<Fact> = {
   ...Object.fromEntries(
-    BUG_IDS.map((rule) => [rule, (fact: Fact) => fact.kind === 'RuleBroken' && fact.broken === rule]),
+    BUG_IDS.map((rule) => [rule, (fact: Fact) => fact.kind === 'BugTriggered' && fact.bug === rule]),
   ),
   twoLeaders: violation('TwoLeaders', ({ term, other }) => ({ term, other })),
   commitMovesBack: violation('CommitMovesBack', ({ from, to }) => ({ from, to })),

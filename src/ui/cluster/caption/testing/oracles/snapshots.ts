@@ -93,7 +93,7 @@ export const SNAPSHOT_ORACLES: Oracles = {
     (e.is.lastApplied > e.is.log.base || dequal(e.is.store, e.got('InstallSnapshot')?.snapshot.store)) && {
       index: e.is.log.base,
     },
-  // With a broken rule, a snapshot can agree with the log that it replaces, but end before that log begins or ends.
+  // With a bug, a snapshot can agree with the log that it replaces, but end before that log begins or ends.
   discardedLog: (e) =>
     e.was.log.length > e.was.log.base &&
     e.is.log.length === e.is.log.base &&

@@ -1,18 +1,18 @@
 import { useLayoutEffect, useRef } from 'react'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { listVariantsBreakingRule } from '#core/scenario/settings/unsafe-variants.ts'
-import { MistakeField } from './MistakeField.tsx'
+import { BugField } from './BugField.tsx'
 import { useDraftSettings } from './use-draft-settings.ts'
 
 /** Lists the ways to break one rule, under its row in the Algorithm panel. */
-export function RuleMistakes({ rule }: { rule: RuleId }) {
+export function RuleBugs({ rule }: { rule: RuleId }) {
   const editor = useDraftSettings()
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => void list.current?.firstElementChild?.scrollIntoView({ block: 'nearest' }), [])
   return (
-    <div className="rule-mistakes" ref={list}>
+    <div className="rule-bugs" ref={list}>
       {listVariantsBreakingRule(rule).map((variant) => (
-        <MistakeField key={variant.id} variant={variant} editor={editor} />
+        <BugField key={variant.id} variant={variant} editor={editor} />
       ))}
     </div>
   )

@@ -74,7 +74,7 @@ describe('state that a server forgets on restart', () => {
   })
 })
 
-describe('a rule broken mid-run causes violations only from then on', () => {
+describe('a bug added mid-run causes violations only from then on', () => {
   it.each([
     [{ applyUncommitted: true }, 'IndexOrder'],
     [{ countMinority: true }, 'LeaderCompleteness'],

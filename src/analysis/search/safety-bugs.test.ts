@@ -77,11 +77,11 @@ function withRuleRestored(
   return { ...setup, settings: { ...setup.settings, ...variant?.safeSettings } }
 }
 
-/** Returns the rules named by `RuleBroken` facts up to the violation. */
-function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
+/** Returns the bugs named by `BugTriggered` facts up to the violation. */
+function reportedBugs({ setup, finding }: Counterexample): Set<string> {
   const { world, facts } = new RecordingTestSimulation(setup)
   while (world.events <= finding.event && world.advance());
-  return new Set(facts.flatMap(({ fact }) => (fact.kind === 'RuleBroken' ? [fact.broken] : [])))
+  return new Set(facts.flatMap(({ fact }) => (fact.kind === 'BugTriggered' ? [fact.bug] : [])))
 }
 
 /** Asserts that the bug causes the violation: it disappears once the rule is restored. */
@@ -90,7 +90,7 @@ function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): v
   expect(setup).not.toEqual(minimized.setup)
   expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
   const rules = BUG_IDS.filter((rule) => bug.settings[rule] === true)
-  const reported = reportedBrokenRules(minimized)
+  const reported = reportedBugs(minimized)
   for (const rule of rules) expect(reported).toContain(rule)
 }
 

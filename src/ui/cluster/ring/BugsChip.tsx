@@ -2,22 +2,22 @@ import { TriangleAlert, Wrench } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { listBrokenRules } from '#services/actions/broken-rules.ts'
+import { listActiveBugs } from '#services/actions/active-bugs.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
 /**
- * Counts the rules that are broken on purpose, and names a single one if the ring has room. It is an alarm only
+ * Counts the deliberate bugs, and names a single one if the ring has room. It is an alarm only
  * if Raft's safety depends on one of them.
  */
-export function BrokenRulesChip() {
-  const variants = useRunState(useShallow(listBrokenRules))
+export function BugsChip() {
+  const variants = useRunState(useShallow(listActiveBugs))
   const names = variants.map(({ label }) => label)
   const isUnsafe = variants.some(({ harm }) => harm === 'safety')
   const Icon = isUnsafe ? TriangleAlert : Wrench
-  const summary = t('{count, plural, one {# rule broken} other {# rules broken}}', { count: names.length })
+  const summary = t('{count, plural, one {# bug added} other {# bugs added}}', { count: names.length })
   return (
     <ChipWithDetails
       className={`chip ${isUnsafe ? 'unsafe' : 'altered'}`}

@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
-import { listMistakeSections } from './mistake-sections.ts'
+import { listBugSections } from './bug-sections.ts'
 
 const search = (query: string) =>
-  listMistakeSections(query).flatMap(({ variants }) => variants.map(({ id }) => id))
+  listBugSections(query).flatMap(({ variants }) => variants.map(({ id }) => id))
 
-test('every mistake is listed exactly once', () => {
+test('every bug is listed exactly once', () => {
   expect(search('').toSorted()).toEqual(UNSAFE_RAFT_VARIANTS.map(({ id }) => id).toSorted())
 })
 
-test('a mistake is found by its label, its requirement and its command-line name', () => {
+test('a bug is found by its label, its requirement and its command-line name', () => {
   for (const { id, label, requirement } of UNSAFE_RAFT_VARIANTS)
     for (const query of [id, label, requirement]) expect(search(query)).toContain(id)
 })
 
 test('words match in any order and case, and sections without a match are left out', () => {
-  expect(listMistakeSections(' vote-TWICE  requestvote')).toMatchObject([
+  expect(listBugSections(' vote-TWICE  requestvote')).toMatchObject([
     { title: 'RequestVote', variants: [{ id: 'vote-twice' }] },
   ])
-  expect(listMistakeSections('paxos')).toEqual([])
+  expect(listBugSections('paxos')).toEqual([])
 })
 
-test('a mistake is found by its description and by the text of its rules', () => {
+test('a bug is found by its description and by the text of its rules', () => {
   for (const { id, about, rules } of UNSAFE_RAFT_VARIANTS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])
       expect(search(query)).toContain(id)

@@ -12,7 +12,7 @@ import { SettingDescription } from './SettingField.tsx'
 import type { useDraftSettings } from './use-draft-settings.ts'
 import '#ui/components/dialog.css'
 import './settings-dialog.css'
-import './mistakes.css'
+import './bugs.css'
 
 const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
   safety: t('Needed for safety'),
@@ -20,13 +20,13 @@ const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
   none: t('Harmless if broken'),
 }
 
-interface MistakeFieldProps {
+interface BugFieldProps {
   readonly variant: UnsafeRaftVariant
   readonly editor: ReturnType<typeof useDraftSettings>
 }
 
 /** One way to break a rule: a switch, the harm that it does, and a button that demonstrates it. */
-export function MistakeField({ variant, editor }: MistakeFieldProps) {
+export function BugField({ variant, editor }: BugFieldProps) {
   const run = useRun()
   const id = useId()
   const canPlay = useCanPlayDemonstration()
@@ -41,7 +41,7 @@ export function MistakeField({ variant, editor }: MistakeFieldProps) {
     )
   return (
     <div
-      className={isBroken && harm === 'safety' ? 'setting mistake unsafe' : 'setting mistake'}
+      className={isBroken && harm === 'safety' ? 'setting bug unsafe' : 'setting bug'}
       data-setting={key}
       data-broken={isBroken || undefined}
     >
@@ -64,7 +64,7 @@ export function MistakeField({ variant, editor }: MistakeFieldProps) {
           {t('Sessions are optional in the paper, so a run without them is not marked as unsafe.')}
         </p>
       )}
-      <p className="mistake-harm">
+      <p className="bug-harm">
         <span data-harm={harm}>{HARM_LABELS[harm]}</span>
         {canPlay && (
           <button

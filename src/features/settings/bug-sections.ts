@@ -2,12 +2,12 @@ import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '#content/algorithm/
 import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 
 /** A section of the Algorithm panel, and the ways to break its rules. */
-export interface MistakeSection {
+export interface BugSection {
   readonly title: string
   readonly variants: readonly UnsafeRaftVariant[]
 }
 
-/** Every mistake, listed once under the first rule that it affects, in the order of the Algorithm panel. */
+/** Every bug, listed once under the first rule that it affects, in the order of the Algorithm panel. */
 const SECTIONS = groupRulesIntoSections(RULE_IDS, []).map(({ title, rules }) => ({
   title,
   variants: rules.flatMap((id) =>
@@ -18,10 +18,10 @@ const SECTIONS = groupRulesIntoSections(RULE_IDS, []).map(({ title, rules }) => 
 const normalize = (text: string): string => text.toLowerCase().replaceAll('-', '')
 
 /**
- * Returns the mistakes whose text, rules, section or command-line name contain every word of `query`, ignoring case and
+ * Returns the bugs whose text, rules, section or command-line name contain every word of `query`, ignoring case and
  * hyphens. Omits empty sections.
  */
-export function listMistakeSections(query: string): MistakeSection[] {
+export function listBugSections(query: string): BugSection[] {
   const words = normalize(query).split(/\s+/)
   const matches = (title: string, { id, label, requirement, about, rule, rules }: UnsafeRaftVariant) => {
     const ruleTexts = rules.map((ruleId) => RULE_TEXT[ruleId].text)

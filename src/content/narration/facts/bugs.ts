@@ -1,17 +1,17 @@
 import type { ServerId } from '#core/base/ids.ts'
-import type { BugId, RuleBrokenFact } from '#core/bugs/bugs.ts'
+import type { BugId, BugTriggeredFact } from '#core/bugs/bugs.ts'
 import type { InvariantViolationFact } from '#core/raft/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 import type { FactFormatters } from './fact-description.ts'
 import { describeImpossibility } from './failed-invariants.ts'
 
-/** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
-export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantViolationFact)['kind']> = {
-  RuleBroken: ({ broken }, server) => ({ statement: BUG_CLAIMS[broken](server) }),
+/** Formatters for deliberate bugs and the invariant violations they lead to (Raft Figure 3). */
+export const BUG_FORMATTERS: FactFormatters<(BugTriggeredFact | InvariantViolationFact)['kind']> = {
+  BugTriggered: ({ bug }, server) => ({ statement: BUG_CLAIMS[bug](server) }),
   Impossible: describeImpossibility,
 }
 
-/** What a server does at the moment of each mistake. */
+/** What a server does when each bug is triggered. */
 const BUG_CLAIMS: Readonly<Record<BugId, (server: ServerId) => Claim>> = {
   voteWithoutComparing: (server) =>
     claim(
