@@ -1,4 +1,4 @@
-# Tests pull requests. pages.yml also calls this before it deploys.
+# Tests pull requests. pages.yml and release.yml also call this before they publish.
 name: Test
 
 on:
@@ -23,3 +23,15 @@ jobs:
       # The runner already has Chrome, Firefox and geckodriver.
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: npm run test:rest
+
+  oldest-node:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20.19.0 # The oldest that `engines` in package.json allows.
+          cache: npm
+      - run: npm ci --engine-strict
+      - run: npm test

@@ -167,7 +167,7 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await page.getByRole('button', { name: 'Typical run of 150–175 ms' }).click()
   await expect(page.getByRole('heading', { name: 'The measurement starts here' })).toBeVisible()
   await playToNextStep(page)
-  await expect(page.getByText(sourcePattern('measurementEnds'))).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'The measurement ends here' })).toBeVisible()
   await press(page, 'PageDown')
   await page.getByRole('button', { name: 'Back to the experiment' }).click()
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()

@@ -1,0 +1,105 @@
+// @vitest-environment jsdom
+// What version 1.0 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { parseScenarioFile } from '#core/scenario/file.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { World } from '#core/simulation/world.ts'
+import { decodeBuildLink } from '#features/build/build-link.ts'
+import { parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { loadExperimentSource } from '#features/experiments/model/experiment-source.ts'
+import { decodeAssignmentLink } from '#features/homework/data/assignment.ts'
+import { gradeFile } from '#features/homework/data/grading.ts'
+import { decodeClusterLogsFromUrl } from '#features/log-board/model/notation/board-url.ts'
+import { parseRoute, type Route, type RouteOfKind } from '#services/routing/routes.ts'
+import { loadLinkedScenario } from '#services/sharing/library-links.ts'
+import { loadRouteContent } from '#services/sharing/route-content.ts'
+
+const read = (name: string) => readFileSync(`${import.meta.dirname}/testing/version-1/${name}`, 'utf8')
+const LINKS = JSON.parse(read('links.json'))
+/** The state of the fixtures' one scenario at 200 ms. */
+const STATE_HASH = 3528959546
+
+function parseAs<Kind extends Route['kind']>(kind: Kind, fragment: string): RouteOfKind<Kind> {
+  const route = parseRoute(fragment)
+  expect(route.kind).toBe(kind)
+  return route as RouteOfKind<Kind>
+}
+
+/** Returns the result of a reader that reports an error as a string. */
+const orFail = <Value>(result: Value | string): Value =>
+  typeof result === 'string' ? expect.unreachable(result) : result
+
+function replay(scenario: Scenario): number {
+  const world = new World(scenario)
+  advanceWorldTo(world, scenario.view.at, scenario.view.skip)
+  return hashWorldState(world)
+}
+
+function expectWeek3({ title, steps }: Lesson): void {
+  expect(title).toBe('Week 3')
+  expect(steps.map(({ id, question }) => question?.kind ?? id)).toEqual([
+    ...['today', 'commit', 'choice', 'goal'],
+    ...['goal', 'goal'], // These two are included from the course.
+  ])
+}
+
+test('a scenario file and its link give the same run', async () => {
+  const file = parseScenarioFile(read('scenario.json'))
+  expect(file.ok && replay(file.scenario)).toBe(STATE_HASH)
+  const content = orFail(await loadRouteContent(parseRoute(LINKS.scenario)))
+  expect(content.kind === 'scenario' && replay(content.scenario)).toBe(STATE_HASH)
+})
+
+test('a comparison link holds both runs', async () => {
+  const { link } = parseAs('cluster', LINKS.comparison)
+  const runs = await Promise.all([link?.source, link?.comparison].map((it) => it && loadLinkedScenario(it)))
+  expect(runs.map((run) => run?.ok && run.scenario.script.length)).toEqual([3, 1])
+})
+
+test('a lesson opens from its file, and from its link at the step that it names', async () => {
+  const file = parseLessonFile(read('lesson.md'))
+  expectWeek3(file.ok ? file.lesson : expect.unreachable())
+  const content = orFail(await loadRouteContent(parseRoute(LINKS.lesson)))
+  expect(content).toMatchObject({ stepNumber: 2, notice: '' })
+  expectWeek3(content.kind === 'lesson' ? content.lesson : expect.unreachable())
+})
+
+test('an assignment link grades its result file', async () => {
+  const assignment = orFail(await decodeAssignmentLink(parseAs('assignment', LINKS.assignment).source))
+  const text = read('result.json')
+  const graded = await gradeFile(assignment, { name: 'ada.json', size: text.length, text: async () => text })
+  expect(graded).toMatchObject({ grade: { score: 2, total: 4 } })
+})
+
+test('an experiment opens from its file and from its link', async () => {
+  const file = parseExperimentFile(read('experiment.json'))
+  expect(file).toMatchObject({ title: 'Failover', metric: 'time-without-leader', runs: 1000 })
+  expect(file.vary).toHaveLength(4)
+  expect(await loadExperimentSource(parseAs('experiments', LINKS.experiment).source ?? '')).toEqual(file)
+})
+
+test('a link to the log board holds its logs', () => {
+  const logs = decodeClusterLogsFromUrl(parseAs('board', LINKS.board).logs ?? '')
+  expect(logs.ok && logs.board.map(({ log }) => log.join(' '))).toEqual(['1 1 2', '1 1', '1'])
+})
+
+test('a link to Build Raft holds its stage, code and scenario', async () => {
+  const { stage, source, scenario } = orFail(
+    await decodeBuildLink(parseAs('build', LINKS.build).source ?? ''),
+  )
+  expect([stage, source, replay(scenario)]).toEqual([3, '// Mine\n', STATE_HASH])
+})
+
+test('every built-in lesson, scenario and experiment keeps its address', async () => {
+  for (const address of read('addresses.txt').trim().split('\n')) {
+    const route = parseRoute(address)
+    const content =
+      route.kind === 'experiments' ? loadExperimentSource(route.source ?? '') : loadRouteContent(route)
+    expect(await content, address).toBeTypeOf('object')
+  }
+})
