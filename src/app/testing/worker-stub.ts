@@ -4,7 +4,7 @@ import { SimulationWorkerSession } from '#engine/worker/session.ts'
 
 type MessageHandler = (event: MessageEvent) => unknown
 
-const SIMULATION_MAIN_PATH = '/src/engine/worker/main.ts'
+const SIMULATION_WORKER_PATH = '/src/engine/worker/worker.ts'
 const handlerByPath = new Map<string, Promise<MessageHandler>>()
 
 /**
@@ -22,15 +22,14 @@ export class WorkerStub {
   constructor({ pathname }: URL) {
     const path = pathname.replace(/^.*(\/src\/.*\/).*$/, '$1main.ts')
     const reply = (data: unknown) => this.onmessage?.({ data: structuredClone(data) })
-    this.handle =
-      path === SIMULATION_MAIN_PATH
-        ? createWorkerRequestHandler(new SimulationWorkerSession(), reply)
-        : async (event) => {
-            if (!handlerByPath.has(path)) handlerByPath.set(path, importHandler(path))
-            const handler = await handlerByPath.get(path)
-            vi.stubGlobal('postMessage', reply)
-            await handler?.(event)
-          }
+    this.handle = pathname.endsWith(SIMULATION_WORKER_PATH)
+      ? createWorkerRequestHandler(new SimulationWorkerSession(), reply)
+      : async (event) => {
+          if (!handlerByPath.has(path)) handlerByPath.set(path, importHandler(path))
+          const handler = await handlerByPath.get(path)
+          vi.stubGlobal('postMessage', reply)
+          await handler?.(event)
+        }
   }
 
   postMessage(data: unknown, transfer: Transferable[] = []): void {

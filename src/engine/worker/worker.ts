@@ -1,3 +1,9 @@
-import { startWorker } from './start-worker.ts'
+import { createWorkerRequestHandler } from './dispatcher.ts'
+import { SimulationWorkerSession } from './session.ts'
 
-startWorker(() => import('./main.ts'))
+// The first message is the page's catalog. This worker has no text, so it needs neither that nor `startWorker`.
+self.onmessage = () => {
+  self.onmessage = createWorkerRequestHandler(new SimulationWorkerSession(), (reply) =>
+    self.postMessage(reply),
+  )
+}
