@@ -9,7 +9,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
-import { withFormerNames } from '#services/compatibility/embed-messages.ts'
+import { withFormerNames } from '#services/compatibility/embeds.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { OPAQUE_ORIGIN } from './options.ts'
 

@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { upgradeEmbedQuery } from '#services/compatibility/embed-options.ts'
+import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
 import { PERSISTENT_DEBUGGER_TABS } from '#ui/debugger/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */

@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { type Conversion, convertSavedWork } from '../compatibility/convert-saved-work.ts'
 import { downloadLessonFile } from '../persistence/files.ts'
 import { createRandomId } from '../persistence/random.ts'
 import type { StoredDocumentListing, UnreadableStoredRecord } from '../persistence/repository.ts'
@@ -7,7 +8,6 @@ import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/s
 import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
   applyTextPatch,

@@ -1,5 +1,5 @@
 // The only module that reads or writes the URL fragment and the session history.
-import { unwrapJoinLink } from '../compatibility/join-links.ts'
+import { unwrapJoinLink } from '../compatibility/addresses.ts'
 import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { parseRoute, type Route } from './routes.ts'
 

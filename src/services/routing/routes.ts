@@ -1,8 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
-import { unwrapJoinLink } from '../compatibility/join-links.ts'
+import { upgradeAddress } from '../compatibility/addresses.ts'
 import { CHALLENGE_REPLACEMENTS } from '../compatibility/removed-challenges.ts'
-import { upgradeLectureAddress } from '../compatibility/renamed-pages.ts'
 
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type LinkedScenarioSource =
@@ -62,7 +61,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#?$/, () => ({ kind: 'cluster', link: null })],
   [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
   [/^#\/learn\/outages$/, () => ({ kind: 'course', part: 'outages' })],
-  [/^#\/learn\/(?:exercises|challenges(?:\/\d{1,2})?)$/, () => ({ kind: 'course', part: 'exercises' })],
+  [/^#\/learn\/exercises$/, () => ({ kind: 'course', part: 'exercises' })],
   [
     /^#\/learn\/practice(?:\/([\w-]+)(?:\/(\d+))?)?$/,
     (topic, seed) => ({
@@ -97,8 +96,8 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
   [/^#\/build(?:\/(.*))?$/s, (source) => ({ kind: 'build', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
-  // Earlier versions called this page the handout.
-  [/^#\/(?:print|handout)(?:\/(.*))?$/s, (path) => ({ kind: 'print', source: nestedFragment(path) })],
+
+  [/^#\/print(?:\/(.*))?$/s, (path) => ({ kind: 'print', source: nestedFragment(path) })],
   [
     /^(#(?:\/scenario\/|[^/]).*)$/s,
     (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
@@ -107,7 +106,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
 
 /** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
 export function parseRoute(fragment: string): Route {
-  const cleaned = upgradeLectureAddress(unwrapJoinLink(cleanUrlFragment(fragment)))
+  const cleaned = upgradeAddress(cleanUrlFragment(fragment))
   for (const [pattern, toRoute] of ROUTES) {
     const match = pattern.exec(cleaned)
     if (match === null) continue

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unwrapJoinLink } from './join-links.ts'
+import { unwrapJoinLink } from './addresses.ts'
 
 test.for([
   ['#/join/learn/two-leaders/4', '#/learn/two-leaders/4'],
