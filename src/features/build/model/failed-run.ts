@@ -17,15 +17,9 @@ export interface StageTest {
   /** Starts a run, drives it, and returns it. */
   readonly play: (start: StartRun<ProgramRun>) => ProgramRun
   /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
-<<<<<<< HEAD
   readonly expectGoal?: ((run: ProgramRun) => unknown) | undefined
-  /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was broken. */
-  readonly sequels?: { readonly [Rule in FailureName]?: readonly (readonly [number, Intervention])[] }
-=======
-  readonly expectGoal?: ((run: LabRun) => unknown) | undefined
   /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was violated. */
-  readonly sequels?: { readonly [Rule in LabFailureName]?: readonly (readonly [number, Intervention])[] }
->>>>>>> 5753d5ac (Say "bug" for a deliberate fault in Raft, and "restore" for undoing a cut)
+  readonly sequels?: { readonly [Rule in FailureName]?: readonly (readonly [number, Intervention])[] }
 }
 
 /** A test that a program has failed. */
@@ -111,25 +105,15 @@ const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =
 const isSameFailure = (a: ProgramFailure, b: ProgramFailure): boolean =>
   a.line === b.line && nameFailure(a) === nameFailure(b)
 
-<<<<<<< HEAD
-/** Returns a stable name for the broken rule, the stall or the kind of error. */
-export function nameFailure(failure: ProgramFailure) {
-=======
 /** Returns a stable name for the violated rule, the stall or the kind of error. */
-export function nameLabFailure(failure: LabFailure) {
->>>>>>> 5753d5ac (Say "bug" for a deliberate fault in Raft, and "restore" for undoing a cut)
+export function nameFailure(failure: ProgramFailure) {
   if (failure.kind === 'error') return failure.fault.kind
   if (failure.kind === 'trace') return failure.finding.rule
   return failure.kind === 'stall' ? failure.stall : failure.rule
 }
 
-<<<<<<< HEAD
-/** The name of a broken rule, a stall or a kind of error. */
-export type FailureName = ReturnType<typeof nameFailure>
-=======
 /** The name of a violated rule, a stall or a kind of error. */
-export type LabFailureName = ReturnType<typeof nameLabFailure>
->>>>>>> 5753d5ac (Say "bug" for a deliberate fault in Raft, and "restore" for undoing a cut)
+export type FailureName = ReturnType<typeof nameFailure>
 
 const TIMEOUT_STEP = millis(150)
 

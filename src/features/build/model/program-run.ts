@@ -145,13 +145,8 @@ export class ProgramRun {
     this.failure ??= { kind: 'stall', ...stall, line, missingHandler: isMissing ? handler : null }
   }
 
-<<<<<<< HEAD:src/features/build/model/program-run.ts
-  /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier broken rule. */
-  finish(): ProgramFailure | null {
-=======
   /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier violation. */
-  finish(): LabFailure | null {
->>>>>>> 5753d5ac (Say "bug" for a deliberate fault in Raft, and "restore" for undoing a cut):src/features/build/model/lab-run.ts
+  finish(): ProgramFailure | null {
     this.writer.end()
     const broken = findBrokenTraceRule(this.calls, this.stage)
     const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
