@@ -5,13 +5,9 @@ import { byTestSize } from '../../base/testing/test-size.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
 import { inferKeyValueAccess, type ObservedClientOperation } from './client-operation.ts'
-import {
-  LinearizabilityConflictTester,
-  type LinearizabilityEvidence,
-  truncateClientHistory,
-} from './evidence.ts'
+import { type LinearizabilityEvidence, truncateClientHistory } from './evidence.ts'
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
-import { findLinearization } from './wing-gong.ts'
+import { findLinearization } from './testing/wing-gong.ts'
 
 const RUNS = byTestSize({ quick: 2500, long: 50_000 })
 
@@ -464,9 +460,8 @@ describe('on small histories', () => {
       expect(contradictsByForce(known, own, before.place, before.values)).toBe(true)
       for (const left of own) {
         const fewer = own.filter((item) => item !== left)
-        const contradiction = { core: fewer, place: before.place, values: before.values }
         if (left.client !== operation.client)
-          expect(new LinearizabilityConflictTester(known).test(contradiction).isContradiction).toBe(false)
+          expect(contradictsByForce(known, fewer, before.place, before.values)).toBe(false)
       }
       expectPossible(unanswered, evidence)
       expect(new Set(online.evidence.possible)).toEqual(new Set(evidence.possible))

@@ -166,7 +166,7 @@ export class LinearizabilityChecker {
   }
 
   private statesOf(key: string): PerKeyLinearizationSet {
-    return this.keys.get(key) ?? PerKeyLinearizationSet.start
+    return this.keys.get(key) ?? PerKeyLinearizationSet.startingWith([null])
   }
 
   private close(client: ClientId | null, serial: number): number {

@@ -1,11 +1,11 @@
 import {
   inferKeyValueAccess,
+  type KeyValueAccess,
   type ObservedClientOperation,
   type StoredKeyValue,
   UNMATCHABLE_VALUE_SENTINEL,
 } from './client-operation.ts'
 import { PerKeyLinearizationSet } from './key-linearizations.ts'
-import { findLinearization, type InitialKeyValue, type TimedKeyOperation } from './wing-gong.ts'
 
 /** A small set of client operations on one key that shows that the history is not linearizable. */
 export interface LinearizabilityEvidence {
@@ -27,11 +27,8 @@ export interface LinearizabilityEvidence {
   readonly before: { readonly place: number; readonly values: readonly StoredKeyValue[] | 'any' }
 }
 
-/**
- * The maximum number of steps in one linearization search. `MAX_TOTAL_STEPS` limits all searches together.
- */
-const MAX_STEPS = 20_000
-const MAX_TOTAL_STEPS = 100_000
+/** Limits the work of shrinking the evidence: about how many operations may be replayed in total. */
+const MAX_REPLAYED_OPERATIONS = 100_000
 
 /**
  * Picks a few operations that prove that a key's history is not linearizable. The other writes are treated as
@@ -46,7 +43,7 @@ export function buildLinearizabilityEvidence(
 ): LinearizabilityEvidence {
   const { key } = last.command
   const known = truncateClientHistory(operations, last)
-  const { valueRead } = inferKeyValueAccess(last.command, last.answered?.result ?? null)
+  const { valueRead } = accessOf(last)
   const found = valueRead === UNMATCHABLE_VALUE_SENTINEL || valueRead === undefined ? null : valueRead
   const writes = known.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
@@ -62,14 +59,10 @@ export function truncateClientHistory(
   operations: readonly ObservedClientOperation[],
   last: ObservedClientOperation,
 ): ObservedClientOperation[] {
-  const end = last.answered?.place ?? Infinity
+  const end = answeredAt(last)
   return operations
     .filter(({ invoked }) => invoked.place < end)
-    .map((candidate) =>
-      candidate.answered !== null && candidate.answered.place > end
-        ? { ...candidate, answered: null }
-        : candidate,
-    )
+    .map((operation) => (answeredAt(operation) > end ? { ...operation, answered: null } : operation))
     .sort((a, b) => a.invoked.place - b.invoked.place)
 }
 
@@ -80,86 +73,62 @@ interface Contradiction {
 }
 
 /**
- * Tests whether a subset of the client operations already violates linearizability, regardless of whether the
- * remaining writes took effect.
+ * Returns the history that tests a subset of the client operations: the subset itself, and as unanswered operations the
+ * other writes that could explain it, since those may or may not have taken effect.
  */
-export class LinearizabilityConflictTester {
-  private readonly required: ReadonlyMap<ObservedClientOperation, TimedKeyOperation>
-  private readonly optional: readonly {
-    readonly operation: ObservedClientOperation
-    readonly step: TimedKeyOperation
-    readonly until: number
-  }[]
-
-  constructor(operations: readonly ObservedClientOperation[]) {
-    this.required = new Map(operations.map((operation) => [operation, stepOf(operation)]))
-    this.optional = [...this.required].flatMap(([operation, step]) => {
-      if (step.valueWritten === undefined) return []
-      return [{ operation, step: { ...step, answered: Infinity }, until: step.answered }]
-    })
-  }
-
-  isWrite(operation: ObservedClientOperation): boolean {
-    return this.required.get(operation)?.valueWritten !== undefined
-  }
-
-  test(
-    { core, place, values }: Contradiction,
-    maxSteps = MAX_STEPS,
-  ): { readonly isContradiction: boolean; readonly steps: number } {
-    const held = new Set(core)
-    const required = core.map((candidate) => this.required.get(candidate) as TimedKeyOperation)
-    const end = required.reduce((latest, { answered }) => Math.max(latest, answered), 0)
-    const writes = this.optional.filter(
-      ({ operation, step, until }) => until > place && step.invoked < end && !held.has(operation),
-    )
-    const steps = [
-      ...required,
-      ...relevantWrites(
-        required,
-        writes.map(({ step }) => step),
-      ),
-    ]
-    const named = new Set<InitialKeyValue>(
-      steps.flatMap(({ valueRead }) => (typeof valueRead === 'symbol' ? [] : [valueRead])),
-    )
-    const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
-    return { isContradiction: result.kind === 'no', steps: result.steps }
-  }
+function buildTestHistory(
+  known: readonly ObservedClientOperation[],
+  { core, place }: Contradiction,
+): ObservedClientOperation[] {
+  const held = new Set(core)
+  const end = core.reduce((latest, operation) => Math.max(latest, answeredAt(operation)), 0)
+  const writes = known.filter(
+    (other) => answeredAt(other) > place && other.invoked.place < end && !held.has(other) && isWrite(other),
+  )
+  return [...core, ...relevantWrites(core, writes).map((write) => ({ ...write, answered: null }))]
 }
 
-function stepOf({ command, invoked, answered }: ObservedClientOperation): TimedKeyOperation {
-  const effect = inferKeyValueAccess(command, answered?.result ?? null)
-  return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
-}
+const accessOf = ({ command, answered }: ObservedClientOperation): KeyValueAccess =>
+  inferKeyValueAccess(command, answered?.result ?? null)
+
+const isWrite = (operation: ObservedClientOperation): boolean =>
+  accessOf(operation).valueWritten !== undefined
+
+const answeredAt = ({ answered }: ObservedClientOperation): number => answered?.place ?? Infinity
 
 /**
  * Keeps the writes whose values the required operations read, directly or through a chain of
  * compare-and-sets.
  */
 function relevantWrites(
-  required: readonly TimedKeyOperation[],
-  writes: readonly TimedKeyOperation[],
-): TimedKeyOperation[] {
-  const needed = new Set(required.map(({ valueRead }) => valueRead))
-  let useful: TimedKeyOperation[] = []
+  required: readonly ObservedClientOperation[],
+  writes: readonly ObservedClientOperation[],
+): ObservedClientOperation[] {
+  const needed = new Set(required.map((operation) => accessOf(operation).valueRead))
+  let useful: ObservedClientOperation[] = []
   for (;;) {
-    const more = writes.filter(({ valueWritten }) => needed.has(valueWritten))
+    const more = writes.filter((write) => needed.has(accessOf(write).valueWritten))
     if (more.length === useful.length) return useful
     useful = more
-    for (const { valueRead } of useful) needed.add(valueRead)
+    for (const write of useful) needed.add(accessOf(write).valueRead)
   }
 }
+
+/** Lists the initial values that can make a difference to a history: those that it reads, and an absent key. */
+const listValuesRead = (history: readonly ObservedClientOperation[]): StoredKeyValue[] => [
+  null,
+  ...new Set(
+    history.map((operation) => accessOf(operation).valueRead).filter((read) => typeof read === 'string'),
+  ),
+]
 
 class EvidenceShrinker {
   private readonly known: readonly ObservedClientOperation[]
   private readonly last: ObservedClientOperation
-  private readonly contradictions: LinearizabilityConflictTester
-  private stepsLeft = MAX_TOTAL_STEPS
+  private operationsLeft = MAX_REPLAYED_OPERATIONS
 
   constructor(known: readonly ObservedClientOperation[], last: ObservedClientOperation) {
     this.known = known
-    this.contradictions = new LinearizabilityConflictTester(known)
     this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ObservedClientOperation
   }
 
@@ -213,23 +182,21 @@ class EvidenceShrinker {
   private answeredSince(place: number, scope: 'writes' | 'all'): ObservedClientOperation[] {
     return this.known.filter((candidate) => {
       if (candidate.answered === null || candidate.invoked.place < place) return false
-      return scope === 'all' || candidate === this.last || this.contradictions.isWrite(candidate)
+      return scope === 'all' || candidate === this.last || isWrite(candidate)
     })
   }
 
   private holds(contradiction: Contradiction): boolean {
-    if (this.stepsLeft <= 0) return false
-    const { isContradiction, steps } = this.contradictions.test(
-      contradiction,
-      Math.min(this.stepsLeft, MAX_STEPS),
-    )
-    // Also charge for scanning the history, which takes time even if the search ends immediately.
-    this.stepsLeft -= steps + this.known.length / 10
-    return isContradiction
+    if (this.operationsLeft <= 0) return false
+    const history = buildTestHistory(this.known, contradiction)
+    // Also charge for scanning all operations, which takes time even if few are replayed.
+    this.operationsLeft -= history.length + this.known.length / 10
+    const values = contradiction.values === 'any' ? listValuesRead(history) : contradiction.values
+    return replayClientOperationsOnKey(history, true, { values }).states.verdict.kind === 'no'
   }
 
   private valuesAt(place: number): readonly StoredKeyValue[] | null {
-    return replayClientOperationsOnKey(this.known, false, place).states.values()
+    return replayClientOperationsOnKey(this.known, false, { place }).states.values()
   }
 }
 
@@ -237,20 +204,21 @@ class EvidenceShrinker {
  * Replays one key's operations. Returns the orders that remain valid, and the first wrongly answered
  * operation, if any.
  * @param lookahead Speeds up the search by using each operation's result as soon as it is invoked.
- * @param place The position in the history at which to stop.
+ * @param options.values The values that the key may start with. By default, it is absent.
+ * @param options.place The position in the history at which to stop.
  */
 export function replayClientOperationsOnKey(
   operations: readonly ObservedClientOperation[],
   lookahead: boolean,
-  place = Infinity,
+  { values = [null], place = Infinity }: { values?: readonly StoredKeyValue[]; place?: number } = {},
 ): { readonly states: PerKeyLinearizationSet; readonly wrong: ObservedClientOperation | null } {
   const points = operations.flatMap(({ invoked, answered }, id) =>
     [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
   )
   points.sort((a, b) => a.place - b.place)
-  let states = PerKeyLinearizationSet.start
+  let states = PerKeyLinearizationSet.startingWith(values)
   for (const point of points) {
-    if (point.place >= place) break
+    if (point.place >= place || states.verdict.kind === 'unknown') break
     const operation = operations[point.id] as ObservedClientOperation
     const { command, invoked, answered } = operation
     if (point.place === invoked.place) {

@@ -44,7 +44,14 @@ export class PerKeyLinearizationSet {
     this.possibilities = possibilities
   }
 
-  static readonly start = new PerKeyLinearizationSet({ kind: 'yes' }, [], [], [START])
+  private static readonly unknown = new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
+
+  /** Returns the set for a key that has one of `values`, and no operations yet. */
+  static startingWith(values: readonly StoredKeyValue[]): PerKeyLinearizationSet {
+    if (values.length > MAX_POSSIBILITIES) return PerKeyLinearizationSet.unknown
+    const possibilities = values.map((state) => ({ ...START, state }))
+    return new PerKeyLinearizationSet({ kind: 'yes' }, [], [], possibilities)
+  }
 
   /** Returns the values that the key may hold now, or `null` if the check has failed or given up. */
   values(): readonly StoredKeyValue[] | null {
@@ -63,7 +70,7 @@ export class PerKeyLinearizationSet {
     result: CommandResult | null = null,
   ): PerKeyLinearizationSet {
     if (this.verdict.kind !== 'yes') return this
-    if (command.kind === 'Increment') return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
+    if (command.kind === 'Increment') return PerKeyLinearizationSet.unknown
     const operation = {
       id,
       command,
@@ -110,7 +117,7 @@ export class PerKeyLinearizationSet {
     const next: CandidateLinearization[] = []
     for (const from of this.possibilities) search.explain(from, effect, next)
     const left = pending.filter((other) => other.id !== id)
-    if (search.tried > MAX_ATTEMPTS) return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
+    if (search.tried > MAX_ATTEMPTS) return PerKeyLinearizationSet.unknown
     if (next.length === 0) {
       const all = new ExtensionSearch(pending, abandoned, answered, now)
       return new PerKeyLinearizationSet(
@@ -121,7 +128,7 @@ export class PerKeyLinearizationSet {
       )
     }
     const pruned = prune(next, left, abandoned)
-    if (pruned.length > MAX_POSSIBILITIES) return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
+    if (pruned.length > MAX_POSSIBILITIES) return PerKeyLinearizationSet.unknown
     return new PerKeyLinearizationSet(this.verdict, left, abandoned, pruned)
   }
 
@@ -139,12 +146,7 @@ export class PerKeyLinearizationSet {
       (valueWritten !== undefined && invoked < only.overwrittenAt)
     )
       return null
-    return new PerKeyLinearizationSet(
-      this.verdict,
-      [],
-      [],
-      [{ ...START, state: valueWritten === undefined ? only.state : valueWritten }],
-    )
+    return PerKeyLinearizationSet.startingWith([valueWritten === undefined ? only.state : valueWritten])
   }
 }
 

@@ -9,7 +9,7 @@ import {
   replayClientOperationsOnKey,
   truncateClientHistory,
 } from '../evidence.ts'
-import { findLinearization, type TimedKeyOperation } from '../wing-gong.ts'
+import { findLinearization, type TimedKeyOperation } from './wing-gong.ts'
 
 /** Whether a complete client history is linearizable, with a valid order or the evidence against one. */
 export type LinearizabilityResult =

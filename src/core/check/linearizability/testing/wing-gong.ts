@@ -1,4 +1,4 @@
-import { type KeyValueAccess, type StoredKeyValue, UNMATCHABLE_VALUE_SENTINEL } from './client-operation.ts'
+import { type KeyValueAccess, type StoredKeyValue, UNMATCHABLE_VALUE_SENTINEL } from '../client-operation.ts'
 
 /**
  * A client operation as the linearization search sees it: what it read and wrote, and when it began and
