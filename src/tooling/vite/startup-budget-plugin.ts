@@ -40,7 +40,7 @@ export const startupBudgetPlugin = (): Plugin => ({
     const bytes = names.reduce((sum, name) => sum + gzipSize(bundle[name]), 0)
     if (bytes > MAX_STARTUP_GZIP_BYTES)
       this.error(
-        `startup takes ${bytes} gzipped bytes, and the limit is ${MAX_STARTUP_GZIP_BYTES}: see "Performance" in CONTRIBUTING.md`,
+        `startup takes ${bytes} gzipped bytes, and the limit is ${MAX_STARTUP_GZIP_BYTES}: see docs/performance.md`,
       )
   },
 })

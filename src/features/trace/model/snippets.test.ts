@@ -134,7 +134,7 @@ for (const [name, language] of Object.entries(languages)) {
       const missing = language.needs.filter((need) => !isInstalled(need))
       if (missing.length > 0)
         throw new Error(
-          `Cannot test the ${name} snippet without ${missing.join(' and ')}. See CONTRIBUTING.md.`,
+          `Cannot test the ${name} snippet without ${missing.join(' and ')}. See docs/testing.md.`,
         )
       await buildProgram(folder, language)
     }, BUILD_TIMEOUT_MS)
