@@ -210,16 +210,16 @@ test('? lists the shortcuts, and closing the list restores focus', async ({ page
   await openPaused(page)
   await tabTo(page, serverButton(page, 2))
   await press(page, '?')
-  await expect(dialogByTitle(page, 'Keyboard shortcuts').getByText('Make a server time out')).toBeVisible()
+  await expect(dialogByTitle(page, 'Help').getByText('Make a server time out')).toBeVisible()
   await press(page, 'Escape')
-  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
+  await expect(dialogByTitle(page, 'Help')).toBeHidden()
   await expect(serverButton(page, 2)).toBeFocused()
 })
 
 test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await openPaused(page)
   await press(page, '?')
-  const choice = dialogByTitle(page, 'Keyboard shortcuts').getByRole('radiogroup', {
+  const choice = dialogByTitle(page, 'Help').getByRole('radiogroup', {
     name: 'Single-key shortcuts',
   })
   await choice.getByRole('radio', { name: 'off' }).check()
@@ -227,7 +227,7 @@ test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await reloadApp(page)
   await press(page, 'm', '?', ' ')
   await expect(actionBar(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
-  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
+  await expect(dialogByTitle(page, 'Help')).toBeHidden()
   await runCommand(page, 'Show keyboard shortcuts')
   await choice.getByRole('radio', { name: 'on' }).check()
   await press(page, 'Escape', 'm')

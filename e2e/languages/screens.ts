@@ -109,6 +109,7 @@ const DIALOG_COMMANDS = [
   'Share a link',
   'Export an image or video',
   'Show a QR code for this moment',
+  'Help',
   'Show keyboard shortcuts',
 ]
 
@@ -153,6 +154,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
   async 'steps and comparisons'(walker) {
     await walker.open('scenario with steps', '#/scenario/figure-7/2')
     await walker.open('printed slides', '#/print/scenario/figure-7')
+    await walker.open('not found', '#/nowhere')
     await walker.open('partition', partitioned)
     await walker.open('bad link', '#w1.AAAA')
     await walker.command('What if… (compare with a second run)')

@@ -90,7 +90,7 @@ test('Escape cancels a dialog that is still loading', async ({ page }) => {
   await page.keyboard.press('Control+k')
   await page.keyboard.press('Escape')
   await page.keyboard.press('?')
-  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeVisible()
+  await expect(dialogByTitle(page, 'Help')).toBeVisible()
 })
 
 test('the first menu takes the focus once it has loaded', async ({ page }) => {

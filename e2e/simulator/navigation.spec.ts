@@ -36,15 +36,52 @@ test('every page has the same navigation, with its own section marked', async ({
       'Log board',
       'Check your Raft',
     ])
-    if (section === 'Explore') await page.getByRole('menuitem', { name: 'Search' }).click()
-    else {
-      await press(page, 'Escape')
-      await expect(page.getByRole('menu')).toBeHidden()
-      await page.getByRole('button', { name: 'Search', exact: true }).click()
-    }
+    await page.getByRole('menuitem', { name: 'Search' }).click()
     await expect(dialogByTitle(page, 'Command palette').getByRole('combobox')).toBeFocused()
     await press(page, 'Escape')
   }
+})
+
+test('a missing page has the navigation, whose Help shows the legend, the shortcuts and the licenses', async ({
+  page,
+}) => {
+  await openApp(page, '#/nowhere')
+  await expect(page.getByRole('heading', { name: 'Page not found' })).toBeVisible()
+  await page.getByRole('button', { name: 'Tools' }).click()
+  await page.getByRole('menuitem', { name: 'Help' }).click()
+  const help = dialogByTitle(page, 'Help')
+  await expect(help.getByRole('tabpanel', { name: 'Legend' })).toBeVisible()
+  await expect(help).toContainText(/Whitewater \d+\.\d+\.\d+/)
+  await expect(help.getByRole('link', { name: 'Licenses' })).toHaveAttribute('href', './licenses.txt')
+  await expectNoAxeViolations(page, 'the legend', '[role=dialog]')
+  await help.getByRole('tab', { name: 'Keyboard shortcuts' }).click()
+  await expect(help.getByText('Play or pause')).toBeVisible()
+  await expect(help.locator('dt:empty')).toHaveCount(0)
+  await press(page, 'Escape')
+  await expect(page.getByRole('button', { name: 'Tools' })).toBeFocused()
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test('Help lists no shortcuts', async ({ page }) => {
+    await openApp(page, '#/learn')
+    await page.getByRole('button', { name: 'Menu' }).tap()
+    await page.getByRole('button', { name: 'Help' }).tap()
+    await expect(dialogByTitle(page, 'Help').getByRole('listitem').first()).toBeVisible()
+    await expect(page.getByText('Keyboard shortcuts')).toHaveCount(0)
+  })
+})
+
+test.describe('a page that cannot be downloaded', () => {
+  test.use({ expectedErrors: /./, serviceWorkers: 'block' })
+  test('keeps the navigation', async ({ page }) => {
+    await page.route(/TeachPage.*\.js/, (route) => route.abort())
+    await openApp(page, '#/learn')
+    await page.getByRole('link', { name: 'Teach' }).click()
+    await expect(page.getByRole('heading', { name: 'This page could not be loaded' })).toBeVisible()
+    await page.getByRole('link', { name: 'Learn' }).click()
+    await expect(page.getByRole('searchbox')).toBeVisible()
+  })
 })
 
 test('the header’s menus pass the accessibility checks', async ({ page }) => {
@@ -86,6 +123,7 @@ test.describe('the command palette', () => {
       /light and dark/,
       /English/,
       /简体中文/,
+      /Help/,
     ])
     await expect(palette(page).locator('[data-category=Server]')).toHaveCount(0)
     await palette(page).getByRole('combobox').fill('nextIndex')

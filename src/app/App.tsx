@@ -11,11 +11,12 @@ import { closeDialog, notifyChunkLoadError, stopPresenting, useUiState } from '#
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
-import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
+import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
@@ -93,6 +94,14 @@ function StandaloneQrCodeDialog() {
   return useUiState(({ dialog }) => dialog === 'qrCode') ? <ActiveDialog /> : null
 }
 
+/** Takes the place of a page that has failed or could not be downloaded. The other pages stay within reach. */
+const FailedPage = ({ error }: { error: unknown }) => (
+  <>
+    <SiteHeader />
+    <FatalErrorScreen message={getErrorMessage(error)} />
+  </>
+)
+
 /** Renders the page of the current route. Every page but the simulator is loaded on demand. */
 function AppRouter() {
   const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
@@ -117,13 +126,19 @@ function AppRouter() {
   }, [player, route.kind])
   return (
     <FileOpenerContext value={openUserFile}>
-      {route.kind === 'cluster' ? (
-        <WithServerNames>
-          <SimulatorPage />
-        </WithServerNames>
-      ) : (
-        renderLazyPage(route, key)
-      )}
+      <RunErrorBoundary
+        fallback={(error) => <FailedPage error={error} />}
+        onError={resetUiMode}
+        resetKey={key}
+      >
+        {route.kind === 'cluster' ? (
+          <WithServerNames>
+            <SimulatorPage />
+          </WithServerNames>
+        ) : (
+          renderLazyPage(route, key)
+        )}
+      </RunErrorBoundary>
       <FeatureSlot name="pageOverlay" />
     </FileOpenerContext>
   )

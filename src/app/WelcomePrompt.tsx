@@ -24,7 +24,7 @@ export function WelcomePrompt() {
   return (
     <section className="welcome-prompt" aria-label={t('New to Raft?')}>
       <span>{t('New to Raft?')}</span>
-      <button type="button" className="welcome-link" onClick={startIntroLesson}>
+      <button type="button" className="text-button" onClick={startIntroLesson}>
         {t('Learn it in 10 minutes')}
       </button>
       <Button variant="quiet" small label={t('Not now')} onClick={dismissWelcomePrompt}>

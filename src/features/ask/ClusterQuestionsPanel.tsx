@@ -123,7 +123,7 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
   const run = useRun()
   return (
     <select
-      className="panel-select ask-panel-entry"
+      className="field ask-panel-entry"
       aria-label={t('Entry')}
       value={entries.indexOf(entry)}
       onChange={({ target }) => {

@@ -47,7 +47,7 @@ export function BuildRaftHeader() {
           {t('Present')}
         </CommandButton>
       </span>
-      <DropdownMenu trigger={<Button>{t('Share')}</Button>}>
+      <DropdownMenu trigger={<Button variant="primary">{t('Share')}</Button>}>
         <Menu.Item className="menu-item" onClick={() => void copyLink(session, null)}>
           {t('Copy link without the code')}
         </Menu.Item>

@@ -145,10 +145,12 @@ function BugList({ names }: { names: readonly string[] }) {
       ) : (
         <ul>
           {first.map((name) => (
-            <li key={name}>{name}</li>
+            <li key={name} className="notice bad">
+              {name}
+            </li>
           ))}
           {rest.length > 0 && (
-            <li title={rest.join('\n')}>
+            <li className="notice bad" title={rest.join('\n')}>
               {t('and {count} more: {rules}', {
                 count: rest.length,
                 rules: formatList(rest.length > 2 ? [...rest.slice(0, 2), t('other rules')] : rest),
@@ -211,7 +213,7 @@ function SearchStatus({ hasBugs, isBest }: { hasBugs: boolean; isBest: boolean }
       </p>
       {isBest && <TargetProperties {...state} />}
       {state.workerError !== null && (
-        <p className="find-lost">
+        <p className="notice">
           {state.workerError} {state.kind === 'searching' && t('The other workers are still searching.')}
         </p>
       )}

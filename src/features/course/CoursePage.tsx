@@ -8,28 +8,29 @@ import { gradeLesson } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { lessonUrlFragment, printUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { CourseSearch } from './CourseSearch.tsx'
 import { CourseTabs } from './CourseTabs.tsx'
 import { Exercises } from './Exercises.tsx'
 import { loadLessonAnswers } from './saved-answers.ts'
+import './course.css'
 
 /** The course overview: the lessons by chapter with a question search, the outages or the exercises. */
 export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {
   const done = useStore(courseProgressStore, (state) => state.done).map((id) => findLesson(id)?.id ?? id)
   return (
-    <CourseLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
+    <PageLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}
       {part === 'outages' && <Outages done={done} />}
       {part === 'exercises' && <Exercises done={done} />}
-    </CourseLayout>
+    </PageLayout>
   )
 }
 
 function Outages({ done }: { done: readonly string[] }) {
   return (
     <>
-      <p className="learn-about">
+      <p className="page-about">
         {t(
           'Each outage is a simplified model of a publicly reported incident. See what the operators saw and why Raft behaved as it did, then compare the same run with and without the remedy.',
         )}
@@ -43,14 +44,14 @@ function Lessons({ done }: { done: readonly string[] }) {
   const [first, ...others] = COURSE_LESSONS
   return (
     <>
-      <p className="learn-about">
+      <p className="page-about">
         {t(
           'Every lesson runs a simulated Raft cluster. Predict what the cluster will do, watch what happens, and then experiment with the cluster in the simulator.',
         )}
       </p>
       <CourseSearch />
       {first !== undefined && (
-        <a className="learn-first" href={lessonUrlFragment(first.id)}>
+        <a className="card learn-first" href={lessonUrlFragment(first.id)}>
           <ClusterThumbnail notation={first.thumbnail} />
           <span>
             <b>{first.title}</b>
@@ -59,7 +60,7 @@ function Lessons({ done }: { done: readonly string[] }) {
               <LessonStatus lesson={first} isDone={done.includes(first.id)} />
             </span>
           </span>
-          <span className="learn-start">
+          <span className="button primary">
             {done.includes(first.id) ? tInContext('a finished lesson', 'Review') : t('Start')}
           </span>
         </a>
@@ -112,14 +113,14 @@ function Chapter({ name, lessons, done }: ChapterProps) {
     <section aria-label={name}>
       <h2>
         {name}{' '}
-        <span>
+        <span className="learn-count">
           {finished === 0 ? count : t('{finished} of {count} done', { finished, count: lessons.length })}
         </span>
       </h2>
       <div className="learn-cards">
         {lessons.map((lesson) => (
           <div key={lesson.id} className="learn-lesson">
-            <a className="learn-card" href={lessonUrlFragment(lesson.id)}>
+            <a className="card learn-card" href={lessonUrlFragment(lesson.id)}>
               <ClusterThumbnail notation={lesson.thumbnail} />
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>

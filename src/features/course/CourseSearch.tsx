@@ -33,7 +33,7 @@ export function CourseSearch() {
           onChange={(event) => setQuery(event.target.value)}
         />
       </label>
-      <p className={lessons?.length === 0 ? 'learn-about' : 'visually-hidden'} role="status">
+      <p className={lessons?.length === 0 ? 'page-about' : 'visually-hidden'} role="status">
         {lessons?.length === 0 &&
           (scenarios.length === 0
             ? t('No lesson matches your search. Try fewer words.')

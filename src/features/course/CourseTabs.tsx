@@ -5,6 +5,7 @@ import {
   EXERCISES_URL_FRAGMENT,
   OUTAGES_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
+import '#ui/components/tabs.css'
 
 const TABS = [
   { part: 'lessons', label: t('Lessons'), fragment: COURSE_URL_FRAGMENT },
@@ -17,7 +18,7 @@ const TABS = [
 export const CourseTabs = ({ current }: { current: (typeof TABS)[number]['part'] }) => (
   <nav aria-label={t('Course')}>
     {TABS.map(({ part, label, fragment }) => (
-      <a key={part} href={fragment} aria-current={part === current ? 'page' : undefined}>
+      <a key={part} className="tabs-tab" href={fragment} aria-current={part === current ? 'page' : undefined}>
         {label}
       </a>
     ))}

@@ -24,10 +24,10 @@ export function Exercises({ done }: { done: readonly string[] }) {
     <div className="exercises">
       <section aria-label={t('Apply a rule')}>
         <h2>{t('Apply a rule')}</h2>
-        <p className="learn-about">{t('Decide in a server’s place. There is always a new question.')}</p>
+        <p className="page-about">{t('Decide in a server’s place. There is always a new question.')}</p>
         <div className="learn-cards exercise-topics">
           {PRACTICE_TOPICS.map((topic) => (
-            <a key={topic} className="learn-card" href={`${PRACTICE_URL_FRAGMENT}/${topic}`}>
+            <a key={topic} className="card learn-card" href={`${PRACTICE_URL_FRAGMENT}/${topic}`}>
               <b>{topic === 'mix' ? t('All topics') : PRACTICE_KIND_LABELS[topic]}</b>
               <span>{TOPIC_DESCRIPTIONS[topic]}</span>
             </a>
@@ -37,12 +37,12 @@ export function Exercises({ done }: { done: readonly string[] }) {
       <Puzzles done={done} />
       <section aria-label={t('Steer a cluster')}>
         <h2>{t('Steer a cluster')}</h2>
-        <p className="learn-about">
+        <p className="page-about">
           {t('Act on a live cluster until it reaches the goal. Any way of getting there counts.')}
         </p>
         <div className="learn-cards">
           {COURSE_CHALLENGES.map(({ id, title, question }) => (
-            <a key={id} className="learn-card" href={lessonUrlFragment(id)}>
+            <a key={id} className="card learn-card" href={lessonUrlFragment(id)}>
               <b>{title}</b>
               <span>{question.text}</span>
               <span className="learn-footer">
@@ -64,10 +64,12 @@ function Puzzles({ done }: { done: readonly string[] }) {
       <h2>
         {t('Read the logs')}{' '}
         {solved.length > 0 && (
-          <span>{t('{count} of {total} solved', { count: solved.length, total: LOG_PUZZLES.length })}</span>
+          <span className="learn-count">
+            {t('{count} of {total} solved', { count: solved.length, total: LOG_PUZZLES.length })}
+          </span>
         )}
       </h2>
-      <p className="learn-about">
+      <p className="page-about">
         {t('What can you deduce from the logs? The exercises get harder as you go.')}
       </p>
       <ol className="exercise-links">
@@ -77,6 +79,7 @@ function Puzzles({ done }: { done: readonly string[] }) {
           return (
             <li key={logs}>
               <a
+                className="card"
                 href={puzzleUrlFragment(logs)}
                 aria-label={
                   isSolved ? t('Exercise {number}, solved', { number }) : t('Exercise {number}', { number })

@@ -19,9 +19,9 @@ import {
   TEACH_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
-import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
+import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { ChallengeRoute } from './ChallengeRoute.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 

@@ -23,7 +23,7 @@ export function InspectDialog() {
       initialFocus={() => body.current?.querySelector<HTMLElement>('.inline-edit > input') ?? null}
     >
       <div className="inspect-dialog" ref={body}>
-        <fieldset className="panel-actions" aria-label={t('What to inspect')}>
+        <fieldset className="button-row" aria-label={t('What to inspect')}>
           {[...Array.from({ length: servers }, (_, i) => serverId(i + 1)), null].map((id) => (
             <Button
               key={id}

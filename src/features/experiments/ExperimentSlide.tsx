@@ -21,7 +21,7 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
     <div className="experiments experiment-slide" data-presenting={presenting || undefined}>
       {error !== null && (
         <main className="experiment-results">
-          <p className="experiment-error" role="alert">
+          <p className="notice bad" role="alert">
             {error}
           </p>
         </main>

@@ -25,7 +25,6 @@ import {
 import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
 import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './video-range.ts'
-import '#ui/components/dialog.css'
 import './export-panel.css'
 
 const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const

@@ -14,7 +14,6 @@ import {
   type VideoRange,
   validateVideoRange,
 } from './video-range.ts'
-import '#ui/components/field.css'
 
 interface Props {
   readonly range: VideoRange

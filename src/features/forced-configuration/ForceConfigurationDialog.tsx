@@ -48,7 +48,7 @@ export function ForceConfigurationDialog() {
       )}
       shape="small"
       footer={
-        <div className="force-actions">
+        <div className="button-row force-actions">
           <Button onClick={closeDialog}>{t('Cancel')}</Button>
           <Button variant="primary" disabled={obstacle !== null || preview === null} onClick={confirm}>
             {t('Force configuration')}
@@ -129,7 +129,7 @@ function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) 
           )}
         </p>
       ) : (
-        <div className="force-loss">
+        <div className="notice bad force-loss">
           <p>
             {tRich(
               /* id: forcedLoss */ '<b>Committed {entries} will be lost.</b> The cluster will continue from {server}’s log, the most up-to-date among the survivors.',

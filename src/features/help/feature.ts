@@ -1,17 +1,20 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { HelpOverlay } from './HelpOverlay.tsx'
 
-/** Registers the dialog that lists the keyboard shortcuts and the ring's legend. */
+/** Registers Help: the ring's legend, the keyboard shortcuts, the version and the licenses. */
 export const helpFeatureModule: FeatureModule = {
   commands: [
-    createDialogCommand('shortcuts', t('Show keyboard shortcuts'), { key: '?', order: 60 }),
-    { ...createDialogCommand('shortcuts', t('Show the legend')), id: 'page.legend' },
+    {
+      ...createDialogCommand('help', t('Help')),
+      keywords: [t('Legend'), t('Licenses')],
+      enabled: () => true,
+    },
+    {
+      ...createDialogCommand('shortcuts', t('Show keyboard shortcuts'), { key: '?', order: 60 }),
+      enabled: () => true,
+    },
   ],
-  dialogs: {
-    shortcuts: lazyDialog(() =>
-      import('./KeyboardShortcutsDialog.tsx').then((module) => module.KeyboardShortcutsDialog),
-    ),
-  },
+  slots: { pageOverlay: HelpOverlay },
 }

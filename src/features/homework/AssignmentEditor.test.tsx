@@ -14,8 +14,8 @@ import { AssignmentChooser } from './GradingPage.tsx'
 import { listSavedAssignments, removeSavedAssignment, saveAssignment } from './saved-assignments.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
-vi.mock('#ui/course/CourseLayout.tsx', () => ({
-  CourseLayout: ({ children }: { children: ReactNode }) => children,
+vi.mock('#ui/workspace/PageLayout.tsx', () => ({
+  PageLayout: ({ children }: { children: ReactNode }) => children,
 }))
 vi.mock('#services/sharing/share.ts', () => ({ copyTextToClipboard: async () => true }))
 

@@ -14,7 +14,7 @@ import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { BUILD_RAFT_STAGES } from '../build/index.ts'
 import { AssignmentPanel } from './AssignmentPanel.tsx'
 import { assignOwnLesson } from './data/assigned-lesson.ts'
@@ -80,14 +80,14 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
     edit({ practice: sets.filter((set) => set.count > 0) })
   }
   return (
-    <CourseLayout title={t('Assign homework')}>
-      <p className="learn-about">
+    <PageLayout title={t('Assign homework')}>
+      <p className="page-about">
         {t(
           'Choose lessons and exercises, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
         )}
       </p>
       {offersDraft && combined !== null && (
-        <p className="homework-notice homework-row" role="note">
+        <p className="notice homework-notice homework-row" role="note">
           {t('This is a new assignment. Editing it replaces your earlier draft.')}
           <Button
             onClick={() => {
@@ -181,7 +181,7 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
           }}
         />
       </div>
-    </CourseLayout>
+    </PageLayout>
   )
 }
 

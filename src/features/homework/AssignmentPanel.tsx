@@ -1,4 +1,3 @@
-import { ChevronRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
@@ -68,7 +67,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
       })),
     })
   return (
-    <section className="homework-panel" aria-label={t('Share the assignment')}>
+    <section className="card homework-panel" aria-label={t('Share the assignment')}>
       <div className="homework-row">
         <p role="status">{problem ?? t('Total points: {points}', { points })}</p>
         <Button variant="quiet" singleClick onClick={onClear}>
@@ -85,7 +84,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           onCopy={() => url !== '' && void remember()}
         />
       </label>
-      <div className="homework-actions">
+      <div className="button-row">
         <Button variant="primary" autoFocus={takesFocus} disabledReason={problem} onClick={() => void copy()}>
           {t('Copy link')}
         </Button>
@@ -154,7 +153,6 @@ function LessonPoints({
   return (
     <details className="homework-points">
       <summary>
-        <ChevronRight aria-hidden="true" />
         <span>
           {title} {notice && <small>{notice}</small>}
         </span>

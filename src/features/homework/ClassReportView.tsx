@@ -123,7 +123,7 @@ function ReportTable({
   return (
     <>
       <h2>{title}</h2>
-      <section className="homework-table" aria-label={title} ref={makeFocusable}>
+      <section className="card homework-table" aria-label={title} ref={makeFocusable}>
         <table>
           <thead>
             <tr>

@@ -9,7 +9,7 @@ import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { ClassReportView } from './ClassReportView.tsx'
 import type { Assignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
@@ -31,12 +31,12 @@ export function AssignmentChooser() {
     else navigate(gradingUrlFragment(source))
   }
   return (
-    <CourseLayout title={t('Grade homework')}>
+    <PageLayout title={t('Grade homework')}>
       <FileDropZone
         text={t('Choose the assignment first')}
         onFile={() => showToast(t('Choose the assignment first, then drop the files.'))}
       />
-      <p className="learn-about">
+      <p className="page-about">
         {saved.length > 0
           ? t('Choose an assignment, or paste its link. You can then add your students’ result files.')
           : t('Paste the link that you sent to your students. You can then add their result files.')}
@@ -46,7 +46,7 @@ export function AssignmentChooser() {
           <ul className="homework-items" aria-label={t('Your assignments')}>
             {saved.map(({ id, title, link, summary, savedAt }) => (
               <li key={id}>
-                <a className="learn-card" href={gradingUrlFragment(link)}>
+                <a className="card" href={gradingUrlFragment(link)}>
                   <b>{title}</b>
                   <span>
                     {summary} ·{' '}
@@ -66,13 +66,13 @@ export function AssignmentChooser() {
           {t('Assignment link')}
           <input className="field" value={link} onChange={(event) => setLink(event.target.value)} />
         </label>
-        <div className="homework-actions">
+        <div className="button-row">
           <Button variant="primary" onClick={submit}>
             {t('Continue')}
           </Button>
         </div>
       </form>
-    </CourseLayout>
+    </PageLayout>
   )
 }
 
@@ -90,19 +90,19 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
   const busy = pending > 0 ? t('Wait until all files are graded.') : null
   const skipped = report.duplicates.length + report.rejected.length
   return (
-    <CourseLayout title={t('Grade “{title}”', { title: assignment.title })}>
+    <PageLayout title={t('Grade “{title}”', { title: assignment.title })}>
       <FileDropZone
         text={t('Drop the result files to grade them')}
         onFile={(...dropped) => void add(dropped)}
       />
       <UpdateNotice assignment={assignment} />
-      <p className="learn-about">
+      <p className="page-about">
         {t(
-          'Drop your students’ result files anywhere on this page. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',
+          'Add your students’ result files. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',
         )}
       </p>
       <div className="homework">
-        <div className="homework-actions">
+        <div className="button-row">
           <Button variant="primary" onClick={() => picker.current?.click()}>
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
@@ -144,7 +144,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
         )}
         <ClassReportView report={report} />
       </div>
-    </CourseLayout>
+    </PageLayout>
   )
 }
 

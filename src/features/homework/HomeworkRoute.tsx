@@ -4,8 +4,8 @@ import { listStoredHomework } from '#services/compatibility/retired-storage.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
 import {
   type Assignment,
@@ -15,7 +15,6 @@ import {
 } from './data/assignment.ts'
 import { AssignmentChooser, GradingPage } from './GradingPage.tsx'
 import { StudentAssignment } from './StudentAssignment.tsx'
-import '#ui/components/field.css'
 import './homework.css'
 
 const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
@@ -45,10 +44,10 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   if (assignment === null) return <div aria-busy="true" />
   if (typeof assignment === 'string')
     return (
-      <CourseLayout title={t('This assignment cannot be opened')}>
-        <p className="learn-about">{LINK_PROBLEMS[assignment]}</p>
+      <PageLayout title={t('This assignment cannot be opened')}>
+        <p className="page-about">{LINK_PROBLEMS[assignment]}</p>
         {assignment === 'retired' && <DownloadHomeworkButton />}
-      </CourseLayout>
+      </PageLayout>
     )
   if (route.kind === 'grading') return <GradingPage assignment={assignment} />
   return <StudentAssignment assignment={assignment} route={route} />

@@ -39,7 +39,7 @@ export function NameForm({ assignment, onSubmit }: Props) {
       }}
     >
       {saved.length > 0 && (
-        <section className="homework-actions homework-names" aria-label={t('Names used in this browser')}>
+        <section className="button-row homework-names" aria-label={t('Names used in this browser')}>
           {saved.map((student) => (
             <Button
               key={student}
@@ -79,7 +79,7 @@ export function NameForm({ assignment, onSubmit }: Props) {
           'Your questions depend on your name, so enter the same name to continue later. If a classmate has the same name, add your student ID.',
         )}
       </p>
-      <div className="homework-actions">
+      <div className="button-row">
         <Button variant={isAsking ? 'plain' : 'primary'} singleClick onClick={submit}>
           {isAsking ? t('Start as a new student') : t('Start')}
         </Button>

@@ -12,8 +12,8 @@ import { buildPerfectSubmission } from './data/testing/submissions.ts'
 import { StudentAssignment } from './StudentAssignment.tsx'
 import { loadCurrentStudent, loadSubmission, saveFirstAnswer } from './storage.ts'
 
-vi.mock('#ui/course/CourseLayout.tsx', () => ({
-  CourseLayout: ({ children }: { children: ReactNode }) => children,
+vi.mock('#ui/workspace/PageLayout.tsx', () => ({
+  PageLayout: ({ children }: { children: ReactNode }) => children,
 }))
 vi.mock('./AssignedItems.tsx', () => ({}))
 

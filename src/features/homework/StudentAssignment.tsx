@@ -11,8 +11,8 @@ import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './AssignedItems.tsx'
 import { type Assignment, PROGRAM_ITEM_ID } from './data/assignment.ts'
 import { gradeSubmission, type ItemGrade, tallyMarks } from './data/grading.ts'
@@ -49,17 +49,17 @@ export function StudentAssignment(props: Props) {
   }
   if (student !== null) return <StudentWork {...props} student={student} onSwitch={switchTo} />
   return (
-    <CourseLayout title={assignment.title}>
+    <PageLayout title={assignment.title}>
       <Notices assignment={assignment} />
       <NameForm assignment={assignment} onSubmit={switchTo} />
-    </CourseLayout>
+    </PageLayout>
   )
 }
 
 const Notices = ({ assignment }: { assignment: Assignment }) => (
   <>
     <UpdateNotice assignment={assignment} />
-    <p className="learn-about">
+    <p className="page-about">
       {t(
         /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
       )}
@@ -164,10 +164,10 @@ function Overview({
     showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
   }
   return (
-    <CourseLayout title={assignment.title}>
+    <PageLayout title={assignment.title}>
       <Notices assignment={assignment} />
       <div className="homework homework-narrow">
-        <section className="homework-panel" aria-label={t('Your progress')}>
+        <section className="card homework-panel" aria-label={t('Your progress')}>
           <b>
             <bdi>{student}</bdi>
           </b>
@@ -179,7 +179,7 @@ function Overview({
             })}
             <progress value={grade.answered} max={grade.total} />
           </label>
-          <div className="homework-actions">
+          <div className="button-row">
             <Button variant={grade.answered === grade.total ? 'primary' : 'plain'} singleClick onClick={save}>
               {t('Save result file')}
             </Button>
@@ -192,10 +192,10 @@ function Overview({
         <ol className="homework-items">
           {grade.items.map((item) => (
             <li key={item.id}>
-              <button type="button" className="learn-card" onClick={() => open(item)}>
+              <button type="button" className="card" onClick={() => open(item)}>
                 <span>{ITEM_KIND_LABELS[item.kind]}</span>
                 <b>{item.title}</b>
-                <span className="learn-footer">
+                <span>
                   {item.total > 0 && item.answered === item.total && <Check aria-hidden="true" />}{' '}
                   {describeProgress(item)}
                 </span>
@@ -204,7 +204,7 @@ function Overview({
           ))}
         </ol>
         {submission.program?.draft !== undefined && (
-          <p className="homework-notice" role="note">
+          <p className="notice homework-notice" role="note">
             {t(
               /* id: draftNotGraded */ 'Your latest changes have not passed stage {stage}, so an earlier version of your code will be graded. The result file holds both. To make the changes count, run them and pass that stage.',
               { stage: submission.program.passedStage },
@@ -219,7 +219,7 @@ function Overview({
           </small>
         )}
       </div>
-    </CourseLayout>
+    </PageLayout>
   )
 }
 

@@ -35,7 +35,7 @@ export function UpdateNotice({ assignment }: { assignment: Assignment }) {
   ].filter((sentence) => typeof sentence === 'string')
   if (sentences.length === 0) return null
   return (
-    <p className="homework-notice" role="note">
+    <p className="notice homework-notice" role="note">
       {joinSentences(...sentences)}
     </p>
   )

@@ -11,8 +11,8 @@ import { parseResultFile, type Submission, serializeResultFile } from './data/re
 import { HomeworkRoute } from './HomeworkRoute.tsx'
 import { loadDraft, loadSubmission } from './storage.ts'
 
-vi.mock('#ui/course/CourseLayout.tsx', () => ({
-  CourseLayout: ({ children }: { children: ReactNode }) => children,
+vi.mock('#ui/workspace/PageLayout.tsx', () => ({
+  PageLayout: ({ children }: { children: ReactNode }) => children,
 }))
 vi.mock('./AssignedItems.tsx', () => ({}))
 vi.mock('#services/persistence/files.ts')

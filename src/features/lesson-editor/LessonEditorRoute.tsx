@@ -8,7 +8,7 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { type LessonText, loadLessonText } from '#services/lessons/lesson-links.ts'
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
-import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
+import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { createClusterStep } from './state/moments.ts'
 import { LessonEditor } from './views/LessonEditor.tsx'
 

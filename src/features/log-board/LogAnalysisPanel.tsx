@@ -85,7 +85,7 @@ function ReachabilitySection({
         {assumption !== '' && <p className="board-assumption">{assumption}</p>}
       </div>
       {result.kind === 'possible' && (
-        <div className="board-actions">
+        <div className="button-row board-actions">
           <Button
             onClick={() =>
               onOpen(
@@ -214,7 +214,7 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
         <b>{verdict}</b> <GlossaryText text={withServerLabels(reason, board)} />
       </p>
       {loss !== null && !loss.needsOtherLeaders && result.kind === 'possible' && (
-        <div className="board-actions">
+        <div className="button-row board-actions">
           <Button
             onClick={() => {
               onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)

@@ -14,8 +14,8 @@ import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.
 
 type ResponseHandler = (response: LogAnalysisResponse, request: LogAnalysisRequest) => void
 
-vi.mock('#ui/course/CourseLayout.tsx', () => ({
-  CourseLayout: ({ children }: { children: ReactNode }) => children,
+vi.mock('#ui/workspace/PageLayout.tsx', () => ({
+  PageLayout: ({ children }: { children: ReactNode }) => children,
 }))
 vi.mock('#ui/components/CommandButton.tsx', () => ({ CommandButton: () => null }))
 vi.mock('./worker-client.ts', () => ({

@@ -22,13 +22,12 @@ import {
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
-import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { LeaderAndCommitEditor, LogEntryToolbar, TermAndVoteEditor } from './editors.tsx'
@@ -39,7 +38,6 @@ import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
 import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
-import '#ui/components/field.css'
 import './log-board.css'
 
 /** It brings the outlines of the fonts with it. */
@@ -79,7 +77,6 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     bindings: [{ id: 'page.cancel', run: stopPresenting }],
     focusOwnsKey: isInField,
   })
-  useFocusRecovery()
   usePasteLogs(enterText)
   usePageTitle(t('Log board'))
   const share = async () => {
@@ -92,7 +89,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     )
   }
   return (
-    <CourseLayout title={t('Log board')}>
+    <PageLayout title={t('Log board')}>
       <div className="board" data-presenting={presenting || undefined}>
         <section className="board-logs" aria-label={t('Logs')}>
           <p className="board-hint">
@@ -150,7 +147,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           </div>
           {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>
-        <aside className="board-answers" aria-label={t('Answers')}>
+        <aside className="card board-answers" aria-label={t('Answers')}>
           {isUnread ? (
             <p className="board-loading">
               {t(
@@ -174,7 +171,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
               <ul className="board-examples">
                 {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
                   <li key={name}>
-                    <a href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
+                    <a className="card" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
                       <b>{name}</b> <span>{about}</span>
                     </a>
                   </li>
@@ -191,7 +188,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           </div>
         </div>
       </div>
-    </CourseLayout>
+    </PageLayout>
   )
 }
 

@@ -58,14 +58,14 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
           </StaticLogsDrawing>
         </div>
       )}
-      <label className="board-choice">
+      <label>
         <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> {t('Include answers')}
       </label>
-      <label className="board-choice">
+      <label>
         <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} />{' '}
         {t('Black and white')}
       </label>
-      <span className="board-actions">
+      <span className="button-row board-actions">
         <Button disabled={image === null} onClick={() => void save(saveAsSvg)}>
           {t('Save as SVG')}
         </Button>

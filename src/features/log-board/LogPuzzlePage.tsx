@@ -10,10 +10,10 @@ import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { NotFoundPage } from '#ui/errors/NotFoundPage.tsx'
 import { StaticExercisePage } from '#ui/exercise/StaticExercisePage.tsx'
 import { EXERCISES_HOME, placeInSeries } from '#ui/exercise/series.tsx'
 import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
+import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { useLogAnalysis } from './hooks.ts'
@@ -112,7 +112,7 @@ function Questions({ logs, board: first }: { logs: string; board: LogBoardState 
               ))}
             </ul>
           )}
-          <div className="question-follow-ups">
+          <div className="button-row question-follow-ups">
             {reasons.length > 0 && (
               <Button onClick={() => setReasons(null)}>
                 <RotateCcw aria-hidden="true" /> {t('Try again')}

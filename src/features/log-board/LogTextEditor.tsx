@@ -54,10 +54,10 @@ export function LogInputReading({
 }) {
   if (!result.ok)
     return (
-      <div className="board-reading">
+      <div className="notice neutral board-reading">
         <p className={result.choices === undefined ? 'board-error' : undefined}>{result.sentence}</p>
         {result.choices !== undefined && (
-          <div className="board-actions">
+          <div className="button-row board-actions">
             {result.choices.map((choice) => (
               <Button key={choice.label} onClick={() => onText(choice.text, source)}>
                 {choice.label}
@@ -69,7 +69,7 @@ export function LogInputReading({
     )
   const reading = formatClusterLogs(result.board)
   return (
-    <div className="board-reading">
+    <div className="notice neutral board-reading">
       {/* Elsewhere, the grid is in view and shows the reading. */}
       {source === 'typed' && reading !== text?.trim() && (
         <>

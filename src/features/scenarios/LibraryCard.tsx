@@ -26,7 +26,7 @@ export function LibraryCard({ entry, onOpen }: Props) {
     startComparison({ scenario: variant.scenario })
   }
   return (
-    <div className="scenarios-setup">
+    <div className="card scenarios-setup">
       <button type="button" className="scenarios-card" onClick={() => onOpen(scenario)}>
         <span className="scenarios-card-header">
           <ClusterSizeIcon servers={scenario.servers} />

@@ -20,7 +20,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
     if (seed !== null) onStart(createBlankScenario(servers, seed))
   }
   return (
-    <form className="user-scenario-section" onSubmit={start} aria-label={t('New cluster')}>
+    <form className="card user-scenario-section" onSubmit={start} aria-label={t('New cluster')}>
       <h3>
         <ClusterSizeIcon servers={servers} /> {t('New cluster')}
       </h3>

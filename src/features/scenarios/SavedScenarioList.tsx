@@ -31,7 +31,7 @@ export function SavedScenarioList() {
   useEffect(() => void listSavedScenariosExceptOpen(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
-    <section className="user-scenario-section saved-scenarios" aria-label={t('Your earlier work')}>
+    <section className="card user-scenario-section saved-scenarios" aria-label={t('Your earlier work')}>
       <h3>{t('Your earlier work')}</h3>
       <ul className="saved-list">
         {records.slice(0, isExpanded ? Infinity : COLLAPSED_ROW_COUNT).map((saved) => (
@@ -132,7 +132,7 @@ export function UndoneScenarioVersionList() {
     closeDialog()
   }
   return (
-    <section className="user-scenario-section" aria-label={t('Changes you undid')}>
+    <section className="card user-scenario-section" aria-label={t('Changes you undid')}>
       <h3>{t('Changes you undid')}</h3>
       <ul className="saved-list">
         {versions.map((version) => {

@@ -75,7 +75,7 @@ function CurrentScenarioSection() {
     setText(null)
   }
   return (
-    <section className="user-scenario-section" aria-label={t('This scenario')}>
+    <section className="card user-scenario-section" aria-label={t('This scenario')}>
       <h3>{t('This scenario')}</h3>
       <label htmlFor={id}>{t('Name')}</label>
       <input

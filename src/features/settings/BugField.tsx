@@ -10,7 +10,6 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { playDemonstration, useCanPlayDemonstration } from './play-demonstration.ts'
 import { SettingDescription } from './SettingField.tsx'
 import type { useDraftSettings } from './use-draft-settings.ts'
-import '#ui/components/dialog.css'
 import './settings-dialog.css'
 import './bugs.css'
 
@@ -69,6 +68,7 @@ export function BugField({ variant, editor }: BugFieldProps) {
         {canPlay && (
           <button
             type="button"
+            className="text-button"
             aria-describedby={id}
             title={t(
               'Play a short run without this rule. Your browser’s Back button returns to your scenario.',
@@ -79,7 +79,7 @@ export function BugField({ variant, editor }: BugFieldProps) {
           </button>
         )}
       </p>
-      {warning && <p className="setting-warning">{warning.sentence}</p>}
+      {warning && <p className="notice setting-warning">{warning.sentence}</p>}
     </div>
   )
 }

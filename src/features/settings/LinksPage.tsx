@@ -21,7 +21,8 @@ export function LinksPage() {
   const [invalidLinks, setInvalidLinks] = useState<readonly string[]>([])
   if (frame === null) return null
   const ids = frame.servers.map(({ id }) => id)
-  if (ids.length === 1) return <p className="settings-fixed">{t('There is no other server.')}</p>
+  if (ids.length === 1)
+    return <p className="notice neutral settings-fixed">{t('There is no other server.')}</p>
   const setInvalid = (link: string, isInvalid: boolean) =>
     setInvalidLinks((links) => [...links.filter((other) => other !== link), ...(isInvalid ? [link] : [])])
   return (

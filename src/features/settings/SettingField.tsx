@@ -78,7 +78,7 @@ export const SettingField = memo(function SettingField(props: Props) {
       )}
       <SettingDescription id={`${id}-about`} about={definition.about} rule={definition.rule} />
       {warnings.map((sentence) => (
-        <p className="setting-warning" key={sentence}>
+        <p className="notice setting-warning" key={sentence}>
           {sentence}
         </p>
       ))}
@@ -144,5 +144,7 @@ function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps)
 
 /** Explains why the settings are disabled. */
 export const RunEndedNotice = () => (
-  <p className="settings-fixed">{t('The run has ended. Go back to an earlier moment to change settings.')}</p>
+  <p className="notice neutral settings-fixed">
+    {t('The run has ended. Go back to an earlier moment to change settings.')}
+  </p>
 )

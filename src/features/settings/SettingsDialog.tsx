@@ -17,6 +17,7 @@ import { findFirstLatencyCell, LinksPage } from './LinksPage.tsx'
 import { RunEndedNotice, SettingField } from './SettingField.tsx'
 import { SitesPage } from './SitesPage.tsx'
 import { useDraftSettings, useRevealSetting } from './use-draft-settings.ts'
+import '#ui/components/tabs.css'
 import './settings-dialog.css'
 
 /** Side dialog that edits the network, the timers and Raft's optional extensions from the current time onward. */
@@ -66,11 +67,12 @@ function SettingsPages({ first }: { first: SettingsPage }) {
       initialFocus={findFirstLatencyCell}
       footer={<Footer warnings={warnings} canReset={!disabled && isChanged} onReset={reset} />}
     >
-      <nav className="segments settings-tabs" aria-label={t('Settings')}>
+      <nav className="tabs" aria-label={t('Settings')}>
         {[...SETTINGS_PAGES, LINKS_PAGE, SITES_PAGE].map((each) => (
           <button
             key={each.title}
             type="button"
+            className="tabs-tab"
             aria-current={each === page ? 'page' : undefined}
             onClick={() => setPage(each)}
           >
@@ -85,7 +87,7 @@ function SettingsPages({ first }: { first: SettingsPage }) {
         <section key={name} className="settings-group" aria-label={t(name)}>
           <h3>{t(name)}</h3>
           {name === 'Network' && hasSites && (
-            <p className="settings-fixed">
+            <p className="notice neutral settings-fixed">
               {t(
                 'Set the latency between servers on the Sites page. The latency here applies only to clients outside the network.',
               )}

@@ -25,7 +25,7 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
         <h3>{t('Layout')}</h3>
         <p className="setting-description">
           {t(
-            'A site is a group of servers that are close together and can fail together. Click a site in the diagram to crash or disconnect it.',
+            'A site is a group of servers that are close together and can fail together. Select a site in the diagram to crash or disconnect it.',
           )}
         </p>
         <div className="sites-presets">
@@ -95,7 +95,7 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
         {t('Each message’s latency varies by up to 10%. Settings for an individual link take precedence.')}
       </p>
       {warnings.map(({ sentence }) => (
-        <p key={sentence} className="setting-warning">
+        <p key={sentence} className="notice setting-warning">
           {sentence}
         </p>
       ))}

@@ -5,7 +5,6 @@ import { MAX_LINK_NOTE_LENGTH, MAX_LINK_TITLE_LENGTH } from '#core/scenario/scen
 import { findLeadInEpisode } from '#services/sharing/link-introduction.ts'
 import type { LinkIntroductionDraft } from '#services/sharing/share.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import '#ui/components/field.css'
 
 const LEAD_IN_LABELS: Readonly<Record<Episode['kind'], string>> = {
   election: t('Start before the election and play up to now'),

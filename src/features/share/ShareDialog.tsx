@@ -1,4 +1,4 @@
-import { Check, ChevronDown, Copy, Download, GalleryVerticalEnd, QrCode, TriangleAlert } from 'lucide-react'
+import { Check, Copy, Download, GalleryVerticalEnd, QrCode } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -28,7 +28,6 @@ import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { downloadRunHistory } from './history-file.ts'
 import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
-import '#ui/cluster/panels/panels.css'
 import './share-dialog.css'
 
 const SHARE_TABS = [
@@ -54,11 +53,9 @@ export function ShareDialog() {
   return (
     <DialogFrame title={hasLink ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
       {hasLink ? (
-        <div className="share-tabs">
-          <Tabs name={t('Share')} tabs={SHARE_TABS} open={tab} onOpen={setTab}>
-            {panel}
-          </Tabs>
-        </div>
+        <Tabs name={t('Share')} tabs={SHARE_TABS} open={tab} onOpen={setTab}>
+          {panel}
+        </Tabs>
       ) : (
         panel
       )}
@@ -126,7 +123,7 @@ function LinkField({ link }: { link: ShareLink | null }) {
         value={link?.url ?? t('Creating link…')}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
-      <div className="share-actions">
+      <div className="button-row">
         <CopyButton link={link} />
         <Button
           variant={link?.fits === false ? 'primary' : 'plain'}
@@ -164,14 +161,11 @@ function CopyButton({ link }: { link: ShareLink | null }) {
 
 function LongLinkWarning({ link }: { link: ShareLink }) {
   return (
-    <p className="share-long" role="status">
-      <TriangleAlert aria-hidden="true" />
-      <span>
-        {tRich(
-          /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save the scenario to a file instead. To open the file, drop it onto this page.',
-          { length: formatInteger(link.url.length) },
-        )}
-      </span>
+    <p className="notice" role="status">
+      {tRich(
+        /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save the scenario to a file instead. The recipient can open it under Scenarios.',
+        { length: formatInteger(link.url.length) },
+      )}
     </p>
   )
 }
@@ -183,7 +177,7 @@ function LinkSummary() {
   const { scenario, selection, autoRate } = run.state.getState()
   const { servers, script } = scenario
   return (
-    <dl className="share-contents">
+    <dl className="dialog-section share-contents">
       <dt>{t('Scenario')}</dt>
       <dd>
         {tRich(
@@ -218,11 +212,9 @@ function describeSelection(selection: SelectedServerOrMessage | null): string {
 function HistoryExportSection() {
   const run = useRun()
   return (
-    <details className="share-more">
-      <summary>
-        {t('Export the event history')} <ChevronDown size={15} aria-hidden="true" />
-      </summary>
-      <div className="share-actions">
+    <details className="dialog-section share-more">
+      <summary>{t('Export the event history')}</summary>
+      <div className="button-row">
         <Button onClick={() => downloadRunHistory(run, 'text')}>
           <Download aria-hidden="true" /> {t('Text')}
         </Button>
@@ -241,10 +233,11 @@ function HistoryExportSection() {
 function EmbedSection({ url }: { url: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
-    <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>
-        {t('Embed in slides or a web page')} <ChevronDown size={15} aria-hidden="true" />
-      </summary>
+    <details
+      className="dialog-section share-more"
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{t('Embed in slides or a web page')}</summary>
       {isOpen && <EmbedPreview url={url} />}
     </details>
   )

@@ -7,10 +7,10 @@ import { ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useNotice } from '#ui/hooks/use-notice.ts'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { DeckSlide } from './deck.ts'
 import { type PrintedDeck, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
-import '#ui/components/field.css'
 import './print.css'
 
 const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
@@ -22,6 +22,7 @@ const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
 
 /** Previews and prints the slides of the lesson or scenario at a URL fragment. */
 export function PrintPage({ fragment }: { readonly fragment: string }) {
+  useFocusRecovery()
   const state = usePrintedDeck(fragment)
   const deck = state.kind === 'ready' ? state.deck : null
   const [layout, setLayout] = useState<PrintLayout>('one')
@@ -66,7 +67,7 @@ export function PrintPage({ fragment }: { readonly fragment: string }) {
             />
             {t('Include answers')}
           </label>
-          <p>{t('For a PDF, click Print and choose “Save as PDF” as the printer.')}</p>
+          <p>{t('For a PDF, select Print and choose “Save as PDF” as the printer.')}</p>
         </div>
         {state.kind === 'loading' && (
           <label className="print-status">

@@ -26,10 +26,10 @@ export function SlideExportPanel({ getSource }: FeatureSlotProps['slideExport'])
     navigate(printUrlFragment(getSource()))
   }
   return (
-    <section className="slide-export">
+    <section className="dialog-section slide-export">
       <h3>{t('Slides')}</h3>
       <p>{t('A question and its answer are two slides. The PowerPoint file includes the speaker notes.')}</p>
-      <div aria-busy={isWorking}>
+      <div className="button-row" aria-busy={isWorking}>
         {/* One button both starts and cancels, so that it keeps the focus. */}
         <Button singleClick onClick={isWorking ? cancel : () => void save()}>
           {!isWorking && <Download aria-hidden="true" />} {isWorking ? t('Cancel') : 'PowerPoint'}

@@ -27,7 +27,7 @@ export function AssignmentList() {
     <section aria-label={t('Your assignments')}>
       <header>
         <h2>{t('Your assignments')}</h2>
-        <div className="teach-actions">
+        <div className="button-row">
           <Button variant="quiet" onClick={() => navigate(GRADING_URL_FRAGMENT)}>
             {t('Grade homework')}
           </Button>
@@ -42,7 +42,7 @@ export function AssignmentList() {
           {t('Send your students an assignment link, then grade the result files that they hand in.')}
         </p>
       ) : (
-        <ul>
+        <ul className="card">
           {assignments.map((assignment) => (
             <AssignmentRow key={assignment.id} assignment={assignment} />
           ))}

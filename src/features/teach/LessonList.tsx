@@ -33,7 +33,7 @@ export function LessonList() {
     <section aria-label={t('Your lessons')} aria-busy={all === null}>
       <header>
         <h2>{t('Your lessons')}</h2>
-        <div className="teach-actions">
+        <div className="button-row">
           <Button variant="quiet" onClick={pickFile}>
             <FolderOpen aria-hidden="true" /> {t('Open file…')}
           </Button>
@@ -43,7 +43,7 @@ export function LessonList() {
         </div>
       </header>
       {rows.length > 0 && (
-        <ul>
+        <ul className="card">
           {rows.map((saved) => (
             <LessonRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
           ))}

@@ -37,7 +37,7 @@ export function SavedRow({
         <h3>{isDeleted ? <s>{title}</s> : <a href={fragment}>{title}</a>}</h3>
         <p className="teach-details">{isDeleted ? t('Deleted') : details}</p>
       </div>
-      <fieldset className="teach-actions" aria-label={title}>
+      <fieldset className="button-row" aria-label={title}>
         {!isDeleted && children}
         {/* Delete and Undo are one element, which keeps the keyboard focus. */}
         {isDeleted ? (

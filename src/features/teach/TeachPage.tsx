@@ -8,9 +8,8 @@ import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/ro
 import { openDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
-import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { ShareLoadedLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignmentList } from './AssignmentList.tsx'
 import { LessonList, presentLesson } from './LessonList.tsx'
 import './teach.css'
@@ -23,10 +22,9 @@ export function TeachPage() {
     setShared(lecture)
     openDialog('shareLesson')
   }
-  useFocusRecovery()
   return (
-    <CourseLayout title={t('Teach with a live cluster')}>
-      <p className="learn-about">
+    <PageLayout title={t('Teach with a live cluster')}>
+      <p className="page-about">
         {t(
           'Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.',
         )}
@@ -44,14 +42,14 @@ export function TeachPage() {
         <AssignmentList />
       </div>
       {isSharing && shared !== null && <ShareLoadedLessonDialog lesson={shared} />}
-    </CourseLayout>
+    </PageLayout>
   )
 }
 
 function LectureCard({ lecture, onShare }: { readonly lecture: Lesson; readonly onShare: () => void }) {
   const { id, title, description, thumbnail, steps } = lecture
   return (
-    <li>
+    <li className="card">
       <ClusterThumbnail notation={thumbnail} />
       <div>
         <h3>
@@ -62,7 +60,7 @@ function LectureCard({ lecture, onShare }: { readonly lecture: Lesson; readonly 
           {t('{count, plural, one {# step} other {# steps}}', { count: steps.length })}
         </p>
       </div>
-      <fieldset className="teach-actions" aria-label={title}>
+      <fieldset className="button-row" aria-label={title}>
         <Button onClick={() => presentLesson(id)}>
           <Presentation aria-hidden="true" /> {t('Present')}
         </Button>

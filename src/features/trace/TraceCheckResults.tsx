@@ -43,7 +43,7 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
       )}
       <MissingTraceFields result={result} />
       {first === undefined ? (
-        <section className="trace-card">
+        <section className="card trace-card">
           <TraceOutcome result={result} Heading="h2" />
         </section>
       ) : (
@@ -89,7 +89,11 @@ function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
   const more = then.length - shown.length
   const Heading = isFirst ? 'h2' : 'h3'
   return (
-    <article className="trace-problem" data-violation={problem.severity} data-first={isFirst || undefined}>
+    <article
+      className="card trace-problem"
+      data-violation={problem.severity}
+      data-first={isFirst || undefined}
+    >
       <Heading>
         <LineSummary result={result} summary={problem} /> <PaperSectionLink rule={problem.section} />
       </Heading>

@@ -14,7 +14,6 @@ import {
 import { formatTraceConvention, formatTraceLines, TRACE_CONVENTION_LABELS } from './model/text/summary.ts'
 import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
-import '#ui/components/field.css'
 
 const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]
 const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]
@@ -71,7 +70,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
           </fieldset>
         )
       })}
-      <div className="trace-actions">
+      <div className="button-row">
         <Button small variant="primary" disabledReason={emptyReason} onClick={() => check(mapping)}>
           {t('Check again')}
         </Button>

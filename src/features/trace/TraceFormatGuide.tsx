@@ -19,7 +19,7 @@ export function TraceFormatGuide() {
           <MarkdownSectionBody section={INTRODUCTION} />
         </>
       )}
-      <nav className="trace-languages" aria-label={t('Programming languages')}>
+      <nav className="button-row trace-languages" aria-label={t('Programming languages')}>
         {LANGUAGES.map((language) => (
           <Button key={language.title} aria-pressed={language === chosen} onClick={() => choose(language)}>
             {translateMarkdown(language.title)}

@@ -4,9 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import { stopPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
-import { CourseLayout } from '#ui/course/CourseLayout.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
-import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { checkTraceFiles, traceCheckStore, unloadTraceFile } from './state/trace-check.ts'
 import { TraceCheckResults } from './TraceCheckResults.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
@@ -20,7 +19,6 @@ const PAGE_TITLE = t('Check your Raft')
 /** The page on which users open a trace from their own Raft implementation and see which rules it violates. */
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
-  useFocusRecovery()
   usePasteTrace()
   usePageTitle(PAGE_TITLE)
   // A trace can be dropped onto a presentation, and this page has no present mode.
@@ -33,7 +31,7 @@ export function TracePage() {
       </>
     )
   return (
-    <CourseLayout title={PAGE_TITLE}>
+    <PageLayout title={PAGE_TITLE}>
       <div className="trace">
         {check.kind === 'running' ? (
           <Progress name={check.name} fractionRead={check.fractionRead} />
@@ -53,7 +51,7 @@ export function TracePage() {
         {check.kind === 'none' && <TraceFormatGuide />}
       </div>
       <FileDropZone text={t('Drop one trace, or one file per server')} onFile={checkTraceFiles} />
-    </CourseLayout>
+    </PageLayout>
   )
 }
 

@@ -16,11 +16,11 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
       {isFirst && (
         <p>
           {tRich(
-            '<b>Drop a trace from your Raft implementation here.</b> See which rule is violated first, and on which line. You can also drop one file per server, or gzipped files.',
+            '<b>Open a trace from your Raft implementation.</b> See which rule is violated first, and on which line. You can also open one file per server, or gzipped files.',
           )}
         </p>
       )}
-      <div className="trace-actions">
+      <div className="button-row">
         {input}
         <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
           <FolderOpen aria-hidden="true" /> {isFirst ? t('Open a trace') : t('Open another trace')}
@@ -75,7 +75,7 @@ function checkText(text: string): void {
 async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
-    showToast(t('The browser blocked access to the clipboard. Press Ctrl+V to paste.'))
+    showToast(t('The browser blocked access to the clipboard. Paste into this page, or open a file instead.'))
   else checkText(text)
 }
 

@@ -8,6 +8,7 @@ import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { PageWithSafety, type SidePanelTabs } from '#ui/workspace/SidePanel.tsx'
 import { Workbench } from '#ui/workspace/Workbench.tsx'
 import { TraceOutcomeChip, TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
@@ -32,6 +33,7 @@ const PANELS: SidePanelTabs = [
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
 export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
+  useFocusRecovery()
   const { run, metadata } = trace.playback
   // Set during render, so that the children use the trace's server names and numbering from their first render.
   setServerNames(metadata.names)

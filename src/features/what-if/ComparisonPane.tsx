@@ -145,7 +145,7 @@ const longestLog = ({ frame }: RunState): number =>
  */
 const PLACEHOLDERS = [
   [t('This side stays unchanged.'), ''],
-  [t('Try a change here.'), t('Click a server, a message, or an action below.')],
+  [t('Try a change here.'), t('Select a server, a message, or an action below.')],
 ] as const
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {

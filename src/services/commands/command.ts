@@ -16,7 +16,7 @@ export type UiCommandId =
   | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split'}`
   | `edit.${'variables' | 'log' | 'timer' | 'message'}`
   | `sites.${keyof typeof SITE_PRESETS}`
-  | `page.${'undo' | 'redo' | 'cancel' | 'theme' | 'legend'}`
+  | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
   | `language.${string}`
   | `pane.${PaneId | 'reset'}`
   | 'lesson.fromRun'

@@ -131,7 +131,7 @@ export function toPartitionGroups(groups: readonly number[]): readonly (readonly
 /** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
 export function applyDraftPartition(run: Run): void {
   const groups = toPartitionGroups(run.state.getState().draftPartition)
-  if (groups === null) return showToast(t('First click the servers on one side of the partition.'))
+  if (groups === null) return showToast(t('First select the servers on one side of the partition.'))
   addIntervention(run, { kind: 'Partition', groups })
   resetRingTool(run)
 }

@@ -35,6 +35,7 @@ export type DialogId =
   | 'outline'
   | 'includeSteps'
   | 'shareLesson'
+  | 'help'
   | 'shortcuts'
   | 'findViolation'
   | 'forceConfiguration'
@@ -120,6 +121,7 @@ const COMPARISON_DIALOGS: readonly DialogId[] = [
   'inspect',
   'rules',
   'export',
+  'help',
   'shortcuts',
 ]
 

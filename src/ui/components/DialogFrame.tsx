@@ -5,7 +5,6 @@ import { t } from '#core/i18n/translate.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { Button } from './Button.tsx'
-import './field.css'
 import './dialog.css'
 
 interface Props {

@@ -1,7 +1,5 @@
 import { tInContext } from '#core/i18n/translate.ts'
 
-import './switch.css'
-
 interface SwitchProps {
   readonly labelId: string
   /** The text of the two positions. Defaults to "on" and "off". */
@@ -20,7 +18,7 @@ export function OnOffSwitch({
   onCommit,
 }: SwitchProps) {
   return (
-    <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>
+    <div className="segments switch" role="radiogroup" aria-labelledby={labelId}>
       {[true, false].map((on) => (
         <label key={String(on)}>
           <input

@@ -1,5 +1,6 @@
 import { Tabs as BaseTabs } from '@base-ui/react/tabs'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
+import './tabs.css'
 
 /** One tab in a `Tabs` list. */
 export interface TabDefinition<Id extends string> {

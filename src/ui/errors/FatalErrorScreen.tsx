@@ -30,7 +30,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
               )
             : t('The site may have been updated. Check your connection, then reload the page.')}
         </p>
-        <div className="failure-actions">
+        <div className="button-row failure-actions">
           <ReloadButton />
         </div>
       </div>
@@ -39,7 +39,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
     <div className="failure" role="alert">
       <h2>{t(/* id: simulationFailed */ 'The simulation stopped working')}</h2>
       <p>{t('Your scenario is safe. This is a bug in the page. The error was: “{message}”', { message })}</p>
-      <div className="failure-actions">
+      <div className="button-row failure-actions">
         <button type="button" className="button primary" onClick={() => run.restart()}>
           {t('Restart from here')}
         </button>

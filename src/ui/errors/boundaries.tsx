@@ -10,14 +10,17 @@ interface RunErrorBoundaryProps {
   /** Renders the replacement for the children after one of them throws. */
   readonly fallback: (error: unknown) => ReactNode
   readonly onError?: (error: unknown) => void
+  /** When this changes after an error, the children get another try. */
+  readonly resetKey?: unknown
 }
 
 /** An error boundary that resets whenever the run in context is restarted. */
-export function RunErrorBoundary({ children, fallback, onError }: RunErrorBoundaryProps) {
+export function RunErrorBoundary({ children, fallback, onError, resetKey }: RunErrorBoundaryProps) {
   const restarts = useRunState((state) => state.restartCount)
   return (
     <ErrorBoundary
       key={restarts}
+      resetKeys={[resetKey]}
       fallbackRender={({ error }) => fallback(error)}
       onError={(error) => onError?.(error)}
     >

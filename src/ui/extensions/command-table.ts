@@ -54,6 +54,7 @@ export const getActiveViewRun = (): Run | null => activeRun
 const GLOBAL_COMMANDS: readonly UiCommandId[] = [
   'page.theme',
   'dialog.palette',
+  'dialog.help',
   ...LANGUAGES.map(({ locale }) => `language.${locale}` as const),
 ]
 

@@ -41,7 +41,7 @@ export function DecisionFeedback({ question, Feedback }: Props) {
         <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
       )}
       {chosen !== undefined && chosen !== decision.answer && (
-        <div className="question-follow-ups" ref={scrollIntoView}>
+        <div className="button-row question-follow-ups" ref={scrollIntoView}>
           <Button onClick={() => void retryQuestion(run)}>
             <RotateCcw aria-hidden="true" /> {t('Try again')}
           </Button>

@@ -10,7 +10,6 @@ import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { DialogFrame } from '../components/DialogFrame.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
-import './share-lesson-dialog.css'
 
 interface Props {
   /** The ID that opens the lesson in any browser. It is `null` if the lesson is too long, and undefined until that is known. */
@@ -35,7 +34,7 @@ export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
       description={mistake ?? describeLink(showsLink, text !== undefined)}
       shape="small"
     >
-      <div className="share-lesson">
+      <div className="button-row">
         {showsLink && (
           <>
             <input

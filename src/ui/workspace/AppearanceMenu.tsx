@@ -1,4 +1,4 @@
-import { Languages } from 'lucide-react'
+import { Languages, Moon, Sun } from 'lucide-react'
 import { useStore } from 'zustand'
 import { DEFAULT_LANGUAGE, LANGUAGES } from '#content/locales/languages.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
@@ -8,7 +8,7 @@ import { Button } from '../components/Button.tsx'
 import { DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 
 /**
- * A menu of the theme and the languages. Its icon and each language's own name need no English. Choosing a language
+ * A menu of the theme and the languages. Its icons and each language's own name need no English. Choosing a language
  * reloads the page.
  */
 export function AppearanceMenu() {
@@ -19,6 +19,7 @@ export function AppearanceMenu() {
     <DropdownMenu
       trigger={
         <Button variant="quiet" className="header-appearance" aria-label={label} title={label}>
+          {isDark ? <Moon aria-hidden="true" /> : <Sun aria-hidden="true" />}
           <Languages aria-hidden="true" />
           <span>{label}</span>
         </Button>

@@ -18,7 +18,7 @@ const SEARCH_HOTKEY = IS_APPLE_DEVICE ? '⌘K' : 'Ctrl+K'
 interface Props {
   /** The page's main actions, such as Share, shown at the end of the header. */
   readonly children?: ReactNode
-  /** What a workbench has open, in the middle of the header. It displaces Search, and on a phone the logo. */
+  /** What a workbench has open, in the middle of the header. On a phone, it displaces the logo. */
   readonly subject?: ReactNode
   /** An action that precedes `children`, and moves into the menu when a phone needs the room for `subject`. */
   readonly secondaryAction?: ReactNode
@@ -26,7 +26,7 @@ interface Props {
   readonly toolbar?: ReactNode
 }
 
-/** The header of every page: the logo, links to the sections of the site, toasts and the search button. */
+/** The header of every page: the logo, links to the sections of the site, Search, Help and toasts. */
 export function SiteHeader({ children, subject, secondaryAction, toolbar }: Props) {
   const navigationId = useId()
   const [isMenuOpen, setMenuOpen] = useState(false)
@@ -70,7 +70,7 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
             {isSmallScreen ? (
               <AppearanceMenu />
             ) : (
-              <ToolsMenu hasSearch={hasSubject}>
+              <ToolsMenu>
                 {SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => (
                   <Menu.LinkItem
                     key={section.fragment}
@@ -83,13 +83,13 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
             )}
             {isSmallScreen && (
               <div onClickCapture={() => setMenuOpen(false)}>
-                {hasSubject && <SearchButton />}
                 {isCrowded && secondaryAction}
-                {currentRoute().kind === 'cluster' && (
-                  <CommandButton command="dialog.shortcuts" hideShortcut>
-                    <CircleHelp aria-hidden="true" /> {t('Help')}
-                  </CommandButton>
-                )}
+                <CommandButton command="dialog.palette" hideShortcut>
+                  <Search aria-hidden="true" /> {t('Search')}
+                </CommandButton>
+                <CommandButton command="dialog.help">
+                  <CircleHelp aria-hidden="true" /> {t('Help')}
+                </CommandButton>
               </div>
             )}
           </nav>
@@ -98,7 +98,7 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
         {hasSubject && <div className="header-subject">{subject}</div>}
         <div className="header-end">
           {!isSmallScreen && <AppearanceMenu />}
-          {hasSubject ? <DebuggerToggle /> : <SearchButton />}
+          {hasSubject && <DebuggerToggle />}
           {!isCrowded && secondaryAction}
           {children}
         </div>
@@ -118,40 +118,22 @@ const Logo = () => (
   </span>
 )
 
-/** Lists the links in `children`, the search if the header has no button for it and, in the simulator, the help. */
-function ToolsMenu({ hasSearch, children }: { hasSearch: boolean; children: ReactNode }) {
-  const route = currentRoute()
+/** Lists the links in `children`, then Search and Help. */
+function ToolsMenu({ children }: { children: ReactNode }) {
   const trigger = (
-    <button type="button" className="header-tools" aria-current={getSiteSection(route)?.isTool}>
+    <button type="button" className="header-tools" aria-current={getSiteSection(currentRoute())?.isTool}>
       {t('Tools')} <ChevronDown aria-hidden="true" />
     </button>
   )
   return (
     <DropdownMenu trigger={trigger}>
       {children}
-      {hasSearch && (
-        <>
-          <Menu.Separator className="menu-separator" />
-          <CommandMenuItem command="dialog.palette" label={t('Search')} hotkey={SEARCH_HOTKEY} />
-        </>
-      )}
-      {route.kind === 'cluster' && <CommandMenuItem command="dialog.shortcuts" label={t('Help')} />}
+      <Menu.Separator className="menu-separator" />
+      <CommandMenuItem command="dialog.palette" label={t('Search')} hotkey={SEARCH_HOTKEY} />
+      <CommandMenuItem command="dialog.help" />
     </DropdownMenu>
   )
 }
-
-const SearchButton = () => (
-  <CommandButton
-    command="dialog.palette"
-    variant="quiet"
-    className="header-search"
-    aria-label={t('Search')}
-    title={t('{label} ({hotkey})', { label: t('Search'), hotkey: SEARCH_HOTKEY })}
-  >
-    <Search aria-hidden="true" />
-    <span>{t('Search')}</span>
-  </CommandButton>
-)
 
 const DebuggerToggle = () => (
   <CommandButton

@@ -109,7 +109,7 @@ function Variables() {
       <p>
         {fields.length === 0
           ? t('This server is not running.')
-          : t('Click a server to follow its variables.')}
+          : t('Select a server to follow its variables.')}
       </p>
     </section>
   )

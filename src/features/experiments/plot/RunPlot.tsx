@@ -98,7 +98,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
         >
           <b>{describeValue(picked)}</b>
           <span>{describeRun(picked)}</span>
-          <button type="button" tabIndex={-1} onClick={() => watch(picked)}>
+          <button type="button" className="text-button" tabIndex={-1} onClick={() => watch(picked)}>
             <Play aria-hidden="true" /> {t('Watch this run')}
           </button>
         </div>

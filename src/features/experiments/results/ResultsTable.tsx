@@ -82,7 +82,7 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
                     <button
                       key={name}
                       type="button"
-                      className="experiment-link"
+                      className="text-button experiment-link"
                       aria-label={describe(label)}
                       onClick={() => onWatch(i, findRunAtQuantile(measurements, quantile))}
                     >

@@ -12,7 +12,6 @@ import { findUneditedBuiltIn } from '../state/persistence.ts'
 import { type ExperimentResults, setExperiment, useExperimentState } from '../state/store.ts'
 import { ResultsTable } from './ResultsTable.tsx'
 import { getExperimentTitle, toPlotData } from './statistics.ts'
-import '#ui/components/dialog.css'
 
 interface Props {
   readonly definition: ExperimentDefinition
@@ -56,7 +55,7 @@ export function ResultsView({ definition, onWatch }: Props) {
         </p>
       </div>
       {error !== null && (
-        <p className="experiment-error" role="alert">
+        <p className="notice bad" role="alert">
           {error}
         </p>
       )}

@@ -31,7 +31,6 @@ import { SlidePane } from './SlidePane.tsx'
 import { StepForm } from './StepForm.tsx'
 import { StepList } from './StepList.tsx'
 import { useEditorCommands } from './use-editor-commands.ts'
-import '#ui/components/field.css'
 import './lesson-editor.css'
 
 const MarkdownView = lazyComponent(() => import('./MarkdownView.tsx').then((module) => module.MarkdownView))
@@ -183,7 +182,7 @@ function Notices() {
   return (
     <div>
       {mistake !== null && (
-        <div className="editor-notice" role="alert">
+        <div className="notice editor-notice" role="alert">
           <p>
             <b>{t('The slides can be edited again once the Markdown is corrected.')}</b>{' '}
             {describeLessonMistake(mistake)}
@@ -192,7 +191,7 @@ function Notices() {
         </div>
       )}
       {notice !== '' && (
-        <div className="editor-notice" role="status">
+        <div className="notice editor-notice" role="status">
           <p>{notice}</p>
           <Button variant="quiet" label={t('Dismiss')} onClick={() => session.dismissNotice()}>
             <X aria-hidden="true" />

@@ -101,7 +101,7 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
             <button
               key={i}
               type="button"
-              className="editor-problem"
+              className="notice bad editor-problem"
               onClick={() => editor.current && goToLine(editor.current, problem.line)}
             >
               {describeLessonMistake(problem)}

@@ -98,7 +98,7 @@ function ListField({
       label={t('Text')}
       name="step-text"
       rows={8}
-      placeholder={t('Type a point, and press Enter for the next.')}
+      placeholder={t('Write one point per line.')}
       value={value === '' && offersBullet ? '- ' : value}
       onChange={(text) => {
         setOffersBullet(false)
@@ -130,7 +130,7 @@ function Warnings({ step }: { readonly step: LessonStep }) {
   return (
     <>
       {step.needsReview && (
-        <div className="editor-notice">
+        <div className="notice editor-notice">
           <p>{REVIEW_MESSAGE}</p>
           <Button small onClick={() => session.edit((draft) => updateStep(draft, { needsReview: false }))}>
             {t('It fits')}
@@ -138,7 +138,7 @@ function Warnings({ step }: { readonly step: LessonStep }) {
         </div>
       )}
       {checkStep(useDeferredValue(step)).map(({ sentence }) => (
-        <div key={sentence} className="editor-notice">
+        <div key={sentence} className="notice editor-notice">
           <p>{sentence}</p>
           <Button small onClick={() => session.showView('markdown')}>
             {t('Go to the line')}
@@ -213,7 +213,7 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
   return (
     <fieldset className="editor-field">
       <legend>
-        {t('Subject')} {isClickable && <span>{t('Click the picture to highlight it.')}</span>}
+        {t('Subject')} {isClickable && <span>{t('Select a part of the picture to highlight it.')}</span>}
       </legend>
       <div className="editor-subject">
         {targets.length === 0 && <span>{t('The whole picture')}</span>}

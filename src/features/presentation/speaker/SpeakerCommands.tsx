@@ -11,7 +11,6 @@ import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus } from './channel.ts'
-import '#ui/components/field.css'
 
 /**
  * Whether a command runs in the speaker window instead of the audience window. These are the commands that
@@ -62,7 +61,7 @@ export function SpeakerCommands({ commands }: Pick<PresentationStatus, 'commands
 const CommandGroup = ({ name, children }: { name: string; children: ReactNode }) => (
   <>
     <h2>{name}</h2>
-    <fieldset className="speaker-buttons" aria-label={name}>
+    <fieldset className="button-row speaker-buttons" aria-label={name}>
       {children}
     </fieldset>
   </>
@@ -93,7 +92,7 @@ function ServerActions() {
       </CommandGroup>
       {server && (
         <fieldset
-          className="speaker-buttons"
+          className="button-row speaker-buttons"
           aria-label={t('Actions for {server}', { server: formatServerName(server.id) })}
         >
           {actions?.map(({ kind, label, disabledReason, onSelect }) =>
@@ -104,7 +103,7 @@ function ServerActions() {
             ) : (
               <select
                 key={kind}
-                className="panel-select small"
+                className="field small"
                 aria-label={label}
                 title={disabledReason ?? undefined}
                 disabled={disabledReason !== null}

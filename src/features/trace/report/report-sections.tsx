@@ -42,7 +42,7 @@ export function MissingTraceFields({ result }: Pick<Props, 'result'>) {
   const items = result.notChecked.filter(({ isEssential }) => isEssential)
   if (items.length === 0) return null
   return (
-    <section className="trace-missing" aria-label={t('Missing fields')}>
+    <section className="notice trace-missing" aria-label={t('Missing fields')}>
       {items.map(({ reason, hint, rules }) => (
         <div key={reason}>
           <p>

@@ -90,7 +90,11 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         <span className="action-bar-note" role="status">
           {disabledReason}{' '}
           {frame.settings.membership === 'single' && draft.length > 0 && (
-            <button type="button" className="panel-link" onClick={() => openDialog('settings', 'membership')}>
+            <button
+              type="button"
+              className="text-button"
+              onClick={() => openDialog('settings', 'membership')}
+            >
               {t('Settings')}
             </button>
           )}

@@ -177,7 +177,7 @@ function ActionButton({ action, disabledReason = null, children, ...props }: Act
       {...(action !== undefined &&
         isWaiting && {
           className: 'waiting',
-          title: t('Click or press Esc to cancel'),
+          title: t('Select it again to cancel'),
           singleClick: true,
           onClick: () => cancelWaitingAction(run, action),
         })}

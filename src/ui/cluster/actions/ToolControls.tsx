@@ -35,7 +35,7 @@ export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'sele
 
 const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <CrashControls />,
-  timeout: <p>{t('Click a server to make it start an election now.')}</p>,
+  timeout: <p>{t('Select a server to make it start an election now.')}</p>,
   partition: <PartitionControls />,
   command: <ClientCommand />,
   members: <MembershipControls />,
@@ -46,7 +46,7 @@ function CrashControls() {
   const isAllDown = useRunState(({ frame }) => frame?.servers.every(({ state }) => state === 'down') === true)
   return (
     <>
-      <p>{t(/* id: crashToolHelp */ 'Click a server to crash or restart it.')}</p>
+      <p>{t(/* id: crashToolHelp */ 'Select a server to crash or restart it.')}</p>
       <CommandButton command={isAllDown ? 'cluster.restartAll' : 'cluster.powerCut'}>
         {isAllDown ? t('Restart all') : t('Power cut')}
       </CommandButton>
@@ -82,7 +82,7 @@ function PartitionControls() {
   const chosen = toPartitionGroups(groups)
   const text =
     chosen === null
-      ? t('Click the servers on one side of the partition.')
+      ? t('Select the servers on one side of the partition.')
       : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>

@@ -151,7 +151,7 @@ function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }
         </>
       ) : (
         <span>
-          {tRich('Click {circle} to set a breakpoint.', {
+          {tRich('Select {circle} to set a breakpoint.', {
             circle: <span className="algorithm-dot" role="img" aria-label={t('a rule’s circle')} />,
           })}
         </span>

@@ -49,7 +49,7 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
         <label className="clients-to">
           {t('Send to')}{' '}
           <select
-            className="panel-select small"
+            className="field small"
             value={server ?? ''}
             onChange={({ target }) => setTo(target.value === '' ? null : serverId(Number(target.value)))}
           >
@@ -93,7 +93,7 @@ function Location({ frame, client }: { frame: Frame; client: ClientViewModel }) 
   return (
     <div className="clients-to">
       {t('Location')}
-      <ClientPlaceSelect frame={frame} client={client.id} className="panel-select small" />
+      <ClientPlaceSelect frame={frame} client={client.id} className="field small" />
     </div>
   )
 }

@@ -74,7 +74,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     >
       <input
         ref={input}
-        className="panel-input"
+        className="field mono"
         aria-label={name}
         placeholder={suggestion}
         autoComplete="off"

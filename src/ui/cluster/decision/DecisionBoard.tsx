@@ -112,10 +112,10 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
         ) : (
           <>
             {offersErasing && !hasAudience && (
-              <p>{t('To erase entries, click the first of them in your log.')}</p>
+              <p>{t('To erase entries, select the first of them in your log.')}</p>
             )}
             {kind === 'commit' && !hasAudience && (
-              <p>{t('To commit entries, click the last of them in your log.')}</p>
+              <p>{t('To commit entries, select the last of them in your log.')}</p>
             )}
             {listOptions(decision, chosen, hasAudience && (offersErasing || kind === 'commit')).map(
               (answer, position) => (

@@ -193,7 +193,7 @@ function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: Scroll
                 {hasGap ? (
                   t('Loading earlier events…')
                 ) : (
-                  <button type="button" className="panel-link" onClick={showEarlier}>
+                  <button type="button" className="text-button" onClick={showEarlier}>
                     {t('Show earlier')}
                   </button>
                 )}

@@ -29,7 +29,7 @@ export function LogSection({ server: { id, entries, lastIndex, commitIndex } }: 
         field="log"
       >
         {shown.length < entries.length ? (
-          <button type="button" className="panel-link" onClick={() => setShowsAll(true)}>
+          <button type="button" className="text-button" onClick={() => setShowsAll(true)}>
             {t('Show earlier entries')}
           </button>
         ) : (

@@ -48,11 +48,11 @@ export function MessagePanel() {
       )}
       <div className="inspector-actions">
         {flight !== null && flight.cause >= 0 && (
-          <button type="button" className="panel-link" onClick={() => seekToEvent(run, flight.cause + 1)}>
+          <button type="button" className="text-button" onClick={() => seekToEvent(run, flight.cause + 1)}>
             {t('Go to the moment it was sent')}
           </button>
         )}
-        <button type="button" className="panel-link" onClick={() => setSelection(run, null)}>
+        <button type="button" className="text-button" onClick={() => setSelection(run, null)}>
           {t('Choose another message')}
         </button>
       </div>
@@ -103,7 +103,7 @@ const InFlightDetails = memo(function InFlightDetails({
       ) : (
         <>
           <MessageProgress flight={flight} />
-          <span className="panel-actions">
+          <span className="button-row">
             <FeatureSlot name="messageActions" message={flight.name} compact={false} />
           </span>
         </>
@@ -177,7 +177,7 @@ function SeekButtons({ record }: { record: MessageRecord }) {
     seekToTime(run, record.endsAt)
   }
   return (
-    <span className="panel-actions">
+    <span className="button-row">
       {record.event >= 0 && (
         <Button small onClick={() => seekToEvent(run, record.event + 1)}>
           {t('Go to the moment it was sent')}

@@ -1,4 +1,4 @@
-import { ChevronRight, SlidersHorizontal } from 'lucide-react'
+import { SlidersHorizontal } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
 import { describeLinkSettings } from '#content/narration/settings.ts'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
@@ -24,7 +24,7 @@ export function ServerLinksSection({ frame, server }: Props) {
   return (
     <details className="inspector-links">
       <summary>
-        <ChevronRight aria-hidden="true" /> {t('Links')}{' '}
+        {t('Links')}{' '}
         <small>
           {cuts === 0 ? t('none cut') : t('{count} of {total} cut', { count: cuts, total: links.length })}
         </small>
@@ -138,7 +138,7 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
           <span>{label}</span>
           <input
             id={`${id}${key}`}
-            className="panel-input small"
+            className="field small mono"
             name={key}
             type="number"
             inputMode="decimal"
@@ -156,7 +156,7 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
           {t('The minimum latency is higher than the maximum. Change one of them.')}
         </p>
       )}
-      <span className="panel-actions">
+      <span className="button-row">
         <button type="submit" className="button primary small">
           {t('Apply')}
         </button>

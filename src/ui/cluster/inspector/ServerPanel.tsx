@@ -73,7 +73,7 @@ function ViolationNote({ violation, server }: { violation: Frame['violation']; s
   const indexes = logIndexesInViolation(violation)
   const property = SAFETY_PROPERTY_TEXT[violation.kind].name
   return (
-    <p className="panel-blame">
+    <p className="notice bad">
       {indexes.length === 0
         ? tRich('<b>{property}</b> is violated here.', { property })
         : tRich(

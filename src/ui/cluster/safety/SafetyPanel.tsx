@@ -136,7 +136,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
           {statement}
         </p>
         {state.kind === 'broken' && (
-          <button type="button" className="safety-time" onClick={() => seekToEvent(run, state.event + 1)}>
+          <button type="button" className="text-button" onClick={() => seekToEvent(run, state.event + 1)}>
             {t('at {time} ms', { time: formatMillisWithoutUnit(state.at) })}
           </button>
         )}
@@ -180,7 +180,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       {isGuaranteed && <ActiveBugs frame={frame} />}
       {isAtPlayhead && <Evidence violation={violation} />}
       {isAtPlayhead && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
-      <span className="panel-actions">
+      <span className="button-row">
         <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
         {isAtPlayhead ? (
           <Button small onClick={() => seekToEvent(run, events - 1)}>

@@ -62,7 +62,7 @@ export function ViolationBanner() {
         )}{' '}
         {joinSentences(...bannerSentences(run, frame), replayMismatch ?? '')}
       </p>
-      <div className="failure-actions">
+      <div className="button-row failure-actions">
         <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
           {t('Previous event')}
         </Button>

@@ -25,13 +25,13 @@ export interface GoalAction {
 
 /** What the user is told to do if a control is the only one for servers, so that a click performs it. */
 const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
-  crash: t('Click a server to crash or restart it.'),
-  restart: t('Click a crashed server to restart it.'),
-  pause: t('Click a server to pause or resume it.'),
-  'time-out': t('Click a server to make it time out.'),
-  isolate: t('Click a server to cut it off from the others.'),
-  write: t('Click a server to send it a write.'),
-  read: t('Click a server to read from it.'),
+  crash: t('Select a server to crash or restart it.'),
+  restart: t('Select a crashed server to restart it.'),
+  pause: t('Select a server to pause or resume it.'),
+  'time-out': t('Select a server to make it time out.'),
+  isolate: t('Select a server to cut it off from the others.'),
+  write: t('Select a server to send it a write.'),
+  read: t('Select a server to read from it.'),
 }
 
 const listServerControls = ({ allow }: GoalQuestion): GoalControl[] =>
@@ -54,11 +54,11 @@ export function listGoalInstructions(question: GoalQuestion, picksMessages: bool
     control &&
     (actsOnServerClick(question)
       ? SERVER_CONTROL_INSTRUCTIONS[control]
-      : t('Click a server to see what you can do.'))
+      : t('Select a server to see what you can do.'))
   return [
     onServer,
-    question.allow.includes('cut-link') && t('Click a link to cut or restore it.'),
-    picksMessages && t('Click a message to act on it.'),
+    question.allow.includes('cut-link') && t('Select a link to cut or restore it.'),
+    picksMessages && t('Select a message to act on it.'),
   ].filter((sentence) => typeof sentence === 'string')
 }
 

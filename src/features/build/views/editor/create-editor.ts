@@ -52,7 +52,7 @@ export function createEditor(host: HTMLElement, session: ProgramSession): Editor
 
 /** What cannot be seen of the editor. */
 export const EDITOR_HELP = t(
-  'Click a line number or press F9 to pause after each handler that runs that line. To leave the editor, press Esc and then Tab.',
+  'Select a line number or press F9 to pause after each handler that runs that line. To leave the editor, press Esc and then Tab.',
 )
 
 /** After `this.`, offers what `Server` provides and what the class declares. A name that is complete needs no list. */

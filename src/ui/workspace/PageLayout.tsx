@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
-import { SiteHeader } from '../workspace/SiteHeader.tsx'
-import './course.css'
+import { useFocusRecovery } from '../keyboard/focus.ts'
+import { SiteHeader } from './SiteHeader.tsx'
+import './page-layout.css'
 
 interface Props {
   readonly title: string
@@ -10,12 +11,13 @@ interface Props {
 }
 
 /** The layout of a page that scrolls like a document: the site header, a title and the content. */
-export function CourseLayout({ title, tabs, children }: Props) {
+export function PageLayout({ title, tabs, children }: Props) {
+  useFocusRecovery()
   return (
-    <div className="learn">
+    <div className="page">
       <SiteHeader />
       <main>
-        <div className="learn-top">
+        <div className="page-top">
           <h1>{title}</h1>
           {tabs}
         </div>

@@ -1,7 +1,7 @@
 import { navigate } from '#services/routing/navigation.ts'
 import { Button } from '../components/Button.tsx'
 import { usePageTitle } from '../hooks/browser.ts'
-import './failure.css'
+import { PageLayout } from './PageLayout.tsx'
 
 interface Props {
   readonly title: string
@@ -14,12 +14,11 @@ interface Props {
 export function NotFoundPage({ title, reason, home }: Props) {
   usePageTitle(title)
   return (
-    <main className="not-found">
-      <h1>{title}</h1>
-      <p>{reason}</p>
+    <PageLayout title={title}>
+      <p className="page-about">{reason}</p>
       <Button variant="primary" onClick={() => navigate(home.fragment)}>
         {home.label}
       </Button>
-    </main>
+    </PageLayout>
   )
 }

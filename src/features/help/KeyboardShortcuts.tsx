@@ -4,12 +4,9 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { UI_COMMAND_GROUP_LABELS } from '#services/commands/command.ts'
 import { getKeyCapLabels } from '#services/commands/keys.ts'
 import { preferencesStore, setSingleKeyShortcuts } from '#services/ui-state/preferences.ts'
-import { RingLegend } from '#ui/cluster/ring/RingLegend.tsx'
-import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { listUiCommands } from '#ui/extensions/command-table.ts'
 import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
-import './keyboard-shortcuts-dialog.css'
 
 interface ShortcutRow {
   readonly group: string
@@ -22,7 +19,7 @@ function listShortcutRows(): readonly ShortcutRow[] {
   return listUiCommands()
     .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
-      group === undefined
+      group === undefined || helpKeys.length === 0
         ? []
         : [
             {
@@ -34,12 +31,12 @@ function listShortcutRows(): readonly ShortcutRow[] {
     )
 }
 
-/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts, and the ring's legend. */
-export function KeyboardShortcutsDialog() {
+/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
+export function KeyboardShortcuts() {
   const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]
   return (
-    <DialogFrame title={t('Keyboard shortcuts')} shape="wide">
+    <>
       <SingleKeySwitch />
       <div className="keys">
         {groups.map((group) => (
@@ -60,11 +57,7 @@ export function KeyboardShortcutsDialog() {
           </section>
         ))}
       </div>
-      <section className="keys-legend">
-        <h3>{t('Legend')}</h3>
-        <RingLegend />
-      </section>
-    </DialogFrame>
+    </>
   )
 }
 

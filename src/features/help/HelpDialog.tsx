@@ -1,0 +1,48 @@
+import { useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { LICENSES_URL } from '#services/licenses.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
+import { RingLegend } from '#ui/cluster/ring/RingLegend.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { Tabs } from '#ui/components/Tabs.tsx'
+import { useMediaQuery } from '#ui/hooks/browser.ts'
+import { version } from '../../../package.json'
+import { KeyboardShortcuts } from './KeyboardShortcuts.tsx'
+import './help.css'
+
+const HELP_TABS = [
+  { id: 'help', label: t('Legend') },
+  { id: 'shortcuts', label: t('Keyboard shortcuts') },
+] as const
+
+/**
+ * The dialog behind both `help` and `shortcuts`, which choose its first tab. A touch screen gets only the legend,
+ * unless the user asked for the shortcuts.
+ */
+export function HelpDialog() {
+  const [firstTab] = useState<'help' | 'shortcuts'>(
+    uiStore.getState().dialog === 'shortcuts' ? 'shortcuts' : 'help',
+  )
+  const [tab, setTab] = useState(firstTab)
+  const isTouchScreen = useMediaQuery('(hover: none) and (pointer: coarse)')
+  return (
+    <DialogFrame title={t('Help')} shape={tab === 'help' ? 'small' : 'wide'} footer={<About />}>
+      {isTouchScreen && firstTab === 'help' ? (
+        <RingLegend />
+      ) : (
+        <Tabs name={t('Help')} tabs={HELP_TABS} open={tab} onOpen={setTab}>
+          {tab === 'help' ? <RingLegend /> : <KeyboardShortcuts />}
+        </Tabs>
+      )}
+    </DialogFrame>
+  )
+}
+
+const About = () => (
+  <p className="help-about">
+    <span translate="no">Whitewater {version}</span>
+    <a href={LICENSES_URL} target="_blank" rel="noreferrer">
+      {t('Licenses')}
+    </a>
+  </p>
+)
