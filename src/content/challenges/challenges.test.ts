@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
-import { findLessonProblems } from '../lessons/markdown/check-lesson.ts'
+import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'
 import { COURSE_CHALLENGES } from './challenges.ts'
 import { solvesChallenge } from './replay.ts'
 import { CHALLENGE_SOLUTIONS } from './testing/solutions.ts'

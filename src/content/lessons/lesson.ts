@@ -31,6 +31,7 @@ export interface Lesson {
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | 'Outages' | null
   /** Sorts the lessons of a chapter, lowest first. */
   readonly order: number
+  /** How long a built-in lesson takes. */
   readonly minutes: number
   /**
    * A compact description of the cluster drawn on the lesson's card. For example, `L1 f1 x` is a leader and a
@@ -143,7 +144,7 @@ export interface StepDetails {
   readonly deadEnd?: ClusterConditions
 }
 
-/** What a lesson's step claims about its run. `findLessonProblems` checks it. */
+/** What a lesson's step claims about its run. `findStepProblems` checks it. */
 export interface LessonStepAssertions extends ClusterConditions {
   /** The servers that could win an election at this step. */
   readonly winners?: readonly number[]

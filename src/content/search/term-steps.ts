@@ -34,7 +34,7 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
 /** Some terms are defined only in the reply to a question. */
 function joinStepText({ text, question }: Step): string {
   const parts = question === null ? [] : question.kind === 'choice' ? question.options : [question]
-  return [text, ...parts.map((part) => ('reply' in part ? part.reply : ''))].join('\n')
+  return [text, ...parts.map(({ reply }) => reply)].join('\n')
 }
 
 const listBoldPhrases = (text: string): string[] => text.split('**').filter((_, i) => i % 2 === 1)

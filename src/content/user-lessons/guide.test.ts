@@ -1,9 +1,9 @@
 import { assert, expect, test } from 'vitest'
 import { CLUSTER_SITUATIONS, RUN_OCCURRENCE_KINDS } from '#core/scenario/conditions.ts'
 import GUIDE from '../../../docs/lessons.md?raw'
-import { findLessonProblems } from '../lessons/markdown/check-lesson.ts'
 import { claimsSyntax } from '../lessons/markdown/claims.ts'
 import { STEP_FIELD_NAMES } from '../lessons/markdown/fields.ts'
+import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
 import { parseLessonFile } from './lesson-file.ts'
 

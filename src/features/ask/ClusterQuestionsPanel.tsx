@@ -26,7 +26,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatServerName } from '#ui/components/format.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import {
   type ClusterQuestionResult,
@@ -212,7 +212,7 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
       {answer.kind === 'progress' && answer.isRuledOut && <FeatureSlot name="quorumLossActions" />}
       {tried > 0 && (
         <p className="ask-panel-footer">
-          {example !== null && isFeatureSlotFilled('comparisonView') && (
+          {example !== null && (
             <Button
               small
               onClick={() => openWhatIfScriptComparison(run, example.future, formatExampleRunTitle(answer))}
@@ -250,17 +250,16 @@ function WinnersAnswer({ electionForecasts }: { electionForecasts: readonly Elec
               <span>
                 <b>{name}</b> {describeElectionForecast(candidacy)}
               </span>
-              {(noElectionReason === null || noElectionReason === 'waits') &&
-                isFeatureSlotFilled('comparisonView') && (
-                  <Button
-                    small
-                    variant="quiet"
-                    label={t('Watch {name}’s election', { name })}
-                    onClick={() => void openWhatIfElectionComparison(run, server)}
-                  >
-                    <Play aria-hidden="true" />
-                  </Button>
-                )}
+              {(noElectionReason === null || noElectionReason === 'waits') && (
+                <Button
+                  small
+                  variant="quiet"
+                  label={t('Watch {name}’s election', { name })}
+                  onClick={() => void openWhatIfElectionComparison(run, server)}
+                >
+                  <Play aria-hidden="true" />
+                </Button>
+              )}
             </li>
           )
         })}

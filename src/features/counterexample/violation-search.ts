@@ -340,9 +340,7 @@ const formatIntroduction = (
     describeSearchEffort(stats),
     describeOptionalFaults(optionalFaults),
     t('Minimized from {from} to {to, plural, one {# intervention} other {# interventions}}.', { from, to }),
-    differences === ''
-      ? ''
-      : t(/* id: clusterDifferences */ 'Differences from your cluster: {differences}.', { differences }),
+    differences === '' ? '' : t('Differences from your cluster: {differences}.', { differences }),
     wanted === 'recovery'
       ? t('The next steps show how the cluster fails to recover.')
       : t('The next steps show how the violation happens.'),

@@ -15,7 +15,7 @@ export function startEditingServer(run: Run, field: 'variables' | 'log' | 'timer
   run.withSettledFrame(({ servers }) => {
     const candidates = field === 'timer' ? servers.filter(hasRunningTimer) : servers
     const server = candidates.find(({ id }) => id === getSelectedServerId(run)) ?? candidates[0]
-    if (server === undefined) showToast(t(/* id: noTimerToEdit */ 'No server’s election timer is running.'))
+    if (server === undefined) showToast(t('No server’s election timer is running.'))
     else openField(run, { kind: 'server', server: server.id }, field)
   })
 }
@@ -31,11 +31,7 @@ export function startEditingMessage(run: Run): void {
     const { selection } = run.state.getState()
     const flight = candidates.find(({ name }) => isMessageSelected(selection, name)) ?? candidates[0]
     if (flight === undefined)
-      showToast(
-        t(
-          /* id: noMessageToEdit */ 'No message between servers is in flight. Step forward until one is sent.',
-        ),
-      )
+      showToast(t('No message between servers is in flight. Step forward until one is sent.'))
     else {
       const { from, to, n, copy } = flight.name
       openField(run, { kind: 'message', message: { from, to, n, copy } }, 'message')

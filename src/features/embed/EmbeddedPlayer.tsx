@@ -12,7 +12,7 @@ import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerButton, DebuggerCaption, DebuggerPane, useDebuggerTab } from '#ui/debugger/DebuggerPane.tsx'
 import { setDebuggerTab } from '#ui/debugger/debugger-state.ts'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { FeatureSlot, isFeatureSlotFilled } from '#ui/extensions/registry.ts'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
 import { StepContent } from '#ui/lesson/StepContent.tsx'
@@ -47,7 +47,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         ? 'with-logs'
         : ''
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
-  if (content.comparison !== null && isFeatureSlotFilled('comparisonView'))
+  if (content.comparison !== null)
     return (
       <div className="embed-comparison">
         <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />

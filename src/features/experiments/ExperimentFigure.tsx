@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { formatInteger } from '#ui/components/format.ts'
@@ -19,15 +19,12 @@ const HEIGHT_PX = 300
 const FONT_SIZE_PX = 12
 
 /** The plot and table of an experiment, without controls, for an exported slide or the speaker window. */
-export function ExperimentFigure({ source, onSettled }: FeatureSlotProps['experimentFigure']) {
+export function ExperimentFigure({ source }: FeatureSlotProps['experimentFigure']) {
   const [outcome, setOutcome] = useState<ExperimentResults | string | null>(null)
-  const settle = useEffectEvent((settled: ExperimentResults | string) => {
-    setOutcome(settled)
-    onSettled?.()
-  })
+
   useEffect(() => {
     const closed = new AbortController()
-    void measureInTurn(source, closed.signal).then((settled) => closed.signal.aborted || settle(settled))
+    void measureInTurn(source, closed.signal).then((settled) => closed.signal.aborted || setOutcome(settled))
     return () => closed.abort()
   }, [source])
   if (outcome === null) return <p aria-busy="true">{t('Running the experiment…')}</p>

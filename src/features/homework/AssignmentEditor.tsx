@@ -7,6 +7,7 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { loadLessonText } from '#services/lessons/lesson-links.ts'
 import { loadSavedLessons, peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
@@ -22,16 +23,16 @@ import { type AssignmentDefinition, MAX_NAME_LENGTH, MAX_PRACTICE_COUNT } from '
 import { addOwnLesson, changeDraft, countItems } from './draft.ts'
 import { EMPTY_DRAFT, loadDraft, saveDraft } from './storage.ts'
 
-const describeLesson = (lesson: Lesson): string =>
+const describeLesson = (lesson: Lesson, minutes: number): string =>
   t('{minutes} min · {count, plural, =0 {no graded questions} one {# question} other {# questions}}', {
-    minutes: lesson.minutes,
+    minutes,
     count: listGradedQuestions(lesson).length,
   })
 
 const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
   id: lesson.id,
   title: lesson.title,
-  detail: describeLesson(lesson),
+  detail: describeLesson(lesson, lesson.minutes),
 }))
 const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
   id,
@@ -196,7 +197,7 @@ function useOwnLessonChoices({ ownLessons }: AssignmentDefinition): ChecklistPro
         lesson === null
           ? t('This lesson has a mistake.')
           : saved.includes(text)
-            ? describeLesson(lesson)
+            ? describeLesson(lesson, estimatePresentationMinutes(lesson))
             : t('An earlier version')
       return { id: text, title: lesson?.title ?? peekLessonTitle(text), detail }
     })

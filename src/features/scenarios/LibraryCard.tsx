@@ -7,7 +7,6 @@ import { formatClusterSize } from '#services/persistence/cluster-size.ts'
 import { listLibraryVariants } from '#services/persistence/library.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { isFeatureSlotFilled } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { ClusterSizeIcon } from './NewClusterForm.tsx'
 
@@ -49,18 +48,17 @@ export function LibraryCard({ entry, onOpen }: Props) {
           >
             {variant.title} {variant.violatesSafety && <small>{t('violates a safety property')}</small>}
           </button>
-          {isFeatureSlotFilled('comparisonView') && (
-            <Button
-              variant="quiet"
-              label={t('Compare side by side: “{first}” and “{second}”', {
-                first: title,
-                second: variant.title,
-              })}
-              onClick={() => compareWith(variant)}
-            >
-              <Columns2 aria-hidden="true" />
-            </Button>
-          )}
+
+          <Button
+            variant="quiet"
+            label={t('Compare side by side: “{first}” and “{second}”', {
+              first: title,
+              second: variant.title,
+            })}
+            onClick={() => compareWith(variant)}
+          >
+            <Columns2 aria-hidden="true" />
+          </Button>
         </div>
       ))}
     </div>

@@ -5,11 +5,12 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { parseRoute } from '#services/routing/routes.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { type Deck, findStepLink, listDeckSlides, loadDeck, withRecapStep } from './deck.ts'
-import { freezeSlide, startSlideSimulator } from './freeze-slide.ts'
+import { freezeSlide } from './freeze-slide.ts'
 import { SAMPLE_LESSON_TEXT } from './testing/sample-lesson.ts'
 
 function parse(text: string): Lesson {
@@ -92,7 +93,7 @@ describe('the link of a slide', () => {
 describe('the run of a slide', () => {
   stubAnimationFrames()
   vi.stubGlobal('Worker', WorkerStub)
-  const simulator = startSlideSimulator()
+  const simulator = startRunToFreeze()
   afterAll(() => simulator.close())
 
   /** Freezes a step's question and then its answer. */

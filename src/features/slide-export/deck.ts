@@ -1,4 +1,4 @@
-import { BLANK_STEP, hasLink, isTextStep, type Lesson } from '#content/lessons/lesson.ts'
+import { BLANK_STEP, hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -6,6 +6,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
 import { getQrCodeTargetForRun, linkToPicture } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
+import { getRecapText } from '#ui/slide/slide-text.ts'
 
 /** A lesson to be turned into still slides. */
 export interface Deck {
@@ -49,13 +50,12 @@ function fromScenario(scenario: Scenario, fragment: string | null, notice = ''):
   return { lesson: { ...lesson, title: lesson.title || t('Untitled lesson') }, fragment, notice }
 }
 
-/** Adds the recap as a text step. As in present mode, a last step that is text counts as the summary instead. */
+/** Adds the recap as a text step, if present mode would show it. */
 export function withRecapStep(lesson: Lesson): Lesson {
-  const { steps, recap } = lesson
-  const last = steps.at(-1)
-  if (recap.length === 0 || last === undefined || isTextStep(last)) return lesson
-  const text = recap.map((line) => `- ${line}`).join('\n')
-  return { ...lesson, steps: [...steps, { ...BLANK_STEP, title: t('Recap'), section: last.section, text }] }
+  const text = getRecapText(lesson)
+  if (text === '') return lesson
+  const section = lesson.steps.at(-1)?.section ?? ''
+  return { ...lesson, steps: [...lesson.steps, { ...BLANK_STEP, title: t('Recap'), section, text }] }
 }
 
 /** Lists a lesson's slides in order. */

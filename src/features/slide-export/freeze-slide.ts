@@ -2,21 +2,11 @@ import { completePicks } from '#analysis/decisions/majority-picks.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { FROZEN_LOG_WINDOW, freezeRun } from '#services/lesson-player/frozen-run.ts'
+import { freezeRun, seekInScenario } from '#services/lesson-player/frozen-run.ts'
 import { attachStep, getLessonStore, getStepPosition } from '#services/lesson-player/lesson-state.ts'
 import type { DeckSlide } from './deck.ts'
-
-/** Starts a run in which `freezeSlide` can simulate one slide after another. Close it when done. */
-export function startSlideSimulator(): Run {
-  const run = new Run(DEFAULT_SCENARIO)
-  run.keepsLaterInterventions = true
-  run.player.setLogWindow(FROZEN_LOG_WINDOW)
-  run.start()
-  return run
-}
 
 /**
  * Resolves to a read-only run in the state in which the live slide comes to rest. For an answer, that is after the
@@ -52,15 +42,10 @@ async function seekToSlide(run: Run, scene: Scenario, step: LessonStep, isAnswer
   if (question?.kind === 'goal') {
     // The scene itself continues with the solution.
     const scenario = withGoalMoves(scene, step, isAnswer ? question.solution : [])
-    return seek(run, scenario, isAnswer ? findSolutionEnd(scene, step, question) : step)
+    return seekInScenario(run, scenario, isAnswer ? findSolutionEnd(scene, step, question) : step)
   }
-  await seek(run, scene, isAnswer && question?.kind === 'decide' ? question.until : step)
+  await seekInScenario(run, scene, isAnswer && question?.kind === 'decide' ? question.until : step)
   if (!isAnswer || question?.kind !== 'what if') return
   addIntervention(run, question.act)
   await run.player.seek({ kind: 'time', at: question.until, skip: null })
-}
-
-async function seek(run: Run, scenario: Scenario, { at, skip }: PlaybackTimePosition): Promise<void> {
-  if (run.state.getState().scenario !== scenario) await run.open(scenario)
-  await run.player.seek({ kind: 'time', at, skip })
 }

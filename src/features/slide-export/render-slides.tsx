@@ -4,10 +4,11 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { getServerNames, setServerNames } from '#core/base/ids.ts'
 import { listServerNames } from '#core/scenario/scenario.ts'
 import { hasPendingWork } from '#engine/client/pending-work.ts'
+import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
 import { type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
-import { freezeSlide, startSlideSimulator } from './freeze-slide.ts'
+import { freezeSlide } from './freeze-slide.ts'
 import '#ui/images/offscreen.css'
 import './still-slide.css'
 
@@ -34,7 +35,7 @@ export async function renderSlides<Result>(
   document.body.append(container)
   const failure = new AbortController()
   const root = createRoot(container, { onUncaughtError: (error) => failure.abort(error) })
-  const simulator = startSlideSimulator()
+  const simulator = startRunToFreeze()
   const pageNames = getServerNames()
   // At once, because the next page sets names of its own.
   const restoreNames = () => setServerNames(pageNames)

@@ -4,7 +4,7 @@ import { useStore } from 'zustand'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import type { LogScrollPosition } from '#ui/cluster/logs/use-log-scroll.ts'
 import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
@@ -24,7 +24,7 @@ import {
   useWhatIfChangeSummary,
 } from './hooks.ts'
 import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
-import { discardWhatIfScenario, keepWhatIfScenario } from './state/actions.ts'
+import { keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
 interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
@@ -79,7 +79,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
             small
             className="what-if-keep"
             aria-label={t('Keep “{run}”', { run: labels.name })}
-            onClick={() => (isVariant ? keepWhatIfScenario(comparison) : discardWhatIfScenario())}
+            onClick={() => (isVariant ? keepWhatIfScenario(comparison) : endComparison())}
           >
             {t('Keep this')}
           </Button>

@@ -4,7 +4,7 @@ import { useStore } from 'zustand'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
-import { togglePlayback } from '#services/actions/playback.ts'
+import { pauseAtTime, togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
@@ -41,7 +41,7 @@ import {
   useStartRunComparison,
   useWhatIfChangeSummary,
 } from './hooks.ts'
-import { cancelRunComparison, seekToDifference, stepComparedRunsByEvent } from './state/actions.ts'
+import { cancelRunComparison, stepComparedRunsByEvent } from './state/actions.ts'
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
 import '#ui/cluster/playback/playback-bar.css'
@@ -234,7 +234,7 @@ function DifferenceButtons() {
   return (
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
-        <Button variant="quiet" onClick={() => seekToDifference(comparison, first)}>
+        <Button variant="quiet" onClick={() => pauseAtTime(comparison.original, first)}>
           {t('First difference')}
         </Button>
       )}
@@ -242,7 +242,7 @@ function DifferenceButtons() {
         disabledReason={
           goal === undefined ? t('No further differences so far. Keep playing to look for more.') : null
         }
-        onClick={() => goal !== undefined && seekToDifference(comparison, goal)}
+        onClick={() => goal !== undefined && pauseAtTime(comparison.original, goal)}
       >
         {goal === first ? t('First difference') : t('Next difference')}
         {goal !== undefined && <small className="tabular">{formatMillisWithoutUnit(goal)} ms</small>}
@@ -279,7 +279,7 @@ function advanceComparison(comparison: RunComparison): void {
   if (getLessonStore(original).getState().lesson.steps.length === 0) return goToNextDifference(comparison)
   const until = activeComparison()?.until ?? 0
   const isOnItsWay = original.state.getState().playing && original.player.now < until
-  if (isOnItsWay) return seekToDifference(comparison, until)
+  if (isOnItsWay) return pauseAtTime(comparison.original, until)
   // If the runs were cut short, the step's slide still has to give the explanation.
   const isExplained = getAskedQuestion(comparison) !== null && original.player.now >= until
   cancelRunComparison(comparison)
@@ -290,5 +290,5 @@ function advanceComparison(comparison: RunComparison): void {
 function goToNextDifference(comparison: RunComparison): void {
   const next = comparison.differences.getState().times.find((at) => at > comparison.original.player.now)
   if (next === undefined) togglePlayback(comparison.original)
-  else seekToDifference(comparison, next)
+  else pauseAtTime(comparison.original, next)
 }

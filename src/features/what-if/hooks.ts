@@ -14,6 +14,7 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
 import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useDeep } from '#ui/hooks/use-deep.ts'
@@ -84,7 +85,7 @@ export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string
 }
 
 interface DiffDescription {
-  /** The change phrased as a question, such as "What if S1 crashes?" */
+  /** The change phrased as a question, such as "What if S1 crashes?", or the name of the second scenario. */
   readonly question: string
   /** The what-if change as a statement, such as "At 300.0 ms: S1 crashes". Empty if nothing has changed. */
   readonly text: string
@@ -101,8 +102,10 @@ export function useWhatIfChangeSummary(): DiffDescription {
   const variantScenario = useStore(variant.state, ({ scenario }) => scenario)
   return useMemo(() => {
     const change = diffScenarios(originalScenario, variantScenario)
+    // No single question describes a variant with a script of its own, such as another ending of Figure 8.
+    const isOwnStory = change.left.length > 0 && variantScenario.name !== originalScenario.name
     return {
-      question: formatWhatIfQuestion(change),
+      question: isOwnStory ? formatScenarioTitle(variantScenario.name) : formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
       originalText: describeSettingsBeforeWhatIf(change.originalSettings),
       interventions: change.added,

@@ -16,10 +16,10 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
+  pauseAtTime,
   pausePlayback,
   resumePlayback,
   seekToAdjacentEventOfKind,
-  seekToEnd,
   seekToEvent,
   seekToStart,
   seekToTime,
@@ -315,7 +315,7 @@ describe('steps made faster than frames arrive', () => {
     await respondToAll()
     expect(frame().events).toBe(0)
     stepPlaybackByEvent(run, 1)
-    seekToEnd(run, run.records.knownTo)
+    pauseAtTime(run, run.records.knownTo)
     await respondToAll()
     expect(run.player.now).toBe(run.records.knownTo)
   })

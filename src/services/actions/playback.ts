@@ -191,10 +191,10 @@ export function seekToStart(run: Run): void {
   seekToEvent(run, 0)
 }
 
-/** Pauses and seeks to the given time (µs), which should be the latest time simulated so far. */
-export function seekToEnd(run: Run, knownTo: number): void {
+/** Pauses and seeks to the simulated time `at` (µs). */
+export function pauseAtTime(run: Run, at: number): void {
   pausePlayback(run)
-  seekToTime(run, knownTo)
+  seekToTime(run, at)
 }
 
 /**

@@ -14,8 +14,8 @@ import {
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
   clearBreakpoints,
+  pauseAtTime,
   seekToAdjacentEventOfKind,
-  seekToEnd,
   seekToStart,
   setPlaybackSpeed,
   stepPlaybackByEvent,
@@ -76,7 +76,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       id: 'time.end',
       label: t('Go to the latest moment'),
       keys: ['End'],
-      run: (run) => seekToEnd(run, run.records.knownTo),
+      run: (run) => pauseAtTime(run, run.records.knownTo),
     },
     {
       id: 'time.why',

@@ -1,8 +1,30 @@
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
-/** The entries that a frozen run has. Give it to the player of the run that is frozen. */
+/** The entries that a frozen run has.  */
 export const FROZEN_LOG_WINDOW = { first: 'head', columns: 64 } as const
+
+/** Starts a run in which one moment after another can be simulated and frozen. Close it when done. */
+export function startRunToFreeze(): Run {
+  const run = new Run(DEFAULT_SCENARIO)
+  run.keepsLaterInterventions = true
+  run.player.setLogWindow(FROZEN_LOG_WINDOW)
+  run.start()
+  return run
+}
+
+/** Seeks to a moment of a scenario, which it first opens if the run holds another. */
+export async function seekInScenario(
+  run: Run,
+  scenario: Scenario,
+  { at, skip }: PlaybackTimePosition,
+): Promise<void> {
+  if (run.state.getState().scenario !== scenario) await run.open(scenario)
+  await run.player.seek({ kind: 'time', at, skip })
+}
 
 /**
  * Copies a run's displayed frame, and the records from which its scenes are built, into a read-only run without a

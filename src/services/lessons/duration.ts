@@ -51,7 +51,7 @@ function estimateStepSeconds(
 /** Lists what a presenter says for a question: the question, its options and the reason for one answer. */
 function listSpokenTexts(question: Question | null): string[] {
   if (question === null) return []
-  if (question.kind !== 'choice') return [question.text, 'reply' in question ? question.reply : '']
+  if (question.kind !== 'choice') return [question.text, question.reply]
   const { text, options, right } = question
   return [text, ...options.map((option) => option.text), options[right ?? 0]?.reply ?? '']
 }

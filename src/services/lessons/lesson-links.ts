@@ -57,7 +57,7 @@ function describeMissingLesson(id: string): string {
   return unreadable.some((record) => record.id === id)
     ? t('The lesson is damaged or was saved by a newer version of Whitewater.')
     : t(
-        /* id: noSuchLesson */ 'There is no lesson at this address. If someone wrote it in another browser, ask them for a link or a file.',
+        'There is no lesson at this address. If someone wrote it in another browser, ask them for a link or a file.',
       )
 }
 

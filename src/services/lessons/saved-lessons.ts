@@ -1,7 +1,8 @@
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { type Conversion, convertSavedWork } from '../compatibility/convert-saved-work.ts'
-import { downloadLessonFile } from '../persistence/files.ts'
+import { downloadFile } from '../persistence/files.ts'
+import { toFileNameStem } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'
 import type { StoredDocumentListing, UnreadableStoredRecord } from '../persistence/repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/save-warning.ts'
@@ -197,8 +198,12 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
 export const peekLessonTitle = (text: string): string =>
   /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', ''))?.[2]?.trim() || t('Untitled lesson')
 
-/** Downloads a lesson as a file, including the speaker notes. */
-export const downloadLesson = (text: string): void => downloadLessonFile(peekLessonTitle(text), text)
+/** Downloads a lesson as a `.md` file, including the speaker notes, and confirms with a toast. */
+export function downloadLesson(text: string): void {
+  const name = `${toFileNameStem(peekLessonTitle(text)) ?? 'lesson'}.md`
+  downloadFile(name, text, 'text/markdown')
+  showToast(t('Saved as {name}', { name }))
+}
 
 const without = (list: readonly SavedLesson[] | null, id: string) =>
   (list ?? []).filter((entry) => entry.id !== id)

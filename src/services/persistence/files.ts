@@ -4,7 +4,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { toFileNameStem, toScenarioFileName } from './names.ts'
+import { toScenarioFileName } from './names.ts'
 import type { UnreadableStoredRecord } from './repository.ts'
 import { serializeScenarioCompact } from './scenario-repository.ts'
 
@@ -24,17 +24,6 @@ export function downloadScenario(scenario: Scenario): void {
   const name = toScenarioFileName(scenario.name)
   downloadFile(name, serializeScenario(scenario))
   showToast(t('Saved as {name}', { name }))
-}
-
-/** Downloads a lesson as a `.md` file and confirms with a toast, which has a button if `action` is given. */
-export function downloadLessonFile(
-  title: string,
-  text: string,
-  action?: Parameters<typeof showToast>[2],
-): void {
-  const name = `${toFileNameStem(title) ?? 'lesson'}.md`
-  downloadFile(name, text, 'text/markdown')
-  showToast(t('Saved as {name}', { name }), 'plain', action)
 }
 
 /** Downloads stored records that failed validation as raw JSON, for manual recovery. */

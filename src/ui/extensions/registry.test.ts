@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { FeatureSlot, isFeatureSlotFilled, registerFeatureModules } from './registry.ts'
+import { FeatureSlot, registerFeatureModules } from './registry.ts'
 
 const render = () =>
   renderToStaticMarkup(createElement(FeatureSlot<'violationActions'>, { name: 'violationActions', event: 7 }))
@@ -15,11 +15,9 @@ test('a slot passes its props to each of its components, in registration order',
     { slots: { violationActions: ({ event }) => createElement('i', null, event) } },
   ])
   expect(render()).toBe('<b>7</b><i>7</i>')
-  expect(isFeatureSlotFilled('violationActions')).toBe(true)
 })
 
 test('a slot that no feature fills renders nothing', () => {
   registerFeatureModules([{ slots: { pageOverlay: () => 'elsewhere' } }])
   expect(render()).toBe('')
-  expect(isFeatureSlotFilled('violationActions')).toBe(false)
 })

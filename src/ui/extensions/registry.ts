@@ -34,8 +34,8 @@ export interface FeatureSlotProps {
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
   /** Slot for an experiment in a lesson. `source` is its ID or encoding, and `onWatch` gets a run to replay. */
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }
-  /** Slot for a still image of an experiment's results. `onSettled` is called when it or an error is shown. */
-  experimentFigure: { source: string; onSettled?: () => void }
+  /** Slot for a still image of an experiment's results.  */
+  experimentFigure: { source: string }
   /** Slot for the component that lets a presenter control the current view remotely. */
   remoteControl: object
   /** Slot for the tab of the Share dialog that exports an image or a video. */
@@ -90,10 +90,6 @@ export function registerFeatureModules(all: readonly FeatureModule[]): void {
 
 /** Returns the features in registration order, which is also their display order. */
 export const listFeatureModules = (): readonly FeatureModule[] => features
-
-/** Whether any feature has registered a component for the UI slot `name`. */
-export const isFeatureSlotFilled = (name: keyof FeatureSlotProps): boolean =>
-  features.some(({ slots }) => slots?.[name] !== undefined)
 
 /** Renders every component registered for the slot `name` with the given props, without a wrapper element. */
 export function FeatureSlot<Name extends keyof FeatureSlotProps>(

@@ -2,17 +2,16 @@ import { useMediaQuery as useBaseMediaQuery } from '@base-ui/react/unstable-use-
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 
 /**
- * Tracks the `clientWidth` and `clientHeight` of an element, or of its parent, in CSS pixels. `initial` applies until the
+ * Tracks the `clientWidth` and `clientHeight` of an element in CSS pixels. `initial` applies until the
  * first measurement, which precedes the first paint. The element must be mounted as long as the calling component.
  */
 export function useElementSize(
   ref: RefObject<HTMLElement | null>,
   initial: { width?: number; height?: number },
-  target: 'self' | 'parent' = 'self',
 ): { width: number; height: number } {
   const [size, setSize] = useState({ width: 0, height: 0, ...initial })
   useLayoutEffect(() => {
-    const element = target === 'parent' ? ref.current?.parentElement : ref.current
+    const element = ref.current
     if (!element) return
     const measure = () => {
       const { clientWidth: width, clientHeight: height } = element
@@ -22,7 +21,7 @@ export function useElementSize(
     observer.observe(element)
     measure()
     return () => observer.disconnect()
-  }, [ref, target])
+  }, [ref])
   return size
 }
 

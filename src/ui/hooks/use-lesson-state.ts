@@ -1,6 +1,7 @@
 import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import {
   getCurrentStep,
   getLessonStore,
@@ -20,12 +21,15 @@ export function useLessonState<T>(selector: (state: LessonState) => T): T {
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
 
-/** Whether the playhead is at the lesson's current step rather than elsewhere in the run. */
-export function useIsAtStep(): boolean {
+/** Like `useLessonState`, for a value that also depends on the run, such as on where its playhead is. */
+function useLessonPlayback<T>(selector: (run: Run, state: LessonState) => T): T {
   const run = useRun()
   const state = useLessonState((state) => state)
-  return useRunState(() => isAtStep(run, state))
+  return useRunState(() => selector(run, state))
 }
+
+/** Whether the playhead is at the lesson's current step rather than elsewhere in the run. */
+export const useIsAtStep = (): boolean => useLessonPlayback(isAtStep)
 
 /** Whether a step's text belongs on screen: the playhead is at the step or is playing toward it. */
 export function useShowsStep(): boolean {
@@ -40,18 +44,10 @@ export function useShowsDecisionBoard(): boolean {
 }
 
 /** Whether the lesson is suspended because the user has edited its scenario. */
-export function useIsLessonSuspended(): boolean {
-  const run = useRun()
-  const state = useLessonState((state) => state)
-  return useRunState(() => isLessonSuspended(run, state))
-}
+export const useIsLessonSuspended = (): boolean => useLessonPlayback(isLessonSuspended)
 
 /** Returns the 0-based index of the step that the playhead has reached, or -1 before the first. */
-export function useStepIndex(): number {
-  const run = useRun()
-  const state = useLessonState((state) => state)
-  return useRunState(() => getReachedStepIndex(run, state))
-}
+export const useStepIndex = (): number => useLessonPlayback(getReachedStepIndex)
 
 const NO_RULES: readonly RuleId[] = []
 

@@ -32,6 +32,8 @@ import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { DecisionFeedback } from './DecisionFeedback.tsx'
 import { useLessonAnswers } from './lesson-answers.ts'
 
+vi.mock('./Feedback.tsx', () => ({ Feedback: () => null }))
+
 Element.prototype.scrollIntoView = () => {}
 stubAnimationFrames()
 let run: Run
@@ -51,7 +53,7 @@ function ScoredDecision({ onAnswer }: { onAnswer: (chosen: readonly number[]) =>
   const question = useLessonState((state) =>
     state.isAnswerRevealed ? getCurrentStep(state)?.question : null,
   )
-  return question?.kind === 'decide' && <DecisionFeedback question={question} Feedback={() => null} />
+  return question?.kind === 'decide' && <DecisionFeedback question={question} />
 }
 
 async function renderDecision(lesson: Lesson, stepId: string) {

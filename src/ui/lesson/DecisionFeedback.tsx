@@ -1,5 +1,5 @@
 import { Play, RotateCcw } from 'lucide-react'
-import { type ComponentType, useMemo } from 'react'
+import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
 import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
@@ -16,18 +16,13 @@ import { useDecision } from '../cluster/decision/use-decision.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
-
-interface Props {
-  readonly question: DecisionQuestion
-  /** Shows the verdict and a question's reply. */
-  readonly Feedback: ComponentType<{ question: DecisionQuestion }>
-}
+import { Feedback } from './Feedback.tsx'
 
 /**
  * Explains a server's decision with the rule that the core applied, ahead of the author's reply. After a mistake, it
  * offers another try, and a run in which the matching bug does harm if one is known.
  */
-export function DecisionFeedback({ question, Feedback }: Props) {
+export function DecisionFeedback({ question }: { readonly question: DecisionQuestion }) {
   const run = useRun()
   const decision = useDecision()
   const chosen = useLessonState((state) => state.chosenAnswers[0])

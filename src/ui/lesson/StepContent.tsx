@@ -1,31 +1,26 @@
 import { ArrowRight, Check, X } from 'lucide-react'
 import { type ReactNode, use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { NO_SERVER_LABEL } from '#content/lessons/answer-text.ts'
 import { isTextStep } from '#content/lessons/lesson.ts'
 import {
   describeElectionForecast,
   formatElectionWinnersHeading,
 } from '#content/narration/futures/election-forecasts.ts'
-import { formatList } from '#core/i18n/join.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 import { isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
-import {
-  chooseAnswer,
-  clearAnswer,
-  getCorrectAnswerServers,
-  getNarratedStep,
-} from '#services/lesson-player/questions.ts'
-import { findCorrectAnswer, getCompletionId, isCorrectAnswer } from '#services/lessons/grading.ts'
+import { chooseAnswer, clearAnswer, getNarratedStep } from '#services/lesson-player/questions.ts'
+import { getCompletionId } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
-import { LazyGoalTask } from './goal/lazy.ts'
+import { Feedback } from './Feedback.tsx'
+
 import { ShuffleSeedContext, useStepQuestionId } from './lesson-answers.ts'
 import { MarkupText } from './MarkupText.tsx'
 import { useFamiliarTerms } from './use-familiar-terms.ts'
@@ -37,7 +32,7 @@ const MajorityPicker = lazyComponent(() =>
   import('./MajorityPicker.tsx').then((module) => module.MajorityPicker),
 )
 
-const NO_SERVER_LABEL = tInContext('no server', 'None')
+const GoalTask = lazyComponent(() => import('./goal/GoalTask.tsx').then((module) => module.GoalTask))
 
 /**
  * Shows the text and question of the lesson's current step. While playback moves toward the step, it shows only the
@@ -84,10 +79,10 @@ function QuestionForm({ question, controls }: { question: Question; controls: Re
       {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
       {question.kind === 'majorities' && <MajorityPicker question={question} />}
       {showsElectionResults && <ElectionResults />}
-      {question.kind === 'goal' && <LazyGoalTask question={question} Reply={Reply} />}
+      {question.kind === 'goal' && <GoalTask question={question} />}
       {isAnswerRevealed &&
         (question.kind === 'decide' ? (
-          <DecisionFeedback question={question} Feedback={Feedback} />
+          <DecisionFeedback question={question} />
         ) : (
           <Feedback question={question} />
         ))}
@@ -142,89 +137,6 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
       })}
     </div>
   )
-}
-
-/**
- * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A
- * prediction gets the explanations without a verdict.
- */
-function Feedback({ question }: { question: Question }) {
-  const state = useLessonState((state) => state)
-  const chosen = state.chosenAnswers
-  const correct = findCorrectAnswer(question, getCorrectAnswerServers(state) ?? undefined)
-  const explain = ([option = 0]: readonly number[]) =>
-    question.kind === 'choice'
-      ? (question.options[option]?.reply ?? '')
-      : 'reply' in question
-        ? question.reply
-        : ''
-  if (question.kind === 'goal') return null
-  if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
-  const isPrediction = isPredictionStep(state)
-  if (isPrediction && isCorrectAnswer(chosen, correct)) {
-    const lead =
-      question.kind === 'decide'
-        ? t('That is what Raft does.')
-        : t(/* id: predictionHeld */ 'As you predicted.')
-    return <Reply lead={lead} text={explain(correct)} />
-  }
-  if (isCorrectAnswer(chosen, correct))
-    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
-  const mistake =
-    question.kind !== 'choice'
-      ? t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
-      : explain(chosen) === explain(correct)
-        ? ''
-        : explain(chosen)
-  if (isPrediction)
-    return (
-      <>
-        {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
-        <Reply
-          lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })}
-          text={explain(correct)}
-        />
-      </>
-    )
-  return (
-    <>
-      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={mistake} />}
-      <Reply
-        lead={t('Correct answer: {answer}', { answer: formatAnswer(question, correct) })}
-        text={explain(correct)}
-      />
-    </>
-  )
-}
-
-function formatAnswer(question: Question, answer: readonly number[]): string {
-  if (question.kind === 'choice') return question.options[answer[0] ?? 0]?.text ?? ''
-  if (question.kind === 'decide') return formatDecisionAnswer(question.decision, answer[0] ?? 0)
-  if (question.kind === 'number') return `${answer[0]}`
-  return answer.includes(NO_SERVER_ANSWER) ? NO_SERVER_LABEL : formatList(answer.map(formatServerName))
-}
-
-function Reply({ verdict, lead, text }: { verdict?: 'correct' | 'wrong'; lead?: string; text: string }) {
-  return (
-    <p className="question-feedback" data-verdict={verdict} ref={revealReply}>
-      {lead !== undefined && (
-        <strong>
-          {verdict === 'correct' && <Check aria-hidden="true" />}
-          {verdict === 'wrong' && <X aria-hidden="true" />}
-          {lead}
-        </strong>
-      )}{' '}
-      <MarkupText text={text} />
-    </p>
-  )
-}
-
-/** Scrolls the feedback on an answer and the rules below it into view, from its first paragraph if they do not fit. */
-function revealReply(element: Element | null): void {
-  const rules = element?.closest('.step-content')?.querySelector('.step-rules')
-  const last = rules ?? element
-  last?.scrollIntoView({ block: 'nearest' })
-  element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
 }
 
 function ServerOptions({ isSingle }: { isSingle: boolean }) {

@@ -5,12 +5,16 @@ import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-p
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useLessonState, useShowsStep } from '../hooks/use-lesson-state.ts'
-import { LazyGoalBar } from './goal/lazy.ts'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
+
 import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import { StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
 import { StepRules } from './StepRules.tsx'
 import './step-panel.css'
+
+/** Loaded on demand, because it runs the simulator on the page. */
+const GoalBar = lazyComponent(() => import('./goal/GoalBar.tsx').then((module) => module.GoalBar))
 
 interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
   /** A row above the step, for a page whose header does not have the lesson's title and buttons. */
@@ -114,7 +118,7 @@ function Step({ isAway }: { isAway: boolean }) {
           </Button>
         </p>
       )}
-      <StepContent controls={hasGoal && <LazyGoalBar />} />
+      <StepContent controls={hasGoal && <GoalBar />} />
       {!isAnimating && <StepRules />}
       <LessonSources sources={sources} />
     </>

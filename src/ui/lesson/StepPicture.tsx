@@ -1,11 +1,12 @@
 import { t } from '#core/i18n/translate.ts'
+import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { RingPane } from '../cluster/ring/RingPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRunState } from '../hooks/run-context.ts'
-import { useCurrentStep, useShowsDecisionBoard } from '../hooks/use-lesson-state.ts'
-import { useOmittedDetailsAttribute } from './omitted-details.ts'
+import { useCurrentStep, useLessonState, useShowsDecisionBoard } from '../hooks/use-lesson-state.ts'
+import './omitted-details.css'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
@@ -40,8 +41,9 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   const step = useCurrentStep()
   const closeUp = useCloseUp()
   const subject = usePictureSubject(hasAudience)
+  const omitted = useLessonState(getOmittedDetails)
   return (
-    <div className="step-picture" data-omits={useOmittedDetailsAttribute()}>
+    <div className="step-picture" data-omits={omitted.join(' ') || undefined}>
       {subject !== 'only-logs' && (
         <div className="lesson-ring">
           {step?.scene === null ? (

@@ -1,14 +1,14 @@
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
+import { formatAnswer, getReply } from '#content/lessons/answer-text.ts'
 import { isTextStep, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
-import { formatNodeName, serverId } from '#core/base/ids.ts'
-import { tInContext } from '#core/i18n/translate.ts'
+import { formatNodeName } from '#core/base/ids.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 import {
   getCurrentStep,
@@ -81,15 +81,16 @@ export function getSlideText(state: SlideState): SlideText {
 
 /** Lists the options of an open question. Those of a decision are on its board, in the picture. */
 function listOptions(question: Question, { scene }: LessonStep, lesson: Lesson): SlideOption[] {
-  const toOption = (answer: number, text = ''): SlideOption => ({ text, isCorrect: false, answer })
-  if (question.kind === 'choice')
-    return getOptionOrder(question, lesson).map((i) => toOption(i, question.options[i]?.text))
+  const toOption = (answer: number): SlideOption => ({
+    text: formatAnswer(question, [answer]),
+    isCorrect: false,
+    answer,
+  })
+  if (question.kind === 'choice') return getOptionOrder(question, lesson).map(toOption)
   if (question.kind !== 'servers' && question.kind !== 'winners') return []
-  const servers = Array.from({ length: scene?.servers ?? 0 }, (_, i) =>
-    toOption(i + 1, formatNodeName(serverId(i + 1))),
-  )
+  const servers = Array.from({ length: scene?.servers ?? 0 }, (_, i) => toOption(i + 1))
   const isSingle = question.kind === 'servers' && question.right.length === 1
-  return isSingle ? servers : [...servers, toOption(NO_SERVER_ANSWER, tInContext('no server', 'None'))]
+  return isSingle ? servers : [...servers, toOption(NO_SERVER_ANSWER)]
 }
 
 /** Returns the correct answer to a question that has no options: the number, or the moves that reach the goal. */
@@ -102,8 +103,7 @@ function listUnofferedAnswers(question: Question): SlideOption[] {
 
 /** Returns the author's explanation of the answer or, failing that, one from the run. It can be empty. */
 function explain(question: Question, step: LessonStep, state: SlideState): string {
-  if (question.kind === 'choice')
-    return question.options[question.right ?? state.chosenAnswers?.[0] ?? 0]?.reply ?? ''
+  if (question.kind === 'choice') return getReply(question, question.right ?? state.chosenAnswers?.[0])
   if (question.reply !== '') return question.reply
   if (question.kind === 'winners' && state.electionForecasts) return explainElections(state.electionForecasts)
   const decision = question.kind === 'decide' && step.scene && findNextDecision(step.scene, step, question)
@@ -116,4 +116,10 @@ function explainElections(electionForecasts: readonly ElectionForecast[]): strin
     .filter(({ wins, noElectionReason }) => !wins && noElectionReason !== 'down')
     .map((forecast) => `**${formatNodeName(forecast.server)}** ${describeElectionForecast(forecast)}`)
   return `${describeElectionWinners(electionForecasts)}\n\n${reasons.join(' · ')}`
+}
+
+/** Returns the text of the slide that sums a lesson up. It is empty without a recap, or if a text step ends the lesson. */
+export function getRecapText({ steps, recap }: Lesson): string {
+  const last = steps.at(-1)
+  return last === undefined || isTextStep(last) ? '' : recap.map((line) => `- ${line}`).join('\n')
 }

@@ -1,4 +1,4 @@
-import { type PropsWithChildren, useContext, useEffect } from 'react'
+import { type PropsWithChildren, useContext } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import {
   activeComparison,
@@ -10,12 +10,7 @@ import {
 } from '#services/ui-state/ui-store.ts'
 import { FileDropZone } from '../components/FileDropZone.tsx'
 import { ToastErrorBoundary } from '../errors/boundaries.tsx'
-import {
-  FeatureSlot,
-  type FeatureSlotProps,
-  isFeatureSlotFilled,
-  listFeatureModules,
-} from '../extensions/registry.ts'
+import { FeatureSlot, type FeatureSlotProps, listFeatureModules } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
@@ -25,10 +20,7 @@ type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['compa
 export function DisplayModeRouter({ endAction, onExplore, children }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
   const presenting = useUiState(isPresenting)
-  useEffect(() => {
-    // A link can request a comparison even if no feature displays it.
-    if (comparison !== null && !isFeatureSlotFilled('comparisonView')) endComparison()
-  }, [comparison])
+
   if (comparison !== null)
     return (
       <ToastErrorBoundary key="comparison" onError={endComparison}>

@@ -7,7 +7,7 @@ import type { HighlightTarget, Step } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
-import { findLessonProblems } from '../markdown/check-lesson.ts'
+import { findLessonProblems } from '../markdown/testing/lesson-problems.ts'
 import { COURSE_LESSONS } from './course.ts'
 
 const hasEntry = (world: World, id: number, index: number): boolean =>

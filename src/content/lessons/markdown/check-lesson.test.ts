@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { findLessonProblems } from './check-lesson.ts'
 import { parseMarkdownDocument } from './document.ts'
 import { readLesson } from './parse-lesson.ts'
+import { findLessonProblems } from './testing/lesson-problems.ts'
 
 const withGoalAt = (time: string) => `---
 title: A vote

@@ -8,7 +8,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { describeDuration } from '../../narration/sentence.ts'
-import type { Lesson, LessonStep, LessonStepAssertions } from '../lesson.ts'
+import type { LessonStep, LessonStepAssertions } from '../lesson.ts'
 import { claimsSyntax } from './claims.ts'
 import type { StepFields } from './fields.ts'
 import { GOAL_FIELD_SYNTAXES } from './goal.ts'
@@ -24,13 +24,10 @@ export interface LessonProblem {
 }
 
 /**
- * Simulates a lesson, and returns its false claims, and the goals and decisions that cannot be played as written.
- * @param randomAttempts How many random attempts each impossible goal must withstand.
+ * Simulates a step, and returns its false claims, and why its goal or decision cannot be played as written.
+ * @param randomAttempts How many random attempts an impossible goal must withstand.
  */
-export const findLessonProblems = ({ steps }: Lesson, randomAttempts?: number): LessonProblem[] =>
-  steps.flatMap((step) => findStepProblems(step, randomAttempts))
 
-/** Like `findLessonProblems`, for one step. */
 export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {
   const { id: stepId, scene, claims, question } = step
   if (scene === null) return []

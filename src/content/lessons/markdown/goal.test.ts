@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { decodeScenarioBytes, encodeScenarioBytes } from '#core/scenario/scenario-codec.ts'
-import { findLessonProblems } from './check-lesson.ts'
 import { parseMarkdownDocument } from './document.ts'
 import { formatLesson } from './format-lesson.ts'
 import { readLesson } from './parse-lesson.ts'
+import { findLessonProblems } from './testing/lesson-problems.ts'
 
 const SOURCE = `---
 title: Goals

@@ -6,6 +6,7 @@ import type { Step } from '#core/scenario/step.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import { makeUniqueStepId } from '../include.ts'
 import type { Lesson, LessonStep } from '../lesson.ts'
+import { BLANK_LESSON } from '../lesson.ts'
 import { checkStep } from './check-step.ts'
 import { createSlug, type MarkdownDocument, rejectUnusedScenario } from './document.ts'
 import { MarkdownError } from './error.ts'
@@ -23,7 +24,6 @@ import type { YamlNode } from './yaml.ts'
 export const MAX_LESSON_STEPS = 500
 /** Each `scenario` block is validated, with all that it inherits. */
 const MAX_SCENARIO_BLOCKS = 200
-const MINUTES_PER_STEP = 0.6
 
 /** A lesson, and how it relates to its document. */
 export interface ParsedLesson {
@@ -77,13 +77,8 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
     )
   placed.sort((a, b) => a.line - b.line)
   const lesson = {
+    ...BLANK_LESSON,
     id: createSlug(fields.title) || 'lesson',
-    description: '',
-    chapter: null,
-    order: 0,
-    minutes: Math.ceil(placed.length * MINUTES_PER_STEP),
-    thumbnail: '',
-    misconception: '',
     ...fields,
     steps: placed.map(({ step }) => step),
     recap: listRecapItems(sections),

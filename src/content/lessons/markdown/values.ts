@@ -3,6 +3,7 @@
 import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { formatClientCommand } from '#core/raft/model/format-command.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
@@ -73,20 +74,7 @@ export const commandSyntax: Syntax<KeyValueCommand> = {
     if (!parsed.ok) throw new MarkdownError(node.line, parsed.sentence)
     return parsed.command
   },
-  write(command) {
-    switch (command.kind) {
-      case 'Put':
-        return `put ${command.key} ${command.value}`
-      case 'Get':
-        return `get ${command.key}`
-      case 'Delete':
-        return `delete ${command.key}`
-      case 'Increment':
-        return `increment ${command.key}`
-      case 'CompareAndSet':
-        return `cas ${command.key} ${command.expected} ${command.value}`
-    }
-  },
+  write: formatClientCommand,
 }
 
 const PARTS_PER_MILLION_IN_PERCENT = 10_000

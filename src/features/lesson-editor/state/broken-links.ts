@@ -18,10 +18,7 @@ export const listBrokenLinks = (text: string): LessonMistake[] =>
       if (address === undefined || address.includes('.')) return []
       const sentence =
         findLinkNotice(address) ??
-        t(
-          /* id: brokenLink */ 'There is no page at “{address}”. Open the page that you mean, and copy its address.',
-          { address },
-        )
+        t('There is no page at “{address}”. Open the page that you mean, and copy its address.', { address })
       return sentence === '' ? [] : [{ line: i + 1, sentence }]
     }),
   )

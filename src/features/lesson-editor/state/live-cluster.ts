@@ -68,9 +68,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     session.edit((draft) => changeRun(draft, scene, edit.before))
     if (countMarkedSteps(session) > marked)
       showToast(
-        t(
-          /* id: laterStepsAffected */ 'This changes the run for the later steps too. They are marked for you to check.',
-        ),
+        t('This changes the run for the later steps too. They are marked for you to check.'),
         'plain',
         {
           label: t('Undo'),

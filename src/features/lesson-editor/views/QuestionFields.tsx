@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react'
-import { useEffect, useId, useRef, useState } from 'react'
+import { useId, useRef, useState } from 'react'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { describeElectionWinners } from '#content/narration/futures/election-forecasts.ts'
@@ -8,7 +8,7 @@ import { t } from '#core/i18n/translate.ts'
 import { type DecisionQuestion, MAX_QUESTION_OPTIONS, type Question } from '#core/scenario/step.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { type DecisionChoice, listDecisionChoices } from '../model/decisions.ts'
 import { updateStep } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
@@ -102,7 +102,7 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
           {question.kind === 'choice' && (
             <OptionFields question={question} onChange={(question, field) => update({ question }, field)} />
           )}
-          {'reply' in question && (
+          {question.kind !== 'choice' && (
             <TextField
               label={t('Explanation')}
               hidesLabel
@@ -127,17 +127,9 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
 }
 
 /** The answer to "Who can win?", which the live run simulates. */
-function Winners({ step: { at, skip } }: { readonly step: LessonStep }) {
-  const run = useRun()
-  const scenario = useRunState((state) => state.scenario)
-  const [answer, setAnswer] = useState('')
-  useEffect(() => {
-    void run.request({ kind: 'winners', position: { kind: 'time', at, skip } }).then((found) => {
-      if (found && run.state.getState().scenario === scenario)
-        setAnswer(describeElectionWinners(found.electionForecasts))
-    })
-  }, [run, scenario, at, skip])
-  return <p className="editor-hint">{answer}</p>
+function Winners({ step }: { readonly step: LessonStep }) {
+  const forecasts = useElectionForecasts(step)
+  return <p className="editor-hint">{forecasts && describeElectionWinners(forecasts)}</p>
 }
 
 interface DecisionFieldProps {

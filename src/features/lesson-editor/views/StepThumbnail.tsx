@@ -4,7 +4,7 @@ import type { LessonStep } from '#content/lessons/lesson.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { FROZEN_LOG_WINDOW, freezeRun } from '#services/lesson-player/frozen-run.ts'
+import { freezeRun, seekInScenario, startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
@@ -20,15 +20,12 @@ const CaptureContext = createContext<Capture | null>(null)
 export function ThumbnailProvider({ children }: { readonly children: ReactNode }) {
   const [capture, setCapture] = useState<Capture | null>(null)
   useEffect(() => {
-    const run = new Run(DEFAULT_SCENARIO)
-    run.player.setLogWindow(FROZEN_LOG_WINDOW)
-    run.start()
+    const run = startRunToFreeze()
     let queue: Promise<Run | null> = Promise.resolve(null)
     const enqueue: Capture = (scene, moment, signal) => {
       const capture = async () => {
         if (signal.aborted) return null
-        if (run.state.getState().scenario !== scene) await run.open(scene)
-        await run.player.seek({ kind: 'time', ...moment })
+        await seekInScenario(run, scene, moment)
         return freezeRun(run, null)
       }
       queue = trackWork(queue.then(capture).catch(() => null))

@@ -1,6 +1,6 @@
 // How the clicker, the outline and the speaker window move through a presentation.
 
-import { useEffect, useMemo } from 'react'
+import { useEffect, useEffectEvent, useMemo } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -113,25 +113,29 @@ function leaveOverlays(run: Run): void {
 export const getMainLesson = (state: LessonState): NonNullable<LessonState['detourFrom']> =>
   state.detourFrom ?? state
 
-/** While mounted, offers the run's lesson to the outline and the command palette. */
-export function useOfferPresentedLesson(): void {
+/** Returns the number of the presentation's current step, starting at 1. It is 0 on the title slide. */
+export const getPresentedStepNumber = (state: LessonState): number =>
+  state.isAtTitle ? 0 : getMainLesson(state).index + 1
+
+/** While mounted, offers the run's lesson to the outline and the command palette, which jump with `onJump`. */
+export function useOfferPresentedLesson(onJump: (stepNumber: number) => void): void {
   const run = useRun()
   const lesson = useLessonState((state) => getMainLesson(state).lesson)
-  const index = useLessonState((state) => getMainLesson(state).index)
-  const isAtTitle = useLessonState((state) => state.isAtTitle)
+  const stepNumber = useLessonState(getPresentedStepNumber)
+  const goToStep = useEffectEvent(onJump)
   const sections = useMemo(() => buildOutline(lesson), [lesson])
   useEffect(() => {
     if (sections.length === 0) return
     presentedLessonStore.setState(
       {
         sections,
-        stepNumber: isAtTitle ? 0 : index + 1,
-        goToStep: (stepNumber) => goToPresentationStep(run, stepNumber),
+        stepNumber,
+        goToStep,
         // Elsewhere, the run may hold the user's own scenario, which a detour would replace.
         showDetour: currentRoute().kind === 'lesson' ? (...detour) => showDetour(run, ...detour) : undefined,
       },
       true,
     )
     return () => presentedLessonStore.setState(null, true)
-  }, [run, sections, index, isAtTitle])
+  }, [run, sections, stepNumber])
 }

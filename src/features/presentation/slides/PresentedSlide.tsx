@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { isTextStep } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { useEventHeadline } from '#ui/cluster/caption/EventCaption.tsx'
-import { useCurrentStep, useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
+import { getRecapText } from '#ui/slide/slide-text.ts'
 import { TitleSlideView } from './TitleSlideView.tsx'
 
 const END_TITLE = t('The end')
@@ -56,15 +56,14 @@ function EventTitle() {
 
 /** Follows the last step. It has the lesson's recap, unless that step is a summary of its own. */
 function EndSlide({ minFontSize }: Pick<Props, 'minFontSize'>) {
-  const { title, recap } = useLessonState((state) => state.lesson)
-  const step = useCurrentStep()
-  if (recap.length === 0 || (step !== undefined && isTextStep(step)))
-    return <TitleSlideView title={END_TITLE} description={title} />
+  const lesson = useLessonState((state) => state.lesson)
+  const text = getRecapText(lesson)
+  if (text === '') return <TitleSlideView title={END_TITLE} description={lesson.title} />
   return (
     <Slide
       minFontSize={minFontSize}
       replacement={{ title: <h2>{END_TITLE}</h2>, text: null }}
-      picture={<TextSlide step={{ title: '', text: recap.map((line) => `- ${line}`).join('\n') }} />}
+      picture={<TextSlide step={{ title: '', text }} />}
     />
   )
 }

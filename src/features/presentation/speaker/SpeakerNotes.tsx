@@ -1,33 +1,24 @@
-import { useEffect, useState } from 'react'
-import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { formatAnswer } from '#content/lessons/answer-text.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
-import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
-import { getCurrentStep, getStepPosition, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
+import { findCorrectAnswer } from '#services/lessons/grading.ts'
 import { formatServerName } from '#ui/components/format.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useDeepValue } from '#ui/hooks/use-deep.ts'
+import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
-import type { PresentationStatus } from './channel.ts'
 
 /** Shows the presenter's private notes, the answer to the current question, and the next slide's title. */
-export function SpeakerNotes({
-  status: { isSuspended, stepCount, stepNumber },
-}: {
-  status: PresentationStatus
-}) {
+export function SpeakerNotes({ isSuspended }: { readonly isSuspended: boolean }) {
   const state = useLessonState((state) => state)
-  if (stepCount === 0)
+  if (state.lesson.steps.length === 0)
     return (
       <div className="prompter">
         <h1>{t('This scenario has no steps or notes.')}</h1>
@@ -53,9 +44,7 @@ export function SpeakerNotes({
               ? t('Answer')
               : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
           </h2>
-          {question.kind === 'winners' && (
-            <ElectionWinners key={stepNumber} position={getStepPosition(step)} />
-          )}
+          {question.kind === 'winners' && <ElectionWinners key={state.index} step={step} />}
           {listAnswerParagraphs(question)
             .filter(Boolean)
             .map((paragraph) => (
@@ -87,50 +76,28 @@ function getNextStep({ lesson, index, isAtTitle, detourFrom }: LessonState): Les
 
 /** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */
 function listAnswerParagraphs(question: Question): string[] {
-  switch (question.kind) {
-    case 'choice':
-      // An open question has no correct option, so every option is listed.
-      return question.options
-        .filter((_, i) => i === (question.right ?? i))
-        .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
-    case 'servers':
-      return [
-        `**${formatList(question.right.map(formatServerName)) || tInContext('no servers', 'None of them')}**`,
-        question.reply,
-      ]
-    case 'decide':
-      return [`**${formatDecisionAnswer(question.decision, question.right)}**`, question.reply]
-    case 'goal':
-      return [formatSolution(question) && `**${formatSolution(question)}**`, question.reply]
-    case 'number':
-      return [`**${question.right}**`, question.reply]
-    default:
-      return [question.reply]
-  }
+  // An open question has no correct option, so every option is listed.
+  if (question.kind === 'choice')
+    return question.options
+      .filter((_, i) => i === (question.right ?? i))
+      .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
+  const correct = findCorrectAnswer(question)
+  const answer =
+    question.kind === 'goal' ? formatSolution(question) : correct && formatAnswer(question, correct)
+  return [answer ? `**${answer}**` : '', question.reply]
 }
 
 /** Simulates each server's election in the speaker window's own run. */
-function ElectionWinners(props: { position: Position }) {
-  // Every render brings a new copy.
-  const position = useDeepValue(props.position)
-  const run = useRun()
-  const scenario = useRunState((state) => state.scenario)
-  const [found, setFound] = useState<{ scenario: unknown; forecasts: readonly ElectionForecast[] } | null>(
-    null,
-  )
-  useEffect(() => {
-    void run.request({ kind: 'winners', position }).then((answer) => {
-      if (answer !== null) setFound({ scenario, forecasts: answer.electionForecasts })
-    })
-  }, [run, scenario, position])
-  if (found?.scenario !== scenario) return <p>{t('Simulating the elections…')}</p>
+function ElectionWinners({ step }: { readonly step: LessonStep }) {
+  const forecasts = useElectionForecasts(step)
+  if (forecasts === null) return <p>{t('Simulating the elections…')}</p>
   return (
     <>
       <p>
-        <b>{describeElectionWinners(found.forecasts)}</b>
+        <b>{describeElectionWinners(forecasts)}</b>
       </p>
       <ul>
-        {found.forecasts.map((forecast) => (
+        {forecasts.map((forecast) => (
           <li key={forecast.server}>
             <b>{formatServerName(forecast.server)}</b> {describeElectionForecast(forecast)}
           </li>

@@ -4,16 +4,16 @@ import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
-import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
-import { useDeepValue } from '#ui/hooks/use-deep.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
+import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
@@ -70,7 +70,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
         <div className="speaker-side" data-side-dialog-container>
           <aside className="speaker-notes" aria-label={t('Notes')}>
             <SpeakerClock />
-            <SpeakerNotes status={status} />
+            <SpeakerNotes isSuspended={status.isSuspended} />
           </aside>
         </div>
         <SpeakerControls status={status} send={channel.send} />
@@ -127,13 +127,10 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
-  const { stepNumber, stepCount, isBlank, isSuspended, nextLabel, hasDialog } = status
-  const sections = useDeepValue(status.outline)
-  useEffect(() => {
-    const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
-    presentedLessonStore.setState({ sections, stepNumber, goToStep }, true)
-    return () => presentedLessonStore.setState(null, true)
-  }, [sections, stepNumber, send])
+  const { isBlank, isSuspended, nextLabel, hasDialog } = status
+  const stepNumber = useLessonState(getPresentedStepNumber)
+  const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
+  useOfferPresentedLesson((step) => send({ kind: 'goToStep', stepNumber: step }))
   useClicker()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({

@@ -3,7 +3,6 @@ import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
-import type { OutlineSection } from '#services/lesson-player/outline.ts'
 import type { UiCommandState } from '#ui/extensions/command-table.ts'
 
 /**
@@ -15,10 +14,7 @@ export interface PresentationStatus {
   readonly position: Position & { readonly kind: 'time' }
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
-  readonly outline: readonly OutlineSection[]
-  /** The number of the current step, starting at 1. It is 0 on the title slide. */
-  readonly stepNumber: number
-  readonly stepCount: number
+
   /** What Next does at the current step, such as "Show me". */
   readonly nextLabel: string
   /** Whether the presenter has left the lesson to experiment. */
@@ -45,10 +41,11 @@ export type PresenterCommand =
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }
 
-type Side = 'audience' | 'speaker'
-type Envelope =
-  | { readonly to: 'audience'; readonly message: PresenterCommand }
-  | { readonly to: 'speaker'; readonly message: PresentationStatus | Ping }
+/** The messages that each window receives. */
+interface Inboxes {
+  readonly audience: PresenterCommand
+  readonly speaker: PresentationStatus | Ping
+}
 
 /** One end of the channel between the audience window and the speaker window. */
 export interface SpeakerWindowChannel<Out> {
@@ -60,24 +57,14 @@ export interface SpeakerWindowChannel<Out> {
  * Opens a BroadcastChannel between a presentation's audience window and its speaker window.
  * @param side The window at the other end.
  */
-export function openSpeakerWindowChannel(
-  side: 'speaker',
-  id: string,
-  onMessage: (command: PresenterCommand) => void,
-): SpeakerWindowChannel<PresentationStatus | Ping>
-export function openSpeakerWindowChannel(
-  side: 'audience',
-  id: string,
-  onMessage: (status: PresentationStatus | Ping) => void,
-): SpeakerWindowChannel<PresenterCommand>
-export function openSpeakerWindowChannel(
+export function openSpeakerWindowChannel<Side extends keyof Inboxes>(
   side: Side,
   id: string,
-  onMessage: (message: never) => void,
-): SpeakerWindowChannel<PresentationStatus | Ping | PresenterCommand> {
+  onMessage: (message: Inboxes[Exclude<keyof Inboxes, Side>]) => void,
+): SpeakerWindowChannel<Inboxes[Side]> {
   const channel = new BroadcastChannel(`whitewater-speaker-${id}`)
-  channel.onmessage = ({ data }: MessageEvent<Envelope>) => {
-    if (data.to !== side) onMessage(data.message as never)
+  channel.onmessage = ({ data }) => {
+    if (data.to !== side) onMessage(data.message)
   }
   return {
     send: (message) => channel.postMessage({ to: side, message }),

@@ -10,16 +10,14 @@ import {
   type LessonState,
   startDetour,
 } from '#services/lesson-player/lesson-state.ts'
-import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { createRandomId } from '#services/persistence/random.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
-import { createSafeStorage } from '#services/storage/safe-storage.ts'
 import { openPopup } from '#services/ui-state/popup.ts'
 import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import {
-  getMainLesson,
   getPresentationNextLabel,
   goToPresentationStep,
   useOfferPresentedLesson,
@@ -35,7 +33,7 @@ export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
-  useOfferPresentedLesson()
+  useOfferPresentedLesson((stepNumber) => goToPresentationStep(run, stepNumber))
   useClicker()
   return hasSpeaker
 }
@@ -46,15 +44,12 @@ export function SpeakerWindowConnection(): null {
   return null
 }
 
-/**
- * Session storage for the presentation ID, which must survive reloads for the speaker window to reconnect.
- */
-const tabStorage = createSafeStorage(() => sessionStorage)
+/** The presentation's ID must survive a reload for the speaker window to reconnect. */
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
 function getPresentationId(): string {
-  const id = tabStorage.get(PRESENTATION_ID_KEY) ?? createRandomId()
-  tabStorage.set(PRESENTATION_ID_KEY, id)
+  const id = safeSessionStorage.get(PRESENTATION_ID_KEY) ?? createRandomId()
+  safeSessionStorage.set(PRESENTATION_ID_KEY, id)
   return id
 }
 
@@ -137,12 +132,10 @@ type Status = Omit<PresentationStatus, 'scenario' | 'lessonState'>
 
 function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
-  const main = getMainLesson(state)
+
   return {
     position,
-    outline: presentedLessonStore.getState()?.sections ?? [],
-    stepNumber: state.isAtTitle ? 0 : main.index + 1,
-    stepCount: main.lesson.steps.length,
+
     nextLabel: getPresentationNextLabel(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),

@@ -19,9 +19,6 @@ export function cancelRunComparison({ original, initialView }: RunComparison): v
   void original.player.seek(viewStateToSeekPosition(initialView))
 }
 
-/** Ends the what-if comparison and discards its changes, staying at the current playback position. */
-export const discardWhatIfScenario = (): void => endComparison()
-
 /** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */
 export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame } = original.state.getState()
@@ -58,12 +55,6 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
   return variantFrame.at > originalFrame.at
     ? seekToTime(original, variantFrame.at - 1)
     : stepPlaybackByEvent(original, -1)
-}
-
-/** Pauses both runs and seeks to the simulated time `at` (µs). */
-export function seekToDifference({ original }: RunComparison, at: number): void {
-  pausePlayback(original)
-  seekToTime(original, at)
 }
 
 /** Moves a script item to time `at`. With `coalesce`, the move joins the previous undo step. */

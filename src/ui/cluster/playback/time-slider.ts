@@ -3,8 +3,8 @@
 import type { KeyboardEvent } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
 import {
+  pauseAtTime,
   seekToAdjacentEventOfKind,
-  seekToEnd,
   seekToStart,
   stepPlaybackByEvent,
   stepPlaybackByTime,
@@ -51,7 +51,7 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
     case 'Home':
       return () => seekToStart(run)
     case 'End':
-      return () => seekToEnd(run, run.records.knownTo)
+      return () => pauseAtTime(run, run.records.knownTo)
     default:
       return undefined
   }

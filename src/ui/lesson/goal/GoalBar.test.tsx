@@ -36,6 +36,8 @@ import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'
 import { GoalReachedContext } from './goal-reached.ts'
 
+vi.mock('../Feedback.tsx', () => ({ Reply: ({ text }: { text: string }) => <p>{text}</p> }))
+
 stubAnimationFrames()
 let run: Run
 afterEach(() => {
@@ -67,7 +69,7 @@ async function renderGoal(
     <RunContext value={run}>
       <GoalReachedContext value={onReached}>
         <GoalBar />
-        <GoalTask question={question} Reply={({ text }) => <p>{text}</p>} />
+        <GoalTask question={question} />
       </GoalReachedContext>
     </RunContext>,
   )

@@ -1,6 +1,5 @@
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
-import { useLayoutEffect } from 'react'
-import { MESSAGE_CONTROLS } from '#analysis/goals/attempt.ts'
+import { useEffect, useLayoutEffect } from 'react'
 import { allowsKind } from '#analysis/goals/controls.ts'
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -10,6 +9,7 @@ import type { GoalQuestion } from '#core/scenario/goal.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
+import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import type { GoalAttempt } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { setSelection, toggleRingTool } from '#services/selection/selection.ts'
@@ -22,6 +22,7 @@ import { Button } from '../../components/Button.tsx'
 import { DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
+import { mayNeedReset } from './attempt-moves.ts'
 import {
   actsOnServerClick,
   createGoalButton,
@@ -30,14 +31,17 @@ import {
   hasServerControls,
   listGoalInstructions,
   listGoalServerActions,
+  picksMessages,
 } from './goal-actions.ts'
-import { useGoalClock } from './goal-clock.ts'
+
 import '../../cluster/actions/action-bar.css'
 import './goal.css'
 
 /** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
 export function GoalBar() {
-  const { playing } = useGoalClock()
+  const run = useRun()
+  useEffect(() => void getGoalPlayer(run), [run])
+  const playing = useRunState((state) => state.playing)
   const question = useCurrentStep()?.question
   const phase = useLessonState(({ attempt }) => attempt?.phase)
   const isAnimating = useLessonState((state) => state.isAnimating)
@@ -56,7 +60,7 @@ export function GoalBar() {
     <div
       className="action-bar goal-bar"
       data-phase={phase}
-      data-has-instruction={listGoalInstructions(question, picksMessages(question)).length > 0 || undefined}
+      data-has-instruction={listGoalInstructions(question).length > 0 || undefined}
       aria-live="off"
       data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
@@ -72,8 +76,6 @@ export function GoalBar() {
   )
 }
 
-const picksMessages = ({ allow }: GoalQuestion) => allow.some((control) => MESSAGE_CONTROLS.includes(control))
-
 /** Whether all moves of the solution come at one moment, so that pressing Play would spoil it. */
 const needsSimultaneousMoves = ({ solution }: GoalQuestion): boolean =>
   solution.length > 1 && solution.every(({ wait }) => wait === 0)
@@ -84,13 +86,20 @@ function useIsStuck(question: GoalQuestion): boolean {
   return useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame)) || isAtDeadEnd
 }
 
+/** Whether the attempt may be at a dead end. */
+function useSuggestsReset(): boolean {
+  const moveCount = useRunState(({ undoable }) => undoable.length)
+  return useLessonState((state) => mayNeedReset(state, moveCount))
+}
+
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
-  const { playing, suggestsReset } = useGoalClock()
+  const playing = useRunState((state) => state.playing)
+  const suggestsReset = useSuggestsReset()
   const isChoosing = useRunState(({ selection }) => selection !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const isStuck = useIsStuck(question)
-  const instruction = joinSentences(...listGoalInstructions(question, picksMessages(question)))
+  const instruction = joinSentences(...listGoalInstructions(question))
   function describe(): string {
     if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
     if (phase === 'showing')
@@ -170,7 +179,9 @@ function GoalControls({ question, frame }: ControlsProps) {
 
 function GoalButtons({ question, frame }: ControlsProps) {
   const run = useRun()
-  const { playing, suggestsReset, execute } = useGoalClock()
+  const player = getGoalPlayer(run)
+  const playing = useRunState((state) => state.playing)
+  const suggestsReset = useSuggestsReset()
   const { allow, buttons } = question
   const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
   const hasEnded = frame.end !== null
@@ -187,7 +198,11 @@ function GoalButtons({ question, frame }: ControlsProps) {
       )}
       {picksMessages(question) && <MessageMenu flights={frame.inFlightMessages} />}
       <span className="goal-clock">
-        <Button className="goal-play" disabled={hasEnded} onClick={() => execute(playing ? 'pause' : 'play')}>
+        <Button
+          className="goal-play"
+          disabled={hasEnded}
+          onClick={() => (playing ? player.pause() : player.play())}
+        >
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
@@ -204,10 +219,10 @@ const renderAction = ({ label, disabledReason, onSelect }: GoalAction, i: number
 )
 
 function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: boolean }) {
-  const { execute } = useGoalClock()
+  const player = getGoalPlayer(useRun())
   const isAtStart = useLessonState(({ attempt }) => attempt?.phase === 'ready')
   return (
-    <Button variant={isPrimary ? 'primary' : 'quiet'} disabled={isAtStart} onClick={() => execute('reset')}>
+    <Button variant={isPrimary ? 'primary' : 'quiet'} disabled={isAtStart} onClick={() => player.reset()}>
       <RotateCcw aria-hidden="true" />
       <span>{label}</span>
     </Button>

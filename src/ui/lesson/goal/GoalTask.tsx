@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { Lightbulb } from 'lucide-react'
-import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
+import { use, useEffect, useEffectEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -8,19 +8,14 @@ import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { Reply } from '../Feedback.tsx'
 import { listAttemptMoves } from './attempt-moves.ts'
 import { formatMove } from './goal-actions.ts'
 import { GoalReachedContext } from './goal-reached.ts'
 import './goal.css'
 
-export interface GoalTaskProps {
-  readonly question: GoalQuestion
-  /** Renders a paragraph of feedback. */
-  readonly Reply: ComponentType<{ readonly text: string; readonly lead?: string }>
-}
-
 /** What follows a goal's task: its hints while the user tries, and then its reply. */
-export function GoalTask({ question, Reply }: GoalTaskProps) {
+export function GoalTask({ question }: { readonly question: GoalQuestion }) {
   const run = useRun()
   const attempt = useLessonState((state) => state.attempt)
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)

@@ -1,3 +1,4 @@
+import { MESSAGE_CONTROLS } from '#analysis/goals/attempt.ts'
 import { allowsKind } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import { formatNodeList, formatPartitionGroups } from '#content/narration/sentence.ts'
@@ -47,8 +48,12 @@ export const actsOnServerClick = (question: GoalQuestion): boolean =>
 /** Whether any server can be acted on by clicking it. */
 export const hasServerControls = (question: GoalQuestion): boolean => listServerControls(question).length > 0
 
+/** Whether any message can be acted on by clicking it. */
+export const picksMessages = ({ allow }: GoalQuestion): boolean =>
+  allow.some((control) => MESSAGE_CONTROLS.includes(control))
+
 /** Tells the user how to act on the picture. Returns no sentence if there are only buttons. */
-export function listGoalInstructions(question: GoalQuestion, picksMessages: boolean): string[] {
+export function listGoalInstructions(question: GoalQuestion): string[] {
   const [control] = listServerControls(question)
   const onServer =
     control &&
@@ -58,7 +63,7 @@ export function listGoalInstructions(question: GoalQuestion, picksMessages: bool
   return [
     onServer,
     question.allow.includes('cut-link') && t('Select a link to cut or restore it.'),
-    picksMessages && t('Select a message to act on it.'),
+    picksMessages(question) && t('Select a message to act on it.'),
   ].filter((sentence) => typeof sentence === 'string')
 }
 
