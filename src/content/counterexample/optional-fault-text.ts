@@ -25,7 +25,7 @@ export const describeOptionalFaults = (groups: readonly OptionalFaultGroup[]): s
   groups.length === 0
     ? ''
     : joinSentences(
-        t(/* id: searchAlsoTried */ 'Also tried: {faults}.', {
+        t('Also tried: {faults}.', {
           faults: formatList(groups.map((group) => OPTIONAL_FAULT_TEXT[group].name)),
         }),
         groups.includes('data-loss') ? t('Data loss is outside Raft’s assumptions.') : '',

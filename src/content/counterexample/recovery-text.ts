@@ -37,12 +37,12 @@ export function describeRecoveryObstacle(obstacle: RecoveryObstacle): string {
           { duration: describeDuration(obstacle.needed), count: obstacle.elections },
         ),
         obstacle.isCommitted
-          ? t(/* id: recoveryCommittedAnyway */ 'The new command was committed nonetheless.')
+          ? t('The new command was committed nonetheless.')
           : t('No server has applied the new command.'),
       )
     case 'NotCommitted':
       return joinSentences(
-        t(/* id: recoveryNotCommitted */ '{leader} is the leader, but it has not applied the new command.', {
+        t('{leader} is the leader, but it has not applied the new command.', {
           leader: formatNodeName(obstacle.leader),
         }),
         describeOverestimate(obstacle),

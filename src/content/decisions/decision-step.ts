@@ -23,12 +23,12 @@ export function buildDecisionQuestion(
   const found = findNextDecision(setup, start, query)
   if (found === null)
     return t(
-      /* id: noDecisionAhead */ 'No message that calls for the decision “{decision}” reaches {server} within {limit} ms of this step.',
+      'No message that calls for the decision “{decision}” reaches {server} within {limit} ms of this step.',
       values,
     )
   if (isDecidedByBug(found))
     return t(
-      /* id: decisionHasBug */ 'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
+      'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
       values,
     )
   const { until, answer: right, message } = found

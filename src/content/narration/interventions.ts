@@ -36,7 +36,7 @@ export function formatInterventionQuestion(intervention: Intervention): string {
     case 'TimeOut':
       return t('What if {server} times out?', named(intervention.server))
     case 'Isolate':
-      return t(/* id: whatIfIsolated */ 'What if {server} is isolated?', named(intervention.server))
+      return t('What if {server} is isolated?', named(intervention.server))
     case 'Drop':
       return t('What if a message on the link {link} is dropped?', onLink(intervention.message))
     case 'Heal':

@@ -1,15 +1,13 @@
-import { unreachable } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { getSettingDefinition } from '#core/scenario/settings/all-definitions.ts'
 import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
 
 type Name = keyof Settings
-
-type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
 /** The display name of each setting, except the switches that break a Raft rule. */
 const SETTING_NAMES: Readonly<Record<Exclude<Name, BugId>, string>> = {
@@ -80,37 +78,17 @@ export function describeLinkSettings(settings: NetworkLinkSettings | null): stri
 function formatValue(name: Name, settings: Partial<Settings>): string {
   const value = settings[name]
   if (typeof value === 'boolean') return value ? t('on') : t('off')
-  const kind = name as Exclude<Name, SwitchName>
-  switch (kind) {
-    case 'electionTimeoutMin':
-    case 'electionTimeoutMax':
-    case 'heartbeatInterval':
-    case 'rpcTimeout':
-    case 'latencyMin':
-    case 'latencyMax':
-    case 'clientTimeout':
-    case 'clientBackoff':
-    case 'clientPatience':
-    case 'batchDelay':
-    case 'diskLatency':
-    case 'flushDelay':
-      return describeDuration(value as Micros)
-    case 'loss':
-    case 'duplicate':
-    case 'reorder':
-      return `${(value as number) / 10_000}%`
-    case 'maxEntries':
-    case 'clientRate':
-    case 'retainedEntries':
-      return `${value}`
+  const { kind } = getSettingDefinition(name)
+  if (kind === 'time') return describeDuration(value as Micros)
+  if (kind === 'chance') return `${(value as number) / 10_000}%`
+  switch (name) {
     case 'snapshotAt':
       return settings.snapshotAt === 0
         ? t('off')
         : t('after {count, plural, one {# entry} other {# entries}}', { count: value as number })
     case 'snapshotChunk':
       return settings.snapshotChunk === 0 ? t('unlimited') : `${settings.snapshotChunk}`
-    case 'mostSessions':
-      return `${settings.mostSessions}`
+
     case 'pipeline':
       return settings.pipeline === 0 ? t('off') : t('{count} in flight', { count: value as number })
     case 'membership':
@@ -122,7 +100,7 @@ function formatValue(name: Name, settings: Partial<Settings>): string {
     case 'backUp':
       return settings.backUp === 'one' ? t('one entry at a time') : t('one term at a time')
     default:
-      return unreachable(kind)
+      return `${value}`
   }
 }
 

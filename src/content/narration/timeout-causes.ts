@@ -4,7 +4,7 @@ import type { TimeoutCause, TimeoutCauseOrigin } from '#analysis/causes/timeout-
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
-import { type MessageValues, t } from '#core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import { describeDuration, formatNodeList } from './sentence.ts'
 
 /** Describes one reason why `server` did not get a heartbeat, or enough votes or replies, in time. */
@@ -82,39 +82,33 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
 type MessageFate = Extract<TimeoutCause, { message: string }>
 
 /** A noun phrase for the messages that did not arrive in time, to start a sentence with. */
-const MESSAGE_SUBJECTS: Readonly<Record<MessageFate['message'], (values: MessageValues) => string>> = {
-  heartbeat: (values) =>
-    t('{count, plural, one {A heartbeat} other {Heartbeats}} from {from} to {to}', values),
-  'vote request': (values) => t('A vote request from {from} to {to}', values),
-  request: (values) => t('A request from {from} to {to}', values),
-  reply: (values) => t('A reply from {from} to {to}', values),
+const MESSAGE_SUBJECTS: Readonly<Record<MessageFate['message'], string>> = {
+  heartbeat: msg('{count, plural, one {A heartbeat} other {Heartbeats}} from {from} to {to}'),
+  'vote request': msg('A vote request from {from} to {to}'),
+  request: msg('A request from {from} to {to}'),
+  reply: msg('A reply from {from} to {to}'),
 }
 
-const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], (values: MessageValues) => string>> = {
-  Cut: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} lost because the link was cut.', values),
-  Loss: (values) => t('{messages} {count, plural, one {was} other {were}} lost in the network.', values),
-  Dropped: (values) => t('{messages} {count, plural, one {was} other {were}} dropped.', values),
-  Delayed: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} delayed in the network.', values),
-  InFlight: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} still in flight when the timer expired.', values),
-  Disk: (values) =>
-    t(
-      /* id: heldForDisk */ '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',
-      values,
-    ),
-  RecipientDown: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} lost because {to} was down.', values),
-  RecipientPaused: (values) =>
-    t('{messages} {count, plural, one {was} other {were}} left waiting because {to} was paused.', values),
+const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], string>> = {
+  Cut: msg('{messages} {count, plural, one {was} other {were}} lost because the link was cut.'),
+  Loss: msg('{messages} {count, plural, one {was} other {were}} lost in the network.'),
+  Dropped: msg('{messages} {count, plural, one {was} other {were}} dropped.'),
+  Delayed: msg('{messages} {count, plural, one {was} other {were}} delayed in the network.'),
+  InFlight: msg('{messages} {count, plural, one {was} other {were}} still in flight when the timer expired.'),
+  Disk: msg(
+    /* id: heldForDisk */ '{messages} {count, plural, one {was} other {were}} held back until {from} could finish writing to its disk.',
+  ),
+  RecipientDown: msg('{messages} {count, plural, one {was} other {were}} lost because {to} was down.'),
+  RecipientPaused: msg(
+    '{messages} {count, plural, one {was} other {were}} left waiting because {to} was paused.',
+  ),
 }
 
 function describeMessageFate({ kind, message, count, from, to }: MessageFate): string {
   // Heartbeats are counted by message, and requests and replies by the server that they concern.
   const isHeartbeat = message === 'heartbeat'
   const values = { from: formatNodeName(from), to: formatNodeName(to), count: isHeartbeat ? count : 1 }
-  const sentence = MESSAGE_FATES[kind]({ ...values, messages: MESSAGE_SUBJECTS[message](values) })
+  const sentence = t(MESSAGE_FATES[kind], { ...values, messages: t(MESSAGE_SUBJECTS[message], values) })
   if (isHeartbeat || count === 1) return sentence
   return joinSentences(
     sentence,

@@ -4,7 +4,9 @@ import { extractAllMessages } from './extract.ts'
 
 // The samples are what `sentences.txt` pins and what `caption-properties.test.ts` must reach.
 test('every caption sentence in the source has a sample (if not, add one to a *-fact-samples.ts)', () => {
-  const sentences = extractAllMessages().filter(({ callee }) => callee === 'claim' || callee === 'remark')
+  const sentences = extractAllMessages().filter(
+    ({ callee, file }) => callee === 'claim' || callee === 'remark' || file.endsWith('facts/bugs.ts'),
+  )
   expect(new Set(sentences.map(({ message }) => message))).toEqual(
     new Set(SAMPLE_CLAIMS.map(({ message }) => message)),
   )

@@ -2,7 +2,9 @@ import { unreachable } from '#core/base/assert.ts'
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
 import type { ClientSideFact } from '#core/simulation/model/facts.ts'
+import type { ClaimValues } from './claim.ts'
 import { type Claim, claim, remark } from './claim.ts'
+import type { FactDescription } from './fact-description.ts'
 import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
@@ -113,28 +115,36 @@ const describeRequest = (
       )
     : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values)
 
+const describeGivingUp = (values: ClaimValues): FactDescription => ({
+  summary: [
+    claim('clientGaveUp', '{client} gives up on {command}.', values),
+    claim('clientGaveUp', 'It does not know the outcome.'),
+  ],
+  statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
+})
+
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
-    if (attempt === 1 && command.kind === 'ChangeMembers')
+    if (attempt > 1)
       return {
-        summary: [
-          claim(
-            'clientSent',
-            /* id: clientAsksForChange */ '{client} asks {server} for the membership change {command}.',
-            values,
-          ),
-        ],
-        statement: describeRequest(values),
+        statement: claim(
+          'clientResent',
+          '{client} <b>sent {command}</b> to {server} (attempt {attempt}).',
+          values,
+        ),
       }
     return {
-      ...(attempt === 1 && {
-        summary: [claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values)],
-      }),
-      statement:
-        attempt > 1
-          ? claim('clientResent', '{client} <b>sent {command}</b> to {server} (attempt {attempt}).', values)
-          : describeRequest(values),
+      summary: [
+        command.kind === 'ChangeMembers'
+          ? claim(
+              'clientSent',
+              /* id: clientAsksForChange */ '{client} asks {server} for the membership change {command}.',
+              values,
+            )
+          : claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values),
+      ],
+      statement: describeRequest(values),
     }
   },
   ClientSentOn: ({ command, server, leader }, client) => ({
@@ -169,22 +179,12 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
     statement: claim('needsSession', '{client} <b>cannot send {command} yet</b>.', { client, command }),
     explanation: [claim('needsSession', 'It needs a session first.')],
   }),
-  ClientLostSession: ({ command }, client) => {
-    const values = { client, command }
-    return {
-      summary: [
-        claim('clientGaveUp', '{client} gives up on {command}.', values),
-        claim('clientGaveUp', 'It does not know the outcome.'),
-      ],
-      statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
-      explanation: [
-        claim(
-          'sessionExpired',
-          'Its session has expired, so it cannot tell whether the command took effect.',
-        ),
-      ],
-    }
-  },
+  ClientLostSession: ({ command }, client) => ({
+    ...describeGivingUp({ client, command }),
+    explanation: [
+      claim('sessionExpired', 'Its session has expired, so it cannot tell whether the command took effect.'),
+    ],
+  }),
   ClientTimedOut: ({ server, command, waited }, client) => {
     const names = { client, server }
     return {
@@ -201,23 +201,16 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
       ],
     }
   },
-  ClientGaveUp: ({ command, waited }, client) => {
-    const values = { client, command, duration: waited }
-    return {
-      summary: [
-        claim('clientGaveUp', '{client} gives up on {command}.', values),
-        claim('clientGaveUp', 'It does not know the outcome.'),
-      ],
-      statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
-      explanation: [
-        claim(
-          'ranOutOfPatience',
-          'It has no result after {duration} and cannot tell whether the command will take effect.',
-          values,
-        ),
-      ],
-    }
-  },
+  ClientGaveUp: ({ command, waited }, client) => ({
+    ...describeGivingUp({ client, command }),
+    explanation: [
+      claim(
+        'ranOutOfPatience',
+        'It has no result after {duration} and cannot tell whether the command will take effect.',
+        { client, command, duration: waited },
+      ),
+    ],
+  }),
   CommandLost: ({ command, index, term }, client) => ({
     summary: [
       claim('commandWasLost', 'The command {command} is lost.', { command }),

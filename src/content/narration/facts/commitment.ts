@@ -121,13 +121,16 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
     server,
     entries,
   })
+  const headline = claim('committed', '{server} commits {entries}.', { server, entries })
   const replicas = { servers: storedOn, count: storedOn.length, index: last }
+  const holders = claim(
+    'replicas',
+    '{servers} {count, plural, one {has} other {have}} entry {index}.',
+    replicas,
+  )
   if (lostBy !== undefined && fact.isMiscounted)
     return {
-      summary: [
-        claim('committed', '{server} commits {entries}.', { server, entries }),
-        claim('countedMissingReplica', 'It counted a replica that did not exist.'),
-      ],
+      summary: [headline, claim('countedMissingReplica', 'It counted a replica that did not exist.')],
       statement,
       explanation: [
         claim(
@@ -139,10 +142,7 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
     }
   if (lostBy !== undefined)
     return {
-      summary: [
-        claim('committed', '{server} commits {entries}.', { server, entries }),
-        claim('countedLostReplica', 'It counted a replica that had been lost.'),
-      ],
+      summary: [headline, claim('countedLostReplica', 'It counted a replica that had been lost.')],
       statement,
       explanation: [
         claim(
@@ -154,14 +154,9 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
     }
   if (fact.afterEdit)
     return {
-      summary: [
-        claim('committed', '{server} commits {entries}.', { server, entries }),
-        CAPTION_UPDATES.guaranteeExcludesEdits,
-      ],
+      summary: [headline, CAPTION_UPDATES.guaranteeExcludesEdits],
       statement,
-      explanation: [
-        claim('replicas', '{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
-      ],
+      explanation: [holders],
     }
   const isCurrentTerm = lastOlder < last
   return {
@@ -179,7 +174,7 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
             '{servers} {count, plural, one {has} other {have}} entry {index}, which is from the current term.',
             replicas,
           )
-        : claim('replicas', '{servers} {count, plural, one {has} other {have}} entry {index}.', replicas),
+        : holders,
       isCurrentTerm && lastOlder >= first
         ? claim('committedOlderEntries', 'This also commits the older {entries}.', {
             entries: { first, last: lastOlder },

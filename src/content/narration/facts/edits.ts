@@ -154,34 +154,33 @@ export function describeEditWithoutEffect(reason: EditNoEffectReason): Claim {
       return claim(
         'noEffectDown',
         '<b>No effect</b>: {server} is down. Until it restarts, only its currentTerm, votedFor and log can be edited.',
-        { server: reason.server },
+        reason,
       )
     case 'NoLeaderState':
       return claim(
         'noEffectNotLeader',
         '<b>No effect</b>: {server} is not a leader, and only a leader has nextIndex and matchIndex.',
-        { server: reason.server },
+        reason,
       )
     case 'NotAPeer':
-      return claim('noEffectNotAPeer', '<b>No effect</b>: {server} does not replicate its log to {peer}.', {
-        server: reason.server,
-        peer: reason.peer,
-      })
+      return claim(
+        'noEffectNotAPeer',
+        '<b>No effect</b>: {server} does not replicate its log to {peer}.',
+        reason,
+      )
     case 'NoElectionTimer':
-      return claim('noEffectNoTimer', '<b>No effect</b>: {server}’s election timer is not running.', {
-        server: reason.server,
-      })
+      return claim('noEffectNoTimer', '<b>No effect</b>: {server}’s election timer is not running.', reason)
     case 'PastEndOfLog':
       return claim(
         'noEffectPastEndOfLog',
         '<b>No effect</b>: the edit needs entry {index}, but {server}’s log ends at index {lastIndex}. Add entries to the log first.',
-        { server: reason.server, index: reason.index, lastIndex: reason.lastIndex },
+        reason,
       )
     case 'InSnapshot':
       return claim(
         'noEffectInSnapshot',
         '<b>No effect</b>: {server}’s snapshot covers the entries up to index {lastIndex}, so an edit cannot go back before that.',
-        { server: reason.server, lastIndex: reason.lastIndex },
+        reason,
       )
     case 'NoSuchField':
       return claim('noEffectNoField', '<b>No effect</b>: {message} has no editable field named {field}.', {

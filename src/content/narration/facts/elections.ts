@@ -76,10 +76,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     const values = { server, candidate: fact.candidate }
     const [summary, reason] = explainVoteRefusal(fact)
     return {
-      summary: [
-        claim('refusedVote', /* id: doesNotVote */ '{server} does not vote for {candidate}.', values),
-        summary,
-      ],
+      summary: [claim('refusedVote', '{server} does not vote for {candidate}.', values), summary],
       statement: claim('refusedVote', '{server} <b>refused {candidate}’s vote request</b>.', values),
       explanation: [reason, describeReplyWaitingForDisk(fact)],
     }
@@ -470,11 +467,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
     const [summary, reason] = explainVoteRefusal(fact)
     return {
       summary: [claim('refusedPreVote', '{server} would not vote for {candidate}.', values), summary],
-      statement: claim(
-        'refusedPreVote',
-        /* id: refusedPreVoteStatement */ '{server} <b>refused {candidate}’s pre-vote</b>.',
-        values,
-      ),
+      statement: claim('refusedPreVote', '{server} <b>refused {candidate}’s pre-vote</b>.', values),
       explanation: [reason],
     }
   },

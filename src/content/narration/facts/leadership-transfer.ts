@@ -45,11 +45,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       : claim('targetIsCaughtUp', '{target} has acknowledged the whole log.', values)
     return {
       summary: [claim('sentTimeoutNow', '{server} tells {target} to start an election.', values), reason],
-      statement: claim(
-        'sentTimeoutNow',
-        /* id: sentTimeoutNowStatement */ '{server} <b>told {target} to start an election</b>.',
-        values,
-      ),
+      statement: claim('sentTimeoutNow', '{server} <b>told {target} to start an election</b>.', values),
       explanation: [reason],
     }
   },

@@ -74,11 +74,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       index: first,
     }
     const headline = claim('deletedEntries', '{server} deletes {entries}.', values)
-    const statement = claim(
-      'deletedEntries',
-      /* id: deletedEntriesStatement */ '{server} <b>deleted {entries}</b>.',
-      values,
-    )
+    const statement = claim('deletedEntries', '{server} <b>deleted {entries}</b>.', values)
     if (theirs === null) {
       const reason = claim('requestEndsEarlier', '{leader}’s message ends before entry {index}.', values)
       return { summary: [headline, reason], statement, explanation: [reason] }
@@ -89,7 +85,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       explanation: [
         claim(
           'entryConflicted',
-          /* id: conflictingEntry */ 'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
+          'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
           { ...values, term: mine, leaderTerm: theirs },
         ),
       ],
@@ -319,13 +315,15 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
   const { why, staleMatchIndex } = fact
   const names = { server, leader: fact.leader }
   const waiting = describeReplyWaitingForDisk(fact)
+  const statement = claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names)
+
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm' && fact.isMiscounted)
     return {
       summary: [
         claim('leaderCountsMissingEntries', '{leader} counts entries that {server} does not have.', names),
         claim('leaderCountsMissingEntries', 'Its matchIndex is too high.'),
       ],
-      statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+      statement,
       explanation: [
         claim(
           'leaderCountsMissingEntries',
@@ -345,7 +343,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
         ),
         remark(/* id: electionWouldFix */ 'A new election would fix that.'),
       ],
-      statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+      statement,
       explanation: [
         claim(
           'leaderCountsLostEntries',
@@ -366,7 +364,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
           claim('rejectedAppend', '{server} rejects {leader}’s message.', names),
           claim('requestTermIsOver', '{leader}’s term is over.', names),
         ],
-        statement: claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names),
+        statement,
         explanation: [explainStaleTerm(why.theirs, why.mine), waiting],
       }
     case 'LogTooShort':

@@ -310,50 +310,37 @@ function describeForcedConfiguration(
 export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
   switch (reason.kind) {
     case 'ServerDown':
-      return claim('noEffectDown', '<b>No effect</b>: {server} is down.', { server: reason.server })
+      return claim('noEffectDown', '<b>No effect</b>: {server} is down.', reason)
     case 'ServerUp':
-      return claim('noEffectUp', '<b>No effect</b>: {server} is up.', { server: reason.server })
+      return claim('noEffectUp', '<b>No effect</b>: {server} is up.', reason)
     case 'ServerNotPaused':
-      return claim('noEffectNotPaused', '<b>No effect</b>: {server} is not paused.', {
-        server: reason.server,
-      })
+      return claim('noEffectNotPaused', '<b>No effect</b>: {server} is not paused.', reason)
     case 'ServerPaused':
-      return claim('noEffectPaused', '<b>No effect</b>: {server} is paused.', { server: reason.server })
+      return claim('noEffectPaused', '<b>No effect</b>: {server} is paused.', reason)
     case 'DiskNotStalled':
-      return claim('noEffectNotStalled', '<b>No effect</b>: {server}’s disk is not stalled.', {
-        server: reason.server,
-      })
+      return claim('noEffectNotStalled', '<b>No effect</b>: {server}’s disk is not stalled.', reason)
     case 'NoEntriesOnDisk':
-      return claim('noEffectNoEntries', '<b>No effect</b>: {server}’s disk has no entries to lose.', {
-        server: reason.server,
-      })
+      return claim('noEffectNoEntries', '<b>No effect</b>: {server}’s disk has no entries to lose.', reason)
     case 'NotLeader':
-      return claim('noEffectNotLeader', '<b>No effect</b>: {server} is not the leader.', {
-        server: reason.server,
-      })
+      return claim('noEffectNotLeader', '<b>No effect</b>: {server} is not the leader.', reason)
     case 'NothingUnanswered':
-      return claim('noEffectAnswered', '<b>No effect</b>: {server} has no request to resend to {peer}.', {
-        peer: reason.peer,
-        server: reason.server,
-      })
+      return claim(
+        'noEffectAnswered',
+        '<b>No effect</b>: {server} has no request to resend to {peer}.',
+        reason,
+      )
     case 'NoSuchServer':
-      return claim('noEffectNoServer', '<b>No effect</b>: there is no {server}.', { server: reason.server })
+      return claim('noEffectNoServer', '<b>No effect</b>: there is no {server}.', reason)
     case 'NoSuchSite':
-      return claim('noEffectNoSite', '<b>No effect</b>: there is no site named {site}.', {
-        site: reason.site,
-      })
+      return claim('noEffectNoSite', '<b>No effect</b>: there is no site named {site}.', reason)
     case 'SiteDown':
-      return claim('noEffectSiteDown', '<b>No effect</b>: no server in {site} is up.', { site: reason.site })
+      return claim('noEffectSiteDown', '<b>No effect</b>: no server in {site} is up.', reason)
     case 'SiteUp':
-      return claim('noEffectSiteUp', '<b>No effect</b>: no server in {site} is down.', { site: reason.site })
+      return claim('noEffectSiteUp', '<b>No effect</b>: no server in {site} is down.', reason)
     case 'SiteDisconnected':
-      return claim('noEffectDisconnected', '<b>No effect</b>: {site} is already disconnected.', {
-        site: reason.site,
-      })
+      return claim('noEffectDisconnected', '<b>No effect</b>: {site} is already disconnected.', reason)
     case 'SiteConnected':
-      return claim('noEffectConnected', '<b>No effect</b>: {site} is not disconnected.', {
-        site: reason.site,
-      })
+      return claim('noEffectConnected', '<b>No effect</b>: {site} is not disconnected.', reason)
     case 'NoSuchMessage':
       return claim(
         'noEffectNoMessage',
@@ -364,7 +351,7 @@ export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
       return claim(
         'noEffectNoCommand',
         '<b>No effect</b>: {client} is not waiting for a reply to that command.',
-        { client: reason.client },
+        reason,
       )
     case 'EnoughCopies':
       return claim(
@@ -481,11 +468,7 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
             values,
           ),
         ],
-        statement: claim(
-          'messageWasDropped',
-          /* id: messageDropped */ '<b>Dropped</b>: {message} to {recipient}.',
-          values,
-        ),
+        statement: claim('messageWasDropped', '<b>Dropped</b>: {message} to {recipient}.', values),
       }
     default:
       return unreachable(fact.why)

@@ -43,15 +43,17 @@ function addConflicts(
   return { ...text, reasons: [...sentences, ...text.reasons] }
 }
 
+const NO_LOSING_FUTURE = t(/* id: noLosingFuture */ 'No future was found in which it is lost.')
+const BUT_RULE_WAS_BROKEN = t(
+  /* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.',
+)
+const REPLACED = t(/* id: replaced */ 'Another entry has been committed in its place.')
+
 function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BUG
   if (outcome === 'replaced')
-    return explained(
-      t(/* id: alreadyLost */ 'It has already been lost.'),
-      [t(/* id: replaced */ 'Another entry has been committed in its place.')],
-      '§5.3',
-    )
+    return explained(t(/* id: alreadyLost */ 'It has already been lost.'), [REPLACED], '§5.3')
   if (outcome === 'committed' && rulesIntact)
     return explained(
       t(/* id: safeBecauseCommitted */ 'No, it is committed.'),
@@ -71,12 +73,7 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
         )
       : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
-  if (loss.isCompacted && !rulesIntact)
-    return explained(
-      t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
-      [t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.')],
-      null,
-    )
+  if (loss.isCompacted && !rulesIntact) return explained(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
   if (isStoredOnAllServers)
     return rulesIntact
       ? explained(
@@ -90,27 +87,25 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
           '§5.4.1',
         )
       : explained(
-          t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
+          NO_LOSING_FUTURE,
           [
             t(
               /* id: storedEverywhereWithBug */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
               { servers },
             ),
-            t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.'),
+            BUT_RULE_WAS_BROKEN,
           ],
           null,
         )
   return explained(
-    t(/* id: noLosingFuture */ 'No future was found in which it is lost.'),
+    NO_LOSING_FUTURE,
     [
       loss.tried === 0
         ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
         : t(
             /* id: attemptsFailed */ 'In every attempt, the servers that lack the entry failed to overwrite it.',
           ),
-      outcome === 'committed'
-        ? t(/* id: ruleWasBrokenToo */ 'But a Raft rule or assumption was broken in this run.')
-        : t(/* id: notAProof */ 'That is not a proof.'),
+      outcome === 'committed' ? BUT_RULE_WAS_BROKEN : t(/* id: notAProof */ 'That is not a proof.'),
     ],
     null,
   )
@@ -177,11 +172,7 @@ function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
         )
   if (outcome === 'replaced')
     return rulesIntact
-      ? explained(
-          t(/* id: neverCommitted */ 'It can never be committed.'),
-          [t(/* id: replaced */ 'Another entry has been committed in its place.')],
-          '§5.3',
-        )
+      ? explained(t(/* id: neverCommitted */ 'It can never be committed.'), [REPLACED], '§5.3')
       : REPLACED_UNDER_BUG
   const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
   const isOld =

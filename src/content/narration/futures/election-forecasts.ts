@@ -1,8 +1,7 @@
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
-import { t } from '#core/i18n/translate.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 import { describeOneWayLinks } from '../one-way-links.ts'
 import { formatNodeList } from '../sentence.ts'
 
@@ -43,12 +42,9 @@ function describeResult(candidacy: ElectionForecast): string {
     return voters.length === 0
       ? t(/* id: winsAlone */ 'wins')
       : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
-  const refused = (kind: AmendedRefusalReason['kind']) => {
+  const refused = (kind: RefusalKind) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
-    if (ids.length === 0) return null
-    return candidacy.futureReasons.includes(kind)
-      ? describeFutureRefusal(kind, ids, candidacy)
-      : describeRefusal(kind, ids)
+    return ids.length === 0 ? null : describeRefusal(kind, ids, candidacy)
   }
   if (!reachesQuorum) return t(/* id: losesCutOff */ 'loses: it cannot exchange messages with a majority')
   if (waitedForDisk)
@@ -89,80 +85,55 @@ const NO_ELECTION_TEXT = {
   waits: t(/* id: startsNoElection */ 'does not start an election now'),
 } as const
 
-function describeRefusal(reason: AmendedRefusalReason['kind'], ids: readonly ServerId[]): string {
-  const values = { voters: formatSortedServers(ids), count: ids.length }
-  switch (reason) {
-    case 'LogBehind':
-      return t(
-        /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
-        values,
-      )
-    case 'LogShorter':
-      return t(
-        /* id: losesToLongerLogs */ 'loses: {voters} {count, plural, one {has a longer log} other {have longer logs}}',
-        values,
-      )
-    case 'AlreadyVoted':
-      return t(
-        /* id: losesToEarlierVotes */ 'loses: {voters} {count, plural, one {has} other {have}} already voted in that term',
-        values,
-      )
-    case 'HearsLeader':
-      return t(
-        /* id: losesToKnownLeader */ 'loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader',
-        values,
-      )
-    case 'StaleTerm':
-      return t(
-        /* id: losesToLaterTerm */ 'loses: {voters} {count, plural, one {is} other {are}} in a later term',
-        values,
-      )
-    default:
-      return unreachable(reason)
-  }
+type RefusalKind = AmendedRefusalReason['kind']
+
+/** Why voters refuse a candidate. */
+const REFUSALS: Readonly<Record<RefusalKind, string>> = {
+  LogBehind: msg(
+    /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
+  ),
+  LogShorter: msg(
+    /* id: losesToLongerLogs */ 'loses: {voters} {count, plural, one {has a longer log} other {have longer logs}}',
+  ),
+  AlreadyVoted: msg(
+    /* id: losesToEarlierVotes */ 'loses: {voters} {count, plural, one {has} other {have}} already voted in that term',
+  ),
+  HearsLeader: msg(
+    /* id: losesToKnownLeader */ 'loses: {voters} still {count, plural, one {recognizes} other {recognize}} a leader',
+  ),
+  StaleTerm: msg(
+    /* id: losesToLaterTerm */ 'loses: {voters} {count, plural, one {is} other {are}} in a later term',
+  ),
 }
 
-/** Like `describeRefusal`, for a reason that does not hold yet at every one of the voters. */
-function describeFutureRefusal(
-  reason: AmendedRefusalReason['kind'],
-  ids: readonly ServerId[],
-  { areEntriesInFlight }: ElectionForecast,
-): string {
+/** Like `REFUSALS`, for a reason that does not hold yet at every one of the voters. */
+const FUTURE_REFUSALS: Readonly<Record<RefusalKind, string>> = {
+  LogBehind: msg(
+    /* id: losesToFutureLogs */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
+  ),
+  LogShorter: msg(
+    /* id: losesToFutureLongerLogs */ 'loses: {voters} will have {count, plural, one {a longer log} other {longer logs}} by the time its request arrives',
+  ),
+  AlreadyVoted: msg(
+    /* id: losesToFutureVotes */ 'loses: {voters} will have voted for another candidate by the time its request arrives',
+  ),
+  HearsLeader: msg(
+    /* id: losesToFutureLeader */ 'loses: {voters} will recognize a leader by the time its request arrives',
+  ),
+  StaleTerm: msg(
+    /* id: losesToFutureTerm */ 'loses: {voters} will be in a later term by the time its request arrives',
+  ),
+}
+
+function describeRefusal(kind: RefusalKind, ids: readonly ServerId[], candidacy: ElectionForecast): string {
   const values = { voters: formatSortedServers(ids), count: ids.length }
-  switch (reason) {
-    case 'LogBehind':
-      return areEntriesInFlight
-        ? t(
-            /* id: losesToEntriesInFlight */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
-            values,
-          )
-        : t(
-            /* id: losesToFutureLogs */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
-            values,
-          )
-    case 'LogShorter':
-      return t(
-        /* id: losesToFutureLongerLogs */ 'loses: {voters} will have {count, plural, one {a longer log} other {longer logs}} by the time its request arrives',
+  if (!candidacy.futureReasons.includes(kind)) return t(REFUSALS[kind], values)
+  return kind === 'LogBehind' && candidacy.areEntriesInFlight
+    ? t(
+        /* id: losesToEntriesInFlight */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
         values,
       )
-    case 'AlreadyVoted':
-      return t(
-        /* id: losesToFutureVotes */ 'loses: {voters} will have voted for another candidate by the time its request arrives',
-        values,
-      )
-    case 'HearsLeader':
-      return t(
-        /* id: losesToFutureLeader */ 'loses: {voters} will recognize a leader by the time its request arrives',
-        values,
-      )
-    case 'StaleTerm':
-      return t(
-        /* id: losesToFutureTerm */ 'loses: {voters} will be in a later term by the time its request arrives',
-        values,
-      )
-    default:
-      return unreachable(reason)
-  }
+    : t(FUTURE_REFUSALS[kind], values)
 }
 
 const formatSortedServers = (ids: readonly ServerId[]): string =>

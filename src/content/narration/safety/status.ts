@@ -67,7 +67,7 @@ const NO_SESSIONS_NOTE = t(
 function describeEditCaveat(id: SafetyPropertyId): string | null {
   if (FIGURE_3_PROPERTIES.includes(id))
     return t(
-      /* id: editVoidsProperty */ 'After an edit that Raft does not tolerate, this property is not guaranteed. Violations are still reported.',
+      'After an edit that Raft does not tolerate, this property is not guaranteed. Violations are still reported.',
     )
   return id === 'TermsRise' || id === 'OneVote' || id === 'CommitRises' || id === 'IndexOrder'
     ? t('An edit does not itself count as a violation. Any violations that it causes do count.')
