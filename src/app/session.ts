@@ -214,14 +214,10 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
  * Returns the playback position saved when the page last closed, or `null`. Uses localStorage, because only
  * synchronous writes finish during unload.
  */
-function readLastPosition(): {
-  readonly id: unknown
-  readonly savedAt: number
-  readonly view: ScenarioViewState
-} | null {
-  try {
-    return JSON.parse(safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) ?? 'null')
-  } catch {
-    return null
-  }
+function readLastPosition() {
+  return safeLocalStorage.getJson(LAST_SCENARIO_STORAGE_KEY) as {
+    readonly id: unknown
+    readonly savedAt: number
+    readonly view: ScenarioViewState
+  } | null
 }

@@ -68,11 +68,7 @@ export const savePracticeSession = (session: PracticeSession): void =>
 function readStorage(): Partial<
   Record<keyof PracticeSession | 'version' | 'draft' | 'isSubmitted', unknown>
 > {
-  try {
-    return { ...JSON.parse(safeLocalStorage.get(KEY) ?? '{}') }
-  } catch {
-    return {}
-  }
+  return safeLocalStorage.getJson(KEY) ?? {}
 }
 
 function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {

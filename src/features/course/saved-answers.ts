@@ -9,12 +9,8 @@ const storageKey = (lessonId: string) =>
 
 /** Returns the answers that the user has submitted in a lesson. Damaged ones are left out. */
 export function loadLessonAnswers(lessonId: string): LessonAnswers {
-  try {
-    const entries = Object.entries(JSON.parse(safeLocalStorage.get(storageKey(lessonId)) ?? '{}'))
-    return Object.fromEntries(entries.filter((entry): entry is [string, number[]] => isAnswer(entry[1])))
-  } catch {
-    return {}
-  }
+  const entries = Object.entries(safeLocalStorage.getJson(storageKey(lessonId)) ?? {})
+  return Object.fromEntries(entries.filter((entry): entry is [string, number[]] => isAnswer(entry[1])))
 }
 
 const isAnswer = (value: unknown) => Array.isArray(value) && value.every(Number.isFinite)

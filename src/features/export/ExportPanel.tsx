@@ -9,6 +9,7 @@ import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/n
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
+import { Segments } from '#ui/components/Segments.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
@@ -279,17 +280,11 @@ function RadioGroupField<T extends string | number>({
   onChange,
 }: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
   const id = useId()
+  const choices = options.map((option) => ({ value: option, label: labels[option] }))
   return (
     <div className="export-option">
       <b id={id}>{title}</b>
-      <div className="segments" role="radiogroup" aria-labelledby={id}>
-        {options.map((option) => (
-          <label key={option}>
-            <input type="radio" name={id} checked={option === value} onChange={() => onChange(option)} />
-            <span>{labels[option]}</span>
-          </label>
-        ))}
-      </div>
+      <Segments aria-labelledby={id} options={choices} value={value} onChange={onChange} />
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -9,6 +9,8 @@ import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { formatSavedAt } from '#ui/components/saved-at.ts'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { ClassReportView } from './ClassReportView.tsx'
 import type { Assignment } from './data/assignment.ts'
@@ -49,11 +51,7 @@ export function AssignmentChooser() {
                 <a className="card" href={gradingUrlFragment(link)}>
                   <b>{title}</b>
                   <span>
-                    {summary} ·{' '}
-                    {new Date(savedAt).toLocaleString(activeCatalog().locale, {
-                      dateStyle: 'medium',
-                      timeStyle: 'short',
-                    })}
+                    {summary} · {formatSavedAt(savedAt)}
                   </span>
                 </a>
               </li>
@@ -80,7 +78,7 @@ export function AssignmentChooser() {
 export function GradingPage({ assignment }: { assignment: Assignment }) {
   const { files, pending, stage, add, clear } = useGradedFiles(assignment)
   const report = useMemo(() => buildClassReport(files), [files])
-  const picker = useRef<HTMLInputElement>(null)
+  const { input, choose } = useFileInput((...chosen) => void add(chosen), { multiple: true })
   const exportCsv = () =>
     downloadFile(
       `${toFileNameStem(assignment.title) ?? 'homework'}.grades.csv`,
@@ -103,7 +101,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       </p>
       <div className="homework">
         <div className="button-row">
-          <Button variant="primary" onClick={() => picker.current?.click()}>
+          <Button variant="primary" onClick={choose}>
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
           <Button
@@ -117,16 +115,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
               {t('Clear')}
             </Button>
           )}
-          <input
-            ref={picker}
-            type="file"
-            multiple
-            hidden
-            onChange={({ target }) => {
-              void add([...(target.files ?? [])])
-              target.value = ''
-            }}
-          />
+          {input}
         </div>
         <p role="status">
           {pending > 0

@@ -1,9 +1,9 @@
-import { useRef } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import { listEarlierPrograms } from '../build/index.ts'
 import type { Assignment } from './data/assignment.ts'
 import { type RejectedFile, readResultFile } from './data/grading.ts'
@@ -24,7 +24,10 @@ interface Props {
 
 /** Lets a student continue from result files, which can be picked or dropped anywhere on the page. */
 export function LoadResultButton({ assignment, onLoad }: Props) {
-  const picker = useRef<HTMLInputElement>(null)
+  const { input, choose } = useFileInput((...files) => void load(files), {
+    multiple: true,
+    'aria-label': t('Result file'),
+  })
   const load = async (files: readonly File[]) => {
     for (const graded of await Promise.all(files.map((file) => readResultFile(assignment, file)))) {
       if ('problem' in graded) return showToast(PROBLEM_TEXT[graded.problem], 'bad')
@@ -50,18 +53,8 @@ export function LoadResultButton({ assignment, onLoad }: Props) {
   }
   return (
     <>
-      <Button onClick={() => picker.current?.click()}>{t('Load result file…')}</Button>
-      <input
-        ref={picker}
-        type="file"
-        multiple
-        hidden
-        aria-label={t('Result file')}
-        onChange={({ target }) => {
-          void load([...(target.files ?? [])])
-          target.value = ''
-        }}
-      />
+      <Button onClick={choose}>{t('Load result file…')}</Button>
+      {input}
       <FileDropZone text={t('Drop your result file to continue')} onFile={(...files) => void load(files)} />
     </>
   )

@@ -46,7 +46,7 @@ export const removeSavedAssignment = ({ id }: SavedAssignment): void =>
   safeLocalStorage.remove(KEY_PREFIX + id)
 
 function readAssignment(key: string): SavedAssignment | null {
-  const stored = readStoredJson(key)
+  const stored = safeLocalStorage.getJson(key)
   if (!isJsonObject(stored)) return null
   const { title, link, savedAt, itemCount, points } = stored
   if (typeof title !== 'string' || typeof link !== 'string') return null
@@ -56,13 +56,4 @@ function readAssignment(key: string): SavedAssignment | null {
     { itemCount, points },
   )
   return { id: key.slice(KEY_PREFIX.length), title, link, savedAt, summary, itemCount, points }
-}
-
-/** Parses the JSON in localStorage under a key. Returns `null` if there is none, or if it is damaged. */
-export function readStoredJson(key: string): unknown {
-  try {
-    return JSON.parse(safeLocalStorage.get(key) ?? 'null')
-  } catch {
-    return null
-  }
 }

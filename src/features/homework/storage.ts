@@ -28,7 +28,6 @@ import {
   type Submission,
 } from './data/result-file.ts'
 import { normalizeStudentName } from './data/variant.ts'
-import { readStoredJson } from './saved-assignments.ts'
 
 const DRAFT_KEY = 'whitewater.homework.draft'
 /** Takes the place of a question's ID in the key that holds a student's name as it was typed. */
@@ -47,7 +46,7 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
 
 /** Returns the assignment that the teacher last edited, without any lessons that no longer exist. */
 export function loadDraft(): AssignmentDefinition {
-  const draft = upgradeAssignmentDraft(readStoredJson(DRAFT_KEY))
+  const draft = upgradeAssignmentDraft(safeLocalStorage.getJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
   const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
   return {
@@ -79,7 +78,7 @@ export function listSavedStudents(assignment: Assignment): string[] {
   return safeLocalStorage
     .keys()
     .filter((key) => key.startsWith(prefix))
-    .map(readStoredJson)
+    .map(safeLocalStorage.getJson)
     .filter((name) => typeof name === 'string')
     .sort(new Intl.Collator(activeCatalog().locale).compare)
 }
@@ -93,7 +92,7 @@ export const getAnswerKey = (assignment: Assignment, student: string, id: string
 
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: string): Submission {
-  const read = (id: string) => readStoredJson(getAnswerKey(assignment, student, id))
+  const read = (id: string) => safeLocalStorage.getJson(getAnswerKey(assignment, student, id))
   const answers = readAnswers(assignment, student, (id) => read(id) ?? undefined).filter(isAnswerEntry)
   const scripts = assignment.challenges.flatMap((challenge) => {
     const script = read(challenge.id)
@@ -121,7 +120,7 @@ export function saveFirstAnswer(
   answer: readonly number[],
 ): void {
   const key = getAnswerKey(assignment, student, id)
-  if (!isAnswer(readStoredJson(key))) saveHomeworkAnswer(key, answer)
+  if (!isAnswer(safeLocalStorage.getJson(key))) saveHomeworkAnswer(key, answer)
 }
 
 /** Merges a result file's work into what its student has done in this browser, and saves the outcome. */
@@ -155,7 +154,7 @@ export function saveCheckedProgram(id: string, source: string, verdict: ProgramV
 
 /** Until a version has passed a stage, the editor's text is the one to grade. */
 function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
-  const best = readStoredJson(id)
+  const best = safeLocalStorage.getJson(id)
   // Text that is too long to run must not make the whole result file too large to grade.
   const draft = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
   if (!isSubmittedProgram(best) || best.passedStage === 0)

@@ -1,6 +1,6 @@
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
-import { Search, X } from 'lucide-react'
+import { Search } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -8,13 +8,12 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { getActiveViewRun } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems, withLessonMatches } from './palette-items.ts'
 import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
-import '#ui/components/dialog.css'
 import './palette.css'
 
 /** The open command palette: a search field and its results. */
@@ -77,13 +76,7 @@ export function PaletteDialog() {
                 aria-label={t('Search')}
                 placeholder={t('Search actions, settings, scenarios, lessons and terms')}
               />
-              <Dialog.Close
-                render={
-                  <Button variant="quiet" label={t('Close')} hotkey="Esc">
-                    <X aria-hidden="true" />
-                  </Button>
-                }
-              />
+              <DialogCloseButton />
             </div>
             <Autocomplete.Empty className="palette-empty">
               {t(/* id: noMatches */ 'Nothing matches “{query}”.', { query: query.trim() })}

@@ -1,5 +1,4 @@
 import { Dialog } from '@base-ui/react/dialog'
-import { X } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -9,6 +8,7 @@ import { createQrCode, isScannableWhenProjected, type QrCode } from '#services/s
 import { buildQrCodeUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/qr-target.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { type LinkHeading, loadLinkHeading } from './link-heading.ts'
@@ -62,13 +62,7 @@ export function QrCodeDialog() {
               />
             )}
           </div>
-          <Dialog.Close
-            render={
-              <Button variant="quiet" label={t('Close')} hotkey="Esc" className="qr-dialog-close">
-                <X aria-hidden="true" />
-              </Button>
-            }
-          />
+          <DialogCloseButton />
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

@@ -6,7 +6,10 @@ import { CLUSTER_SIZES, createBlankScenario } from '#services/persistence/cluste
 import { parseSeedInput } from '#services/persistence/library.ts'
 import { randomSeed } from '#services/persistence/random.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { Segments } from '#ui/components/Segments.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
+
+const SIZE_OPTIONS = CLUSTER_SIZES.map((size) => ({ value: size, label: `${size}` }))
 
 /** Form that creates an empty scenario from a server count and a random seed. */
 export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => void }) {
@@ -25,19 +28,12 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
         <ClusterSizeIcon servers={servers} /> {t('New cluster')}
       </h3>
       <span id={`${id}-servers`}>{t('Servers')}</span>
-      <div className="segments" role="radiogroup" aria-labelledby={`${id}-servers`}>
-        {CLUSTER_SIZES.map((size) => (
-          <label key={size}>
-            <input
-              type="radio"
-              name={`${id}-size`}
-              checked={size === servers}
-              onChange={() => setServers(size)}
-            />
-            <span>{size}</span>
-          </label>
-        ))}
-      </div>
+      <Segments
+        aria-labelledby={`${id}-servers`}
+        options={SIZE_OPTIONS}
+        value={servers}
+        onChange={setServers}
+      />
       <label htmlFor={`${id}-seed`}>{t('Seed: the same seed gives the same history')}</label>
       <div className="user-scenario-row">
         <input

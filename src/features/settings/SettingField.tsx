@@ -7,6 +7,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { Segments } from '#ui/components/Segments.tsx'
 import { NumberSettingInput } from './NumberSettingInput.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
 
@@ -59,12 +60,13 @@ export const SettingField = memo(function SettingField(props: Props) {
         )}
       </div>
       {definition.kind === 'switch' ? null : definition.kind === 'choice' ? (
-        <Choice
-          definition={definition}
-          labelId={id}
+        <Segments
+          className="setting-choice"
+          aria-labelledby={id}
+          options={definition.choices.map(({ value, label }) => ({ value, label: t(label) }))}
           value={value as string}
           disabled={disabled}
-          onCommit={onCommit}
+          onChange={(next) => onCommit({ [definition.key]: next })}
         />
       ) : (
         <NumberSettingInput
@@ -113,33 +115,6 @@ function formatDefault(definition: SettingDefinition, defaultValue: Settings[key
   if (definition.kind === 'switch') return defaultValue === true ? t('on') : t('off')
   if (definition.kind !== 'choice') return formatSettingWithUnit(definition, defaultValue as number)
   return t(definition.choices.find(({ value }) => value === defaultValue)?.label ?? '')
-}
-
-interface ChoiceProps {
-  readonly definition: Extract<SettingDefinition, { kind: 'choice' }>
-  readonly labelId: string
-  readonly value: string
-  readonly disabled: boolean
-  readonly onCommit: (settings: Partial<Settings>) => void
-}
-
-function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps) {
-  return (
-    <div className="segments setting-choice" role="radiogroup" aria-labelledby={labelId}>
-      {definition.choices.map((choice) => (
-        <label key={choice.value}>
-          <input
-            type="radio"
-            name={definition.key}
-            checked={choice.value === value}
-            disabled={disabled}
-            onChange={() => onCommit({ [definition.key]: choice.value })}
-          />
-          <span>{t(choice.label)}</span>
-        </label>
-      ))}
-    </div>
-  )
 }
 
 /** Explains why the settings are disabled. */

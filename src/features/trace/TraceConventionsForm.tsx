@@ -1,10 +1,11 @@
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import {
   parseTraceMapping,
   TRACE_CONVENTION_CHOICES,
@@ -126,7 +127,10 @@ function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
 }
 
 function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void }) {
-  const input = useRef<HTMLInputElement>(null)
+  const { input, choose } = useFileInput((file) => void open(file), {
+    accept: '.json',
+    'aria-label': t('Mapping file'),
+  })
   const open = async (file: File) => {
     try {
       onOpen(parseTraceMapping(JSON.parse(await file.text())))
@@ -139,18 +143,8 @@ function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void
   }
   return (
     <>
-      <input
-        ref={input}
-        type="file"
-        accept=".json"
-        hidden
-        aria-label={t('Mapping file')}
-        onChange={({ currentTarget }) => {
-          for (const file of currentTarget.files ?? []) void open(file)
-          currentTarget.value = ''
-        }}
-      />
-      <Button small onClick={() => input.current?.click()}>
+      {input}
+      <Button small onClick={choose}>
         {t('Open mapping')}
       </Button>
     </>

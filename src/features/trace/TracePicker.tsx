@@ -1,9 +1,10 @@
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
 
 const EXAMPLE_TRACE_NAME = t('Example')
@@ -45,24 +46,8 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
  * Returns a hidden file `input` for the caller to render, and `choose`, which opens the file dialog.
  * The chosen files are loaded and checked as one trace.
  */
-export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
-  const ref = useRef<HTMLInputElement>(null)
-  const input = (
-    <input
-      ref={ref}
-      type="file"
-      hidden
-      multiple
-      aria-label={t('Trace')}
-      onChange={({ currentTarget }) => {
-        checkTraceFiles(...(currentTarget.files ?? []))
-        // Reset so that choosing the same file again fires another change event.
-        currentTarget.value = ''
-      }}
-    />
-  )
-  return { input, choose: () => ref.current?.click() }
-}
+export const useTraceFilePicker = () =>
+  useFileInput(checkTraceFiles, { multiple: true, 'aria-label': t('Trace') })
 
 const PASTED_TRACE_NAME = t('Pasted trace')
 

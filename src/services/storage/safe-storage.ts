@@ -1,6 +1,8 @@
 /** A string key-value store over Web Storage whose methods never throw. */
 export interface SafeStorage {
   get(key: string): string | null
+  /** Parses the JSON under `key`. Returns `null` if there is none, or if it is damaged. */
+  getJson(key: string): unknown
   /** Stores `value` under `key`. Returns false if it could only be kept in memory. */
   set(key: string, value: string): boolean
   remove(key: string): void
@@ -15,8 +17,10 @@ export function createSafeStorage(
   storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
 ): SafeStorage {
   const unsaved = new Map<string, string>()
+  const get = (key: string) => unsaved.get(key) ?? attempt(() => storage().getItem(key), null)
   return {
-    get: (key) => unsaved.get(key) ?? attempt(() => storage().getItem(key), null),
+    get,
+    getJson: (key) => attempt(() => JSON.parse(get(key) ?? 'null'), null),
     keys: () => [...new Set([...unsaved.keys(), ...attempt(() => Object.keys(storage()), [])])],
     set(key, value) {
       const saved = attempt(() => {

@@ -55,13 +55,7 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
         >
           <div className="dialog-header">
             <Dialog.Title className="dialog-title">{title}</Dialog.Title>
-            <Dialog.Close
-              render={
-                <Button variant="quiet" label={t('Close')} hotkey="Esc">
-                  <X aria-hidden="true" />
-                </Button>
-              }
-            />
+            <DialogCloseButton />
             {description !== undefined && (
               <Dialog.Description className="dialog-description">{description}</Dialog.Description>
             )}
@@ -73,3 +67,10 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
     </Dialog.Root>
   )
 }
+
+/** The button in the corner of every dialog. */
+export const DialogCloseButton = () => (
+  <Button variant="quiet" className="dialog-close" label={t('Close')} hotkey="Esc" onClick={closeDialog}>
+    <X aria-hidden="true" />
+  </Button>
+)

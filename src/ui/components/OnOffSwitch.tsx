@@ -1,4 +1,5 @@
 import { tInContext } from '#core/i18n/translate.ts'
+import { Segments } from './Segments.tsx'
 
 interface SwitchProps {
   readonly labelId: string
@@ -17,20 +18,15 @@ export function OnOffSwitch({
   disabled,
   onCommit,
 }: SwitchProps) {
+  const options = [true, false].map((on) => ({ value: on, label: on ? labels.on : labels.off }))
   return (
-    <div className="segments switch" role="radiogroup" aria-labelledby={labelId}>
-      {[true, false].map((on) => (
-        <label key={String(on)}>
-          <input
-            type="radio"
-            name={labelId}
-            checked={on === value}
-            disabled={disabled}
-            onChange={() => onCommit(on)}
-          />
-          <span>{on ? labels.on : labels.off}</span>
-        </label>
-      ))}
-    </div>
+    <Segments
+      className="switch"
+      aria-labelledby={labelId}
+      options={options}
+      value={value}
+      disabled={disabled}
+      onChange={onCommit}
+    />
   )
 }

@@ -1,10 +1,10 @@
 import { Ellipsis } from 'lucide-react'
-import { useRef } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import { MAX_PROGRAM_LENGTH } from '../model/sandbox/program-error.ts'
 import type { ProgramSession } from '../state/program-session.ts'
 import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
@@ -13,7 +13,7 @@ import { useProgramSession } from './program-context.ts'
 /** The menu that saves, opens and resets the program. It also accepts a dropped file. */
 export function ProgramMenu() {
   const session = useProgramSession()
-  const input = useRef<HTMLInputElement>(null)
+  const { input, choose } = useFileInput((file) => void openFile(session, file))
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
       <Ellipsis aria-hidden="true" />
@@ -25,7 +25,7 @@ export function ProgramMenu() {
         <Menu.Item className="menu-item" onClick={() => downloadProgram(session.state.getState().source)}>
           {t('Save to file')}
         </Menu.Item>
-        <Menu.Item className="menu-item" onClick={() => input.current?.click()}>
+        <Menu.Item className="menu-item" onClick={choose}>
           {t('Open a file…')}
         </Menu.Item>
         <Menu.Item className="menu-item" onClick={() => replace(session, session.options.initialSource)}>
@@ -33,16 +33,7 @@ export function ProgramMenu() {
         </Menu.Item>
         <EarlierVersions />
       </DropdownMenu>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        onChange={({ target }) => {
-          const file = target.files?.[0]
-          if (file !== undefined) void openFile(session, file)
-          target.value = ''
-        }}
-      />
+      {input}
       <FileDropZone text={t('Drop the file to open it')} onFile={(file) => void openFile(session, file)} />
     </>
   )

@@ -2,6 +2,7 @@ import { useCallback, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { formatInteger } from '#ui/components/format.ts'
+import { Segments } from '#ui/components/Segments.tsx'
 import type { ExperimentDefinition } from '../model/definition.ts'
 import { explainRun } from '../model/explain-run.ts'
 import { FIGURE_16_NOTES, isFigure16Setup } from '../model/figure-16.ts'
@@ -20,8 +21,8 @@ interface Props {
 }
 
 const PLOT_KINDS = [
-  ['distribution', t('Distribution')],
-  ['sweep', t('Sweep')],
+  { value: 'distribution', label: t('Distribution') },
+  { value: 'sweep', label: t('Sweep') },
 ] as const
 
 /** The open experiment's title, plot and table. */
@@ -34,19 +35,13 @@ export function ResultsView({ definition, onWatch }: Props) {
     <main className="experiment-results">
       <div className="experiment-heading">
         <h1>{getExperimentTitle(definition)}</h1>
-        <div className="segments presenter-only" role="radiogroup" aria-label={t('Plot type')}>
-          {PLOT_KINDS.map(([plot, label]) => (
-            <label key={plot}>
-              <input
-                type="radio"
-                name="plot"
-                checked={definition.plot === plot}
-                onChange={() => setExperiment({ ...definition, plot })}
-              />
-              <span>{label}</span>
-            </label>
-          ))}
-        </div>
+        <Segments
+          className="presenter-only"
+          aria-label={t('Plot type')}
+          options={PLOT_KINDS}
+          value={definition.plot}
+          onChange={(plot) => setExperiment({ ...definition, plot })}
+        />
         <p>
           {findUneditedBuiltIn(definition)?.finding ?? describeMetric(definition)}{' '}
           <span className="experiment-instructions">

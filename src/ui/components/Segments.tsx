@@ -1,0 +1,37 @@
+import { type ComponentProps, useId } from 'react'
+import './controls.css'
+
+interface Props<Value> extends Pick<ComponentProps<'div'>, 'className' | 'aria-label' | 'aria-labelledby'> {
+  readonly options: readonly { readonly value: Value; readonly label: string }[]
+  readonly value: Value
+  readonly disabled?: boolean
+  readonly onChange: (value: Value) => void
+}
+
+/** A row of radio buttons that looks like one control. */
+export function Segments<Value>({
+  options,
+  value,
+  disabled,
+  onChange,
+  className = '',
+  ...label
+}: Props<Value>) {
+  const name = useId()
+  return (
+    <div className={`segments ${className}`} role="radiogroup" {...label}>
+      {options.map((option) => (
+        <label key={option.label}>
+          <input
+            type="radio"
+            name={name}
+            checked={option.value === value}
+            disabled={disabled}
+            onChange={() => onChange(option.value)}
+          />
+          <span>{option.label}</span>
+        </label>
+      ))}
+    </div>
+  )
+}
