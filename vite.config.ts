@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config'
 import { compiledContentPlugin } from './src/cli/bundle.mjs'
 import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
-import { nameChunkFile, STARTUP_CHUNK_GROUPS } from './src/tooling/vite/chunks.ts'
+import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { createLicensePlugins } from './src/tooling/vite/license-plugin.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
@@ -13,6 +13,7 @@ import {
   embedScriptPlugin,
   serviceWorkerPlugin,
 } from './src/tooling/vite/script-plugins.ts'
+import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
 /** Tests of code without module-level state. They share their modules, which are then loaded and optimized only once. */
@@ -39,6 +40,7 @@ export default defineConfig({
     markdownPlugin(),
     compiledContentPlugin(process.cwd()),
     catalogPlugin(),
+    splitCatalogPlugin(),
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),
@@ -51,7 +53,7 @@ export default defineConfig({
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: {
     format: 'es',
-    plugins: () => [licenses.collect, compiledContentPlugin(process.cwd())],
+    plugins: () => [workerStringsPlugin(), licenses.collect, compiledContentPlugin(process.cwd())],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
@@ -65,7 +67,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: ['index.html', 'embed.html'],
-      output: { chunkFileNames: nameChunkFile, codeSplitting: { groups: STARTUP_CHUNK_GROUPS } },
+      output: { chunkFileNames: nameChunkFile, codeSplitting: { groups: CHUNK_GROUPS } },
     },
   },
   test: {

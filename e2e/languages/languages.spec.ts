@@ -1,6 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
+import { listContentMessages } from '#tooling/i18n/content-messages.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
   libraryScenarioWithoutSteps,
@@ -8,6 +11,7 @@ import {
   playheadSlider,
   scenarioLinkAt,
   serverButton,
+  settled,
   waitForCluster,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
@@ -32,6 +36,36 @@ test('an English page downloads no catalog', async ({ page }) => {
   await openApp(page)
   await expect(page.locator('html')).toHaveAttribute('lang', 'en')
   expect(urls.filter((url) => url.includes('zh-CN'))).toEqual([])
+})
+
+test('a lesson’s page downloads the text of no other lesson', async ({ page }) => {
+  const scripts: Promise<string>[] = []
+  page.on('response', (response) => {
+    if (/(?<!worker-.*)\.js$/.test(response.url())) scripts.push(response.text())
+  })
+  await page.goto('/?lang=zh-CN#/learn/two-leaders')
+  await settled(page)
+  const downloaded = (await Promise.all(scripts)).join('\n')
+  // Short texts, such as titles, recur in other places.
+  const texts = listContentMessages('zh-CN').filter(
+    ({ file, message }) => /^(lessons\/course|lectures|challenges)\//.test(file) && message.length > 120,
+  )
+  const own = texts.filter(({ key }) => key.startsWith('two-leaders/'))
+  const found = texts.filter(({ message, translation }) =>
+    [message, translation].some((text) => text !== '' && downloaded.includes(text)),
+  )
+  expect(found).toEqual(expect.arrayContaining(own))
+  expect(
+    found.filter(({ message }) => !own.some((text) => text.message === message)).map(({ file }) => file),
+  ).toEqual([])
+})
+
+test('a link with a library scenario’s steps shows them in Chinese', async ({ page }) => {
+  const library = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-7')?.scenario ?? DEFAULT_SCENARIO
+  await page.goto(`/?lang=zh-CN${await scenarioLinkAt({ ...library, seed: 99 }, 0)}`)
+  const step = page.getByRole('region', { name: chinese('Current step'), exact: true })
+  await expect(step).toContainText(/\p{Script=Han}/u)
+  await expect(step).not.toContainText(/\bthe\b/i)
 })
 
 test.describe('in a Chinese browser', () => {

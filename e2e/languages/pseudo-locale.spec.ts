@@ -1,11 +1,16 @@
-// Serves a catalog in which no message has an ASCII letter. Any word that is still in ASCII is hard-coded.
+// Serves a catalog in which no message has an ASCII letter. Any word that is still in ASCII is hard-coded, or its
+// translation is in a part of the catalog that the page has not loaded.
 
+import { readFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/icu-messageformat-parser'
-import type { Page } from '@playwright/test'
+import type { Page, Route } from '@playwright/test'
+import type { CatalogFile } from '#content/locales/languages.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
+import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import { listContentMessages } from '#tooling/i18n/content-messages.ts'
 import { extractAllMessages } from '#tooling/i18n/extract.ts'
-import { expect, test } from '../support/test.ts'
+import { DIST_DIR, expect, test } from '../support/test.ts'
 import { ScreenWalker, WALKS } from './screens.ts'
 
 const ASCII = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
@@ -45,16 +50,33 @@ function toPseudoMessage(message: string): string {
 }
 
 let messages: Record<string, string>
+let untranslatedKeys: readonly string[]
 
 // Not at the top level, because this parses every source file, and Playwright loads all specs to list their tests.
 test.beforeAll(() => {
-  messages ??= Object.fromEntries(
-    [...extractAllMessages(), ...listContentMessages('zh-CN')].map(({ key, message }) => [
-      key,
-      toPseudoMessage(message),
-    ]),
+  if (messages !== undefined) return
+  const [uses, content] = [extractAllMessages(), listContentMessages('zh-CN')]
+  messages = Object.fromEntries(
+    [...uses, ...content].map(({ key, message }) => [key, toPseudoMessage(message)]),
   )
+  const translated = new Set([
+    ...Object.keys(compileCatalog(readFileSync('src/content/locales/zh-CN.po', 'utf8'))),
+    ...content.flatMap(({ key, translation }) => (translation === '' ? [] : key)),
+  ])
+  untranslatedKeys = Object.keys(messages).filter((key) => !translated.has(key))
 })
+
+/** Serves a part of the Chinese catalog with pseudo messages in place of its own, and of those that it has yet to get. */
+async function servePseudoMessages(route: Route): Promise<void> {
+  const source = await readFile(`${DIST_DIR}${new URL(route.request().url()).pathname}`, 'base64')
+  const file: CatalogFile = await import(`data:text/javascript;base64,${source}`)
+  const keys = [...Object.keys(file.messages), ...untranslatedKeys]
+  await route.fulfill({
+    contentType: 'text/javascript',
+    body: `export const messages = ${JSON.stringify(Object.fromEntries(keys.map((key) => [key, messages[key]])))}
+export const filesByChunk = ${JSON.stringify(file.filesByChunk)}`,
+  })
+}
 
 /** Returns the page's title, text and textual attributes, except code and text that is marked as not translatable. */
 const readTexts = (page: Page): Promise<string[]> =>
@@ -93,12 +115,7 @@ const hasHardCodedWord = (text: string): boolean =>
 
 for (const [name, walk] of Object.entries(WALKS))
   test(`no text is hard-coded or unsafe to translate: ${name}`, async ({ page, context }) => {
-    await context.route('**/assets/zh-CN-*.js', (route) =>
-      route.fulfill({
-        contentType: 'text/javascript',
-        body: `export const messages = ${JSON.stringify(messages)}`,
-      }),
-    )
+    await context.route('**/assets/zh-CN-*.js', servePseudoMessages)
     const screenByText = new Map<string, string>()
     await walk(
       new ScreenWalker(page, messages, async (screen, shown) => {

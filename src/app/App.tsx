@@ -80,8 +80,12 @@ const SpeakerNotesPage = lazyComponent(() =>
   import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => module.SpeakerNotesPage),
 )
 
-/** Loads the page of a lesson link ahead of the first render, which would otherwise have nothing to show. */
-export const preloadLessonPage = LessonRoute.preload
+/** Loads a built-in lesson and its page ahead of the first render, which would otherwise have nothing to show. */
+export const preloadLessonPage = (id: string): Promise<unknown> =>
+  Promise.allSettled([
+    LessonRoute.preload(),
+    import('#content/built-in/lesson-index.ts').then(({ loadBuiltInLesson }) => loadBuiltInLesson(id)),
+  ])
 
 /** Opens a file that the user chose or dropped. The code that reads each kind of file is loaded on demand. */
 async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {

@@ -36,12 +36,12 @@ export async function mountApp(root: Root): Promise<void> {
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
   void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
-  const { kind } = currentRoute()
+  const route = currentRoute()
   // The sentences arrive during the first render.
-  if (kind === 'cluster') void loadCaptionSentences()
+  if (route.kind === 'cluster') void loadCaptionSentences()
   // Rendering keeps the main thread busy, so the worker should get its scenario first and simulate in the meantime.
   await withTimeout(
-    kind === 'lesson' ? preloadLessonPage() : sessionStarted,
+    route.kind === 'lesson' ? preloadLessonPage(route.id) : sessionStarted,
     MAX_RENDER_DELAY_MS,
     () => undefined,
   )

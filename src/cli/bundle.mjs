@@ -22,7 +22,7 @@ export async function bundle(root, name, suffix = '') {
     platform: 'node',
     checks: { bundlerTimings: false },
     // Builtins, packages, and the catalogs, which only a page loads.
-    external: (id) => (!/^[./#]/.test(id) && !/^[A-Za-z]:\\/.test(id)) || id.endsWith('.po'),
+    external: (id) => (!/^[./#]|\.loaded$/.test(id) && !/^[A-Za-z]:\\/.test(id)) || id.endsWith('.po'),
     plugins: [
       ...(isCompiledContent ? [] : [compiledContentPlugin(root)]),
       {
@@ -78,18 +78,36 @@ export const listMarkdownPaths = (root) =>
 /**
  * Replaces each `#compiled/…` module with the data that it exports, for Vite and Rolldown. A mistake in a Markdown
  * file fails the build. Tools without this plugin evaluate the modules themselves.
+ *
+ * An export named `loaders` has the shape of `import.meta.glob`. What each of its functions resolves to becomes a module
+ * of its own, named `KEY.loaded`, which is imported on demand.
  * @param {string} root The project's folder.
  * @returns {import('rolldown').Plugin}
  */
-export const compiledContentPlugin = (root) => ({
-  name: 'whitewater-compiled-content',
-  load: {
-    filter: { id: /\.compiled\.ts$/ },
-    async handler(id) {
-      if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
-      const exports = Object.entries(await importFreshModule(root, `tooling/content/${basename(id, '.ts')}`))
-      // Unlike JSON, this keeps the scene that several steps share one object.
-      return exports.map(([name, data]) => `export const ${name} = ${uneval(data)}`).join('\n')
+export function compiledContentPlugin(root) {
+  /** @type {Record<string, () => Promise<{ default: unknown }>>} */
+  const allLoaders = {}
+  return {
+    name: 'whitewater-compiled-content',
+    resolveId: { filter: { id: /^[\w-]+\.loaded$/ }, handler: (id) => id },
+    load: {
+      filter: { id: /\.(compiled\.ts|loaded)$/ },
+      async handler(id) {
+        if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
+        const loaded = await allLoaders[basename(id, '.loaded')]?.()
+        // Unlike JSON, `uneval` keeps the scene that several steps share one object.
+        if (loaded !== undefined) return `export default ${uneval(loaded.default)}`
+        const { loaders = {}, ...exports } = await importFreshModule(
+          root,
+          `tooling/content/${basename(id, '.ts')}`,
+        )
+        Object.assign(allLoaders, loaders)
+        const imports = Object.keys(Object(loaders)).map((key) => `'${key}': () => import('${key}.loaded')`)
+        return [
+          ...Object.entries(exports).map(([name, data]) => `export const ${name} = ${uneval(data)}`),
+          `export const loaders = { ${imports.join(', ')} }`,
+        ].join('\n')
+      },
     },
-  },
-})
+  }
+}

@@ -3,6 +3,11 @@
 
 /** From `#compiled/course`: the lessons, in order. */
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]
+/** From `#compiled/lesson-index`: every built-in lesson without its text, and the import of each one of the course. */
+export const index: readonly import('./built-in/lesson-index.ts').BuiltInLessonEntry[]
+export const loaders: Readonly<
+  Record<string, () => Promise<{ default: import('./lessons/lesson.ts').Lesson }>>
+>
 /** From `#compiled/challenges`: the challenges, in order. */
 export const challenges: readonly import('./lessons/lesson.ts').Lesson[]
 /** From `#compiled/lectures`: the longest lecture, and the others, which share its steps. */

@@ -11,9 +11,9 @@ document.querySelector('script[type=module]')?.addEventListener('error', () => s
 for (const { dataset, content: href } of document.querySelectorAll<HTMLMetaElement>(
   'meta[name=route-preload]',
 )) {
-  if (!location.hash.startsWith(dataset['route'] ?? '')) continue
-  // The practice page has the URL of a lesson, but needs none of its files.
-  if (location.hash.startsWith('#/learn/practice')) continue
+  if (!`${location.hash}/`.startsWith(dataset['route'] ?? '')) continue
+  // These pages have URLs like a lesson's, but need none of its files.
+  if (/^#\/learn(\/practice|$)/.test(location.hash)) continue
   const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload' }
   document.head.append(Object.assign(document.createElement('link'), { crossOrigin: '', href }, kind))
 }

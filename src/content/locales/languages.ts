@@ -8,7 +8,13 @@ export interface Language {
   /** The language's name in that language. */
   readonly name: string
   /** Downloads the translations. Rejects if the download fails. */
-  readonly load: () => Promise<Pick<Catalog, 'messages'>>
+  readonly load: () => Promise<CatalogFile>
+}
+
+/** A file of translations. */
+export interface CatalogFile extends Pick<Catalog, 'messages'> {
+  /** If the build has split the catalog, the URLs of the other files that each chunk needs, by the chunk's URL. */
+  readonly filesByChunk?: Readonly<Record<string, readonly string[]>>
 }
 
 /** The language that is shown if none of the user's is available. */

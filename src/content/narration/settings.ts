@@ -2,8 +2,8 @@ import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { getSettingDefinition } from '#core/scenario/settings/all-definitions.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
+import { BUG_DESCRIPTIONS } from '#core/scenario/bugs/descriptions.ts'
+import { SETTING_TABLE } from '#core/scenario/settings/table.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
 
@@ -63,8 +63,7 @@ export function describeSettingsChange(settings: Partial<Settings>): string {
 function describeSetting(name: Name, settings: Partial<Settings>): string {
   if (isNamed(name))
     return t('{setting} {value}', { setting: SETTING_NAMES[name], value: formatValue(name, settings) })
-  const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === name)
-  const rule = variant?.requirement ?? name
+  const rule = BUG_DESCRIPTIONS[name].requirement
   return settings[name]
     ? t(/* id: bugTurnedOn */ 'the rule “{rule}” is broken', { rule })
     : t('the rule “{rule}” is enforced', { rule })
@@ -78,7 +77,7 @@ export function describeLinkSettings(settings: NetworkLinkSettings | null): stri
 function formatValue(name: Name, settings: Partial<Settings>): string {
   const value = settings[name]
   if (typeof value === 'boolean') return value ? t('on') : t('off')
-  const { kind } = getSettingDefinition(name)
+  const kind = SETTING_TABLE.find(({ key }) => key === name)?.kind
   if (kind === 'time') return describeDuration(value as Micros)
   if (kind === 'chance') return `${(value as number) / 10_000}%`
   switch (name) {

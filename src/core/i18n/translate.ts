@@ -2,7 +2,8 @@
 // translated catalogs. See docs/translating.md.
 //
 // The page and each worker activate a catalog before they evaluate any other module, and the language cannot change
-// without a reload. Module-level constants may therefore call `t`.
+// without a reload. A chunk that is loaded later waits for its own translations. Module-level constants may therefore
+// call `t`.
 
 import { IntlMessageFormat } from 'intl-messageformat'
 
@@ -10,7 +11,10 @@ import { IntlMessageFormat } from 'intl-messageformat'
 export interface Catalog {
   /** A BCP 47 language tag, such as `zh-CN`. */
   readonly locale: string
-  /** Translations by the key that `messageKey` returns. Messages that are missing are shown in English. */
+  /**
+   * Translations by the key that `messageKey` returns. Messages that are missing are shown in English. The page adds
+   * those of each chunk that it loads.
+   */
   readonly messages: Readonly<Record<string, string>>
 }
 

@@ -1,11 +1,14 @@
-import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
+import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
+import { assert } from '#core/base/assert.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
 import { placeInSeries } from '#ui/exercise/series.tsx'
 
 /** Plays one of the course's challenges. It counts as done once the user, and not "Show me", has reached its goal. */
-export function ChallengeRoute({ challenge }: { challenge: CourseChallenge }) {
+export function ChallengeRoute({ id }: { id: string }) {
+  const challenge = COURSE_CHALLENGES.find((challenge) => challenge.id === id)
+  assert(challenge !== undefined, 'the index lists only challenges that exist')
   const fragments = COURSE_CHALLENGES.map(({ id }) => lessonUrlFragment(id))
   return (
     <ChallengePage

@@ -1,8 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import { findLesson } from '#content/built-in/find-lesson.ts'
-import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
-import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { COURSE_INDEX, findLessonEntry, getLoadedLesson } from '#content/built-in/lesson-index.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
@@ -19,31 +16,31 @@ import {
   TEACH_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
+import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
-import { ChallengeRoute } from './ChallengeRoute.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
+
+const ChallengeRoute = lazyComponent(() =>
+  import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute),
+)
 
 /** Plays the route's lesson from its step, or shows a not-found page. */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
-  const written = useWrittenLesson(route.id)
-  const challenge = COURSE_CHALLENGES.find(({ id }) => id === route.id)
-  if (challenge !== undefined) return <ChallengeRoute key={route.id} challenge={challenge} />
-  const lesson = findLesson(route.id) ?? written
+  const entry = findLessonEntry(route.id)
+  return entry?.kind === 'challenge' ? <ChallengeRoute id={entry.id} /> : <LoadedLesson route={route} />
+}
+
+function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
+  const { id } = route
+  // A string is the reason why the lesson cannot be opened.
+  const [lesson, setLesson] = useState<Lesson | string | undefined>(getLoadedLesson(id))
+  useEffect(() => void loadLesson(id).then(setLesson, () => setLesson(CHUNK_LOAD_ERROR_MESSAGE)), [id])
   if (lesson === undefined) return <div className="lesson" aria-busy="true" />
   if (typeof lesson === 'string') return <LessonNotFound reason={lesson} />
   const { stepNumber, notice } = resolveLessonStep(lesson, route)
   return <ScoredLesson key={lesson.id} lesson={lesson} step={stepNumber} notice={notice} />
-}
-
-/** Returns the saved or encoded lesson with this ID, or why it cannot be opened. Undefined until it is loaded. */
-function useWrittenLesson(id: string): Lesson | string | undefined {
-  const [found, setFound] = useState<Lesson | string>()
-  useEffect(() => {
-    if (findLesson(id) === undefined) loadLesson(id).then(setFound, () => setFound(CHUNK_LOAD_ERROR_MESSAGE))
-  }, [id])
-  return found
 }
 
 const EXERCISES_ACTION = {
@@ -53,7 +50,7 @@ const EXERCISES_ACTION = {
 
 function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
   const numbered = useMemo(() => withCourseNumber(lesson), [lesson])
-  const isInCourse = COURSE_LESSONS.includes(lesson)
+  const isInCourse = findLessonEntry(lesson.id)?.kind === 'course'
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)
   const isDone = hasReachedEnd && gradeLesson(lesson, answers).questions.every(({ isAnswered }) => isAnswered)
@@ -68,8 +65,8 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
     [lesson],
   )
   const isOutage = lesson.chapter === 'Outages'
-  const series = COURSE_LESSONS.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
-  const next = series[series.indexOf(lesson) + 1]
+  const series = COURSE_INDEX.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
+  const next = series[series.findIndex(({ id }) => id === lesson.id) + 1]
   return (
     <LessonPage
       lesson={numbered}
@@ -100,7 +97,8 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
 function getHomeLink(lesson: Lesson): HomeLink {
   if (lesson.savedId !== undefined)
     return { label: t('Back to your lesson'), fragment: lessonEditorUrlFragment(lesson.savedId) }
-  if (READY_LECTURES.includes(lesson)) return { label: t('All lectures'), fragment: TEACH_URL_FRAGMENT }
+  if (findLessonEntry(lesson.id)?.kind === 'lecture')
+    return { label: t('All lectures'), fragment: TEACH_URL_FRAGMENT }
   return lesson.chapter === 'Outages'
     ? { label: t('All outages'), fragment: OUTAGES_URL_FRAGMENT }
     : { label: t('All lessons'), fragment: COURSE_URL_FRAGMENT }

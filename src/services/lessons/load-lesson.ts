@@ -1,19 +1,18 @@
-import { findLesson } from '#content/built-in/find-lesson.ts'
-import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { COURSE_INDEX, loadBuiltInLesson } from '#content/built-in/lesson-index.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RouteOfKind } from '../routing/routes.ts'
 
 /**
- * Resolves to the built-in, saved or encoded lesson with this ID, or to an error message. Rejects if the parser, which
- * a built-in lesson does not need, cannot be downloaded.
+ * Resolves to the built-in, saved or encoded lesson with this ID, or to an error message. Rejects if the lesson, or
+ * the parser that only a written one needs, cannot be downloaded.
  */
 export const loadLesson = async (id: string): Promise<Lesson | string> =>
-  findLesson(id) ?? (await import('./lesson-links.ts')).loadWrittenLesson(id)
+  (await loadBuiltInLesson(id)) ?? (await import('./lesson-links.ts')).loadWrittenLesson(id)
 
 /** Returns a lesson with its number in the course before its title. The introduction and outages have none. */
 export function withCourseNumber(lesson: Lesson): Lesson {
-  const number = COURSE_LESSONS.indexOf(lesson)
+  const number = COURSE_INDEX.findIndex(({ id }) => id === lesson.id)
   return number > 0 && lesson.chapter !== 'Outages'
     ? { ...lesson, title: `${number} · ${lesson.title}` }
     : lesson

@@ -1,4 +1,4 @@
-import { type Language, matchLanguage } from '#content/locales/languages.ts'
+import { type CatalogFile, type Language, matchLanguage } from '#content/locales/languages.ts'
 import { activateCatalog, activeCatalog } from '#core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
@@ -15,15 +15,32 @@ export function getPreferredLanguage(): Language {
   return matchLanguage([...chosen.filter((tag) => tag !== null), ...navigator.languages])
 }
 
+let filesByChunk: CatalogFile['filesByChunk']
+
 /**
  * Loads and activates the user's language. Call it before importing any module with text. If the catalog cannot
  * be downloaded, the page stays in English.
  */
 export async function loadLanguage(): Promise<void> {
+  Object.assign(globalThis, { loadChunkMessages })
   const { locale, load } = getPreferredLanguage()
   const catalog = await load().catch(() => null)
   if (catalog !== null) activateCatalog({ locale, messages: catalog.messages })
+  filesByChunk = catalog?.filesByChunk
   document.documentElement.lang = activeCatalog().locale
+  // The page is already downloading the chunks of its route. A failure is reported when they are imported.
+  for (const { href } of document.querySelectorAll<HTMLLinkElement>('link[rel=modulepreload]'))
+    loadChunkMessages(`.${href.slice(href.lastIndexOf('/'))}`).catch(() => undefined)
+}
+
+/**
+ * Adds the translations that a chunk and its imports need. `splitCatalogPlugin` puts a call before every `import()`,
+ * which therefore fails if they cannot be downloaded.
+ */
+async function loadChunkMessages(chunkUrl: string): Promise<void> {
+  const urls = filesByChunk?.[chunkUrl] ?? []
+  const files: CatalogFile[] = await Promise.all(urls.map((url) => import(/* @vite-ignore */ url)))
+  for (const { messages } of files) Object.assign(activeCatalog().messages, messages)
 }
 
 /** Saves the user's choice of language, and reloads the page in it. */

@@ -99,16 +99,21 @@ async function startup(): Promise<void> {
     'shared link': (checkout: Checkout) => encodeLinkFor(checkout, STEADY, millis(1000)),
     lesson: async () => '#/learn/two-leaders',
   }
+  const inChinese = { ...current, url: `${current.url}?lang=zh-CN` }
   for (const [name, fragmentFor] of Object.entries(fragments)) {
     const kilobytes = new Map<Checkout, number>()
-    const times = await alternatePages(5, async (page, checkout) => {
+    const measure = async (page: Page, checkout: Checkout) => {
       const firstRequest = checkout.requests.length
       const ms = await measureSlowStartupMs(page, checkout.url + (await fragmentFor(checkout)))
       kilobytes.set(checkout, sum(checkout.requests.slice(firstRequest), ({ bytes }) => bytes) / 1000)
       return ms
-    })
-    report(`${name} is running, slow, ms`, times, { max: 0.85, relative: true })
-    report('  requested by then, kB', [...kilobytes.values()])
+    }
+    const times = await alternatePages(5, measure, [inChinese, ...checkouts])
+    const sizes = [...kilobytes.values()]
+    report(`${name} is running, slow, ms`, times.slice(1), { max: 0.85, relative: true })
+    report('  requested by then, kB', sizes.slice(1))
+    report('  in Chinese, against English, ms', times, { max: 1.15, relative: true })
+    report('  requested by then, kB', sizes)
   }
 }
 
@@ -262,18 +267,24 @@ async function serve(folder: string): Promise<Checkout> {
 async function alternate(
   rounds: number,
   measure: (checkout: Checkout) => Promise<number>,
+  subjects = checkouts,
 ): Promise<number[]> {
-  const samples = checkouts.map((): number[] => [])
+  const samples = subjects.map((): number[] => [])
   for (let round = 0; round < rounds; round++)
-    for (const [i, checkout] of checkouts.entries()) samples[i]?.push(await measure(checkout))
+    for (const [i, checkout] of subjects.entries()) samples[i]?.push(await measure(checkout))
   return samples.map((series) => median(series) ?? Number.NaN)
 }
 
 function alternatePages(
   rounds: number,
   measure: (page: Page, checkout: Checkout) => Promise<number>,
+  subjects = checkouts,
 ): Promise<number[]> {
-  return alternate(rounds, (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)))
+  return alternate(
+    rounds,
+    (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)),
+    subjects,
+  )
 }
 
 /** Prints one result, and sets the exit code if it misses its budget. */

@@ -23,6 +23,6 @@ export const catalogPlugin = (): Plugin => ({
     const keys = [...listUntranslatedKeys(text), ...content.map(({ key }) => key)]
     const code = `export const messages = ${JSON.stringify(messages)}
 export const untranslatedKeys = ${JSON.stringify(keys.filter((key) => !Object.hasOwn(messages, key)))}`
-    return { code, map: null }
+    return { code, map: null, meta: { messages } }
   },
 })

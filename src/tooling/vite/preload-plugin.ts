@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 import { listChunksOf, listStartupChunks, listStyleSheets, withStaticImports } from './chunks.ts'
@@ -45,15 +46,25 @@ export const preloadPlugin = (): Plugin => ({
 /** Lists the files that each kind of link needs, as tags for the inline script, which preloads those of its URL. */
 function listRoutePreloads(bundle: Rolldown.OutputBundle): HtmlTagDescriptor[] {
   const mainChunks = listStartupChunks(bundle)
-  return Object.entries(ROUTE_MODULES).flatMap(([prefix, module]) => {
+  const pages = Object.entries(ROUTE_MODULES).flatMap(([route, module]) => {
     const chunks = listChunksOf(module, bundle).filter((chunk) => !mainChunks.includes(chunk))
-    return [...chunks.map(({ fileName }) => fileName), ...listStyleSheets(chunks)].map((file) => ({
-      tag: 'meta',
-      attrs: { name: 'route-preload', 'data-route': prefix, content: `./${file}` },
-      injectTo: 'head',
-    }))
+    const files = [...chunks.map(({ fileName }) => fileName), ...listStyleSheets(chunks)]
+    return files.map((file) => routePreload(route, file))
   })
+  // `compiledContentPlugin` makes a module of each lesson.
+  const lessons = Object.values(bundle).flatMap((file) =>
+    file.type === 'chunk' && file.facadeModuleId?.endsWith('.loaded')
+      ? routePreload(`#/learn/${basename(file.facadeModuleId, '.loaded')}/`, file.fileName)
+      : [],
+  )
+  return [...pages, ...lessons]
 }
+
+const routePreload = (route: string, file: string): HtmlTagDescriptor => ({
+  tag: 'meta',
+  attrs: { name: 'route-preload', 'data-route': route, content: `./${file}` },
+  injectTo: 'head',
+})
 
 const link = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({
   tag: 'link',

@@ -8,6 +8,10 @@ const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', i
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */
 const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
 
+/** Matches the expression that starts a worker, and captures the path of its module. */
+export const WORKER_CONSTRUCTOR =
+  /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
+
 /**
  * Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the
  * code.

@@ -6,11 +6,9 @@ import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { createLicensePlugins, LICENSES_FILE } from './license-plugin.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
-import { browserSupportPlugin } from './script-plugins.ts'
+import { browserSupportPlugin, WORKER_CONSTRUCTOR } from './script-plugins.ts'
 
 const ICON = 'public/icon.svg'
-const WORKER_CONSTRUCTOR =
-  /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
 
 /** Inlines every worker into the bundle, because a `file:` page cannot load worker scripts. */
 const inlineWorkersPlugin = (): Plugin => ({

@@ -3,14 +3,14 @@ import { t } from '#core/i18n/translate.ts'
 import { getStepSources } from '#services/lesson-player/current-step.ts'
 import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { Button } from '../components/Button.tsx'
+import { ToastErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun } from '../hooks/run-context.ts'
-import { useLessonState, useShowsStep } from '../hooks/use-lesson-state.ts'
+import { useAllStepRules, useLessonState, useShowsStep } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 
 import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import { StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
-import { StepRules } from './StepRules.tsx'
 import './step-panel.css'
 
 /** Loaded on demand, because it runs the simulator on the page. */
@@ -119,8 +119,15 @@ function Step({ isAway }: { isAway: boolean }) {
         </p>
       )}
       <StepContent controls={hasGoal && <GoalBar />} />
-      {!isAnimating && <StepRules />}
+      {!isAnimating && <LazyStepRules />}
       <LessonSources sources={sources} />
     </>
   )
 }
+
+/** Most steps teach no rule, so the rules' text is loaded with the first that does. */
+function LazyStepRules() {
+  return <ToastErrorBoundary>{useAllStepRules().length > 0 && <StepRules />}</ToastErrorBoundary>
+}
+
+const StepRules = lazyComponent(() => import('./StepRules.tsx').then((module) => module.StepRules))
