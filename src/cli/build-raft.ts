@@ -1,7 +1,6 @@
 // `whitewater build-raft`: runs the stages of Build Raft on learners' programs.
 
 import { readFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { runInNewContext } from 'node:vm'
 import { escapeControlChars } from '#core/base/visible.ts'
 import {
@@ -11,7 +10,7 @@ import {
 } from '#features/build/model/stages/check-program.ts'
 import { describePassedRuns } from '#features/build/model/stages/passed-runs.ts'
 import { BUILD_RAFT_STAGES } from '#features/build/model/stages/stages.ts'
-import { messageOf, printOutput, runCliCommand, UsageError } from './command.ts'
+import { messageOf, parseArguments, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: build-raft FILE... [--json]
   FILE    a JavaScript program that declares "class Raft extends Server" (docs/build-raft.md)
@@ -22,22 +21,17 @@ The exit code is 1 if any program fails or cannot be read, and otherwise 0.`
 const TEST_TIMEOUT_MS = 15_000
 const PROGRAM_TIMEOUT_MS = 90_000
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parseArguments(args)
+async function main(): Promise<void> {
+  const { values, positionals } = parseArguments(USAGE, {
+    allowPositionals: true,
+    options: { json: { type: 'boolean' } },
+  })
   if (positionals.length === 0) throw new UsageError(USAGE)
   for (const file of positionals) {
     const verdict = await checkFile(file)
     // A line break in a program's error must not forge the verdict of another file.
     printOutput(values.json ? JSON.stringify(verdict) : escapeControlChars(formatVerdict(file, verdict)))
     if (!verdict.passed) process.exitCode = 1
-  }
-}
-
-function parseArguments(args: readonly string[]) {
-  try {
-    return parseArgs({ args: [...args], allowPositionals: true, options: { json: { type: 'boolean' } } })
-  } catch (error) {
-    throw new UsageError(messageOf(error))
   }
 }
 

@@ -1,22 +1,34 @@
-import { inspect } from 'node:util'
+import { inspect, type ParseArgsConfig, parseArgs } from 'node:util'
 import { escapeControlChars } from '#core/base/visible.ts'
 
 /** Invalid command-line arguments or input. The message is shown to the user without a stack trace. */
 export class UsageError extends Error {}
 
 /**
- * Calls `main` with the process's arguments, or prints `usage` for `--help` and `-h`. If `main` rejects,
+ * Calls `main`, or prints `usage` for `--help` and `-h`. If `main` rejects,
  * prints the error and sets the exit code to 2 for a `UsageError` and 1 for anything else.
  */
-export function runCliCommand(usage: string, main: (args: readonly string[]) => Promise<void>): void {
+export function runCliCommand(usage: string, main: () => Promise<void>): void {
   const args = process.argv.slice(2)
   if (args.includes('--help') || args.includes('-h')) return printOutput(usage)
   process.stdout.on('error', () => process.exit(0)) // A consumer such as `head` closed the pipe.
-  main(args).catch((error: unknown) => {
+  main().catch((error: unknown) => {
     // Node would print an uncaught error unescaped, and its message may quote the input.
     printError(error instanceof UsageError ? error.message : inspect(error))
     process.exitCode = error instanceof UsageError ? 2 : 1
   })
+}
+
+/** Parses the process's arguments with `parseArgs`. Throws a `UsageError` that ends with `usage` if they do not fit. */
+export function parseArguments<const Config extends ParseArgsConfig>(
+  usage: string,
+  config: Config,
+): ReturnType<typeof parseArgs<Config>> {
+  try {
+    return parseArgs(config)
+  } catch (error) {
+    throw new UsageError(`${messageOf(error)}\n${usage}`)
+  }
 }
 
 /**
@@ -33,6 +45,9 @@ const escapeLines = (text: string): string => text.split('\n').map(escapeControl
 /** Formats a count with a regular English noun, as in `1 server` or `1,200 events`. */
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+
+/** Formats a simulated time in µs as the milliseconds that begin a line of output. */
+export const formatTime = (at: number): string => (at / 1000).toFixed(3).padStart(10)
 
 /** Returns the message of anything that was thrown. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))

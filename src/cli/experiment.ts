@@ -12,13 +12,14 @@ import {
   resolveExperiment,
 } from '#features/experiments/model/definition.ts'
 import { findRunAtQuantile, summarizeSeries } from '#features/experiments/model/experiment.ts'
-import { decodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { loadExperimentSource } from '#features/experiments/model/experiment-source.ts'
 import { explainRun } from '#features/experiments/model/explain-run.ts'
 import { findPaperResult, isFigure16Setup } from '#features/experiments/model/figure-16.ts'
 import { getWorstQuantile, METRIC_TEXT } from '#features/experiments/model/metric-text.ts'
 import { METRICS, type Measurement } from '#features/experiments/model/metrics.ts'
 import { TrialMeasurer } from '#features/experiments/model/trial-measurer.ts'
-import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import { parseArguments, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: experiment NAME|FILE|LINK [--json]
   NAME    one of: ${BUILT_IN_EXPERIMENTS.map(({ id }) => id).join(', ')}
@@ -28,9 +29,13 @@ const USAGE = `Usage: experiment NAME|FILE|LINK [--json]
 
 const COLUMNS = ['runs', 'unfinished', 'median', 'mean', 'p99', 'max'] as const
 
-async function main(args: readonly string[]): Promise<void> {
-  const [source, ...extra] = args.filter((arg) => arg !== '--json')
-  if (source === undefined || source.startsWith('-') || extra.length > 0) throw new UsageError(USAGE)
+async function main(): Promise<void> {
+  const { values, positionals } = parseArguments(USAGE, {
+    allowPositionals: true,
+    options: { json: { type: 'boolean' } },
+  })
+  const [source] = positionals
+  if (source === undefined || positionals.length > 1) throw new UsageError(USAGE)
   const { definition, experiment, trials } = await runExperiment(source)
   const notice = describeOlderEngine(definition.scenario)
   if (notice !== '') printError(notice)
@@ -40,7 +45,7 @@ async function main(args: readonly string[]): Promise<void> {
     const worst = explainRun(experiment, series, run, measurements[run] as Measurement)
     return { summary: summarizeSeries(series.label, measurements), worst }
   })
-  if (args.includes('--json'))
+  if (values.json)
     return printOutput(
       JSON.stringify({ series: results.map(({ summary }) => summary) }, (_, value) =>
         typeof value === 'number' ? round(value) : value,
@@ -89,7 +94,7 @@ async function runExperiment(source: string) {
 
 function loadDefinition(source: string): ExperimentDefinition | Promise<ExperimentDefinition> {
   const linked = /^#\/experiments\/(.+)$/.exec(cleanUrlFragment(source.replace(/^[^#]*/, '')))?.[1]
-  if (linked !== undefined) return findBuiltInExperiment(linked) ?? decodeExperimentLink(linked)
+  if (linked !== undefined) return loadExperimentSource(linked)
   const findScenario = (name: string) => SCENARIO_LIBRARY.find(({ id }) => id === name)?.scenario
   return findBuiltInExperiment(source) ?? parseExperimentFile(readExperimentFile(source), findScenario)
 }

@@ -46,8 +46,8 @@ interface Report {
   readonly link: string | null
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parseArguments(args)
+async function main(): Promise<void> {
+  const { values, positionals } = parseLogArguments()
   const read = readBoard(positionals)
   const board = withServersDown(read.board, values.down)
   const analysis = analyzeLogBoard(board)
@@ -101,14 +101,15 @@ function withServersDown(board: LogBoardState, lists: readonly string[]): LogBoa
   return board.map((server, s) => (ids.includes(serverId(s + 1)) ? { ...server, up: false } : server))
 }
 
-function parseArguments(args: readonly string[]) {
+/** Node's own advice about an argument that starts with a dash does not fit logs. */
+function parseLogArguments() {
   try {
     const options = {
       down: { type: 'string', multiple: true, default: [] },
       json: { type: 'boolean', default: false },
     } satisfies ParseArgsConfig['options']
     // parseArgs treats a lone "-" (an empty log) as a positional argument.
-    return parseArgs({ args: [...args], options, allowPositionals: true })
+    return parseArgs({ options, allowPositionals: true })
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     throw new UsageError(

@@ -1,7 +1,6 @@
 // `whitewater search`: searches random scenarios for a safety violation or a failure to recover, shrinks it and
 // prints a link.
 
-import { type ParseArgsConfig, parseArgs } from 'node:util'
 import {
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
@@ -41,7 +40,7 @@ import { validateScenario } from '#core/scenario/validate.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { formatBugList, parseBugName } from './break-option.ts'
-import { formatCount, printOutput, runCliCommand, UsageError } from './command.ts'
+import { formatCount, formatTime, parseArguments, printOutput, runCliCommand, UsageError } from './command.ts'
 import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
 /** The name under which `--property` asks for a run that does not recover after its faults stop. */
@@ -52,11 +51,11 @@ const FAULT_LIST = OPTIONAL_FAULT_GROUPS.map(
 ).join('\n')
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--faults NAME]… [--set KEY=VALUE]… [--seconds N] [--seed N] [--json]
-  --break     a bug to add, as many as you like (--help lists them); without it, the cluster is correct
+  --break     a bug to turn on; can be repeated (--help lists them); without it, the cluster is correct
   --property  what must go wrong; by default, what shows the harm of the bugs best:
               ${PROPERTY_NAMES}
               ${RECOVERY} looks for a run that does not recover after the faults stop, and exits with 1 if it finds one
-  --faults    more faults to try, as many as you like:
+  --faults    more faults to try; can be repeated:
 ${FAULT_LIST}
   --set       a setting as in a scenario file, with times in microseconds, such as heartbeatInterval=400000
   --seconds   how long to search; 10 by default
@@ -110,8 +109,8 @@ interface SearchResult {
   readonly report: Report | null
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const options = readOptions(args)
+async function main(): Promise<void> {
+  const options = readOptions()
   const { wanted, optionalFaults } = options
   const { stats, report } = await (wanted === RECOVERY
     ? findRecoveryFailure(options)
@@ -131,7 +130,7 @@ async function main(args: readonly string[]): Promise<void> {
   )
 }
 
-/** Says why a search may find nothing despite a bug. */
+/** Says why a search may find nothing although a bug is on. */
 function explainEmptyResult({ bugs, wanted }: Options): string {
   if (bugs.length === 0) return ''
   if (bugs.every(({ harm }) => harm === 'none')) return 'No harm is expected from breaking this.'
@@ -204,8 +203,18 @@ function measureShrinking<Found extends { readonly setup: SimulationConfig }>(
   return { minimized, sizes: { before, after, seconds: (performance.now() - start) / 1000 } }
 }
 
-function readOptions(args: readonly string[]): Options {
-  const values = parseArguments(args)
+function readOptions(): Options {
+  const { values } = parseArguments(USAGE, {
+    options: {
+      break: { type: 'string', multiple: true, default: [] as string[] },
+      property: { type: 'string' },
+      faults: { type: 'string', multiple: true, default: [] as string[] },
+      set: { type: 'string', multiple: true, default: [] as string[] },
+      seconds: { type: 'string', default: '10' },
+      seed: { type: 'string', default: '1' },
+      json: { type: 'boolean', default: false },
+    },
+  })
   const bugs = values.break.map(parseBugName)
   return {
     bugs,
@@ -215,23 +224,6 @@ function readOptions(args: readonly string[]): Options {
     seconds: parseInteger('--seconds', values.seconds, 1, 86_400),
     seed: parseInteger('--seed', values.seed, 0, 4_294_967_295),
     json: values.json,
-  }
-}
-
-function parseArguments(args: readonly string[]) {
-  try {
-    const options = {
-      break: { type: 'string', multiple: true, default: [] },
-      property: { type: 'string' },
-      faults: { type: 'string', multiple: true, default: [] },
-      set: { type: 'string', multiple: true, default: [] },
-      seconds: { type: 'string', default: '10' },
-      seed: { type: 'string', default: '1' },
-      json: { type: 'boolean', default: false },
-    } satisfies ParseArgsConfig['options']
-    return parseArgs({ args: [...args], options }).values
-  } catch (error) {
-    throw new UsageError(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`)
   }
 }
 
@@ -319,7 +311,7 @@ function formatText(stats: SearchStats, tried: string, report: Report, given: Se
   const { scenario, captions, findings, link } = report
   const changed = diffSettings(given, scenario.settings)
   const { before, after, seconds } = report.sizes
-  const time = (at: number) => (at / 1000).toFixed(3).padStart(10)
+
   return [
     joinSentences(`Found in ${formatStats(stats)}.`, tried),
     `Shrunk from ${before} interventions to ${after} in ${seconds.toFixed(2)} s.`,
@@ -329,9 +321,9 @@ function formatText(stats: SearchStats, tried: string, report: Report, given: Se
     '',
     scenario.name,
     ...captions.flatMap(({ at, sentences }) =>
-      sentences.map((sentence) => `${time(at)}  ${formatEventSentenceAsText(sentence)}`),
+      sentences.map((sentence) => `${formatTime(at)}  ${formatEventSentenceAsText(sentence)}`),
     ),
-    ...findings.map(({ at, sentence }) => `${time(at)}  ${sentence}`),
+    ...findings.map(({ at, sentence }) => `${formatTime(at)}  ${sentence}`),
     '',
     link,
   ].join('\n')

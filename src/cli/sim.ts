@@ -1,7 +1,6 @@
 // `whitewater sim`: runs a scenario and prints its history and safety verdict as text, JSON or a trace.
 
 import { existsSync, readFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { INJECTABLE_RAFT_BUGS } from '#analysis/search/bugs.ts'
 import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -27,7 +26,7 @@ import { isEditKind } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#features/trace/model/writing/trace-writer.ts'
 import { formatBugList, parseBugName } from './break-option.ts'
-import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import { formatTime, parseArguments, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
 /** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */
@@ -41,10 +40,10 @@ const BUILT_IN = [
 
 const USAGE = `Usage: sim WHAT [--break NAME]… [--until MS] [--all] [--json] [--link] [--trace]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${BUILT_IN.map(({ id }) => id).join(', ')}
-  --break  a bug to add from the start, as many as you like (--help lists them)
+  --break  a bug to turn on from the start; can be repeated (--help lists them)
   --until  how far to run, in simulated milliseconds; by default until a second past the scenario's view
            and its last intervention
-  --all    tell minor events too, such as heartbeats
+  --all    print minor events too, such as heartbeats
   --json   print one JSON object for each event
   --trace  print a trace of the servers instead (docs/trace.md)
   --link   print only a link to the scenario
@@ -53,15 +52,24 @@ Exits with 1 if a safety property is violated, and with 2 if the run could not b
 const SWITCHABLE_BUGS = INJECTABLE_RAFT_BUGS.filter(({ extraFaults }) => extraFaults.length === 0)
 const HELP = `${USAGE}\n\n${formatBugList(SWITCHABLE_BUGS)}`
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parseArguments(args)
+const OPTIONS = {
+  break: { type: 'string', multiple: true },
+  until: { type: 'string' },
+  all: { type: 'boolean', default: false },
+  json: { type: 'boolean' },
+  trace: { type: 'boolean' },
+  link: { type: 'boolean' },
+} as const
+
+async function main(): Promise<void> {
+  const { values, positionals } = parseArguments(USAGE, { allowPositionals: true, options: OPTIONS })
   const [source] = positionals
   if (source === undefined || positionals.length !== 1) throw new UsageError(USAGE)
   if (values.link && (values.trace || values.until !== undefined))
     throw new UsageError(
       '--link does not run the scenario, so it cannot be combined with --trace or --until.',
     )
-  const { scenario, expectedHash } = breakRules(await loadScenario(source), values.break)
+  const { scenario, expectedHash } = breakRules(await loadScenario(source), values.break ?? [])
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
   if (expectedHash !== null && expectedHash !== hash)
     printError(describeSharedReplayMismatch(scenario.view.at))
@@ -98,25 +106,6 @@ const TRACE_OF_EDITS =
   'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
 
 const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
-
-function parseArguments(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        break: { type: 'string', multiple: true, default: [] },
-        until: { type: 'string' },
-        all: { type: 'boolean', default: false },
-        json: { type: 'boolean', default: false },
-        trace: { type: 'boolean', default: false },
-        link: { type: 'boolean', default: false },
-      },
-    })
-  } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error))
-  }
-}
 
 interface LoadedScenario {
   readonly scenario: Scenario
@@ -190,8 +179,6 @@ function printTrace(scenario: Scenario, events: number): void {
 
 const formatJson = ({ event, at, cause, what, facts }: ExecutedEvent): string =>
   JSON.stringify({ event, at, cause, ...flattenTrigger(what), facts })
-
-const formatTime = (at: Micros): string => (at / 1000).toFixed(3).padStart(10)
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
 function flattenTrigger(trigger: SimulationEventTrigger): object {

@@ -1,7 +1,6 @@
 // `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules.
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
 import { escapeControlChars } from '#core/base/visible.ts'
 import { parseTraceMapping, type TraceMapping } from '#features/trace/model/normalize/conventions.ts'
 import { locateTraceLine, type ParsedTrace, TraceParser } from '#features/trace/model/parsing/parser.ts'
@@ -19,7 +18,15 @@ import {
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
 } from '#features/trace/model/text/summary.ts'
-import { formatCount, messageOf, printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import {
+  formatCount,
+  messageOf,
+  parseArguments,
+  printError,
+  printOutput,
+  runCliCommand,
+  UsageError,
+} from './command.ts'
 
 const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
   FILE            a trace of a Raft program (docs/trace.md), or a log of etcd/raft or CCF; may be gzipped
@@ -29,8 +36,11 @@ const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
 The exit code is 1 if a safety rule is violated, 2 if a file cannot be read to its end or has no events,
 and otherwise 0, even if there are warnings.`
 
-async function main(args: readonly string[]): Promise<void> {
-  const { values, positionals } = parseArguments(args)
+async function main(): Promise<void> {
+  const { values, positionals } = parseArguments(USAGE, {
+    allowPositionals: true,
+    options: { json: { type: 'boolean' }, merge: { type: 'boolean' }, mapping: { type: 'string' } },
+  })
   if (positionals.length === 0) throw new UsageError(USAGE)
   const mapping = values.mapping === undefined ? {} : readMapping(values.mapping)
   const groups = values.merge ? [[...new Set(positionals)]] : positionals.map((file) => [file])
@@ -48,18 +58,6 @@ async function main(args: readonly string[]): Promise<void> {
     else if (code === 0 && (report.events === 0 || !read?.isWhole)) code = 2
   }
   process.exitCode = code
-}
-
-function parseArguments(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: { json: { type: 'boolean' }, merge: { type: 'boolean' }, mapping: { type: 'string' } },
-    })
-  } catch (error) {
-    throw new UsageError(messageOf(error))
-  }
 }
 
 function readMapping(file: string): TraceMapping {

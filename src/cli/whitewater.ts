@@ -1,14 +1,14 @@
 #!/usr/bin/env node
 import { runCliCommand, UsageError } from './command.ts'
 
-const USAGE = `Usage: whitewater TOOL …
-  sim         plays a scenario and prints its history
+const USAGE = `Usage: whitewater COMMAND …
+  sim         runs a scenario and prints its events
   search      searches for a violation and prints its link
-  trace       names the rules that your own Raft breaks
-  build-raft  tests a Raft that you wrote in JavaScript, stage by stage
-  logs        says whether logs can occur, and who could win with them
+  trace       checks a trace from your own Raft
+  build-raft  checks a program for Build Raft, stage by stage
+  logs        says whether logs can occur, and who could win an election with them
   experiment  measures a scenario over many seeds
-whitewater TOOL --help says more.`
+For a command's options, run whitewater COMMAND --help.`
 
 /**
  * A loader for each subcommand, by name. Importing the module runs the subcommand, which reads
