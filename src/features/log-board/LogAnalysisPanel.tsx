@@ -2,11 +2,11 @@ import { Check, CircleHelp, Play, X } from 'lucide-react'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { GlossaryText } from '#ui/components/GlossaryText.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
+import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
 import { pickLogEntryToExplain, withStepsExplainingLogs } from './analysis.ts'
 import type { LogBoardAnalysis } from './model/analyze.ts'
 import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
@@ -20,6 +20,7 @@ import {
   withServerLabels,
 } from './model/text/answers.ts'
 import {
+  buildEntryLossScenario,
   buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
   describeSimulatorDifferences,
@@ -34,14 +35,12 @@ interface Props {
   readonly isStale: boolean
   /** The selected log entry. The panel explains whether it can still be lost. */
   readonly cell: LogBoardCell | null
-  readonly onOpen: (run: Scenario) => void
-  readonly onShowLoss: (start: Scenario, loss: LogEntryOverwritePlan, cell: LogBoardCell) => void
 }
 
 /**
  * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
  */
-export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
+export function LogAnalysisPanel({ analysis, isStale, cell }: Props) {
   if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
@@ -49,7 +48,7 @@ export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }
   const activeCell = isAnalyzed ? cell : pickLogEntryToExplain(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
-      <ReachabilitySection board={board} result={result} onOpen={onOpen} />
+      <ReachabilitySection board={board} result={result} />
       {result.kind !== 'impossible' && (
         <>
           <Candidates board={board} candidates={result.candidates} />
@@ -59,7 +58,6 @@ export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }
               cell={activeCell}
               result={result}
               loss={losses[activeCell.server - 1]?.[activeCell.index - 1] ?? null}
-              onShowLoss={onShowLoss}
             />
           )}
         </>
@@ -68,15 +66,13 @@ export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }
   )
 }
 
-function ReachabilitySection({
-  board,
-  result,
-  onOpen,
-}: {
-  board: LogBoardState
-  result: LogBoardAnalysis
-  onOpen: Props['onOpen']
-}) {
+interface SectionProps {
+  readonly board: LogBoardState
+  readonly result: LogBoardAnalysis
+}
+
+function ReachabilitySection({ board, result }: SectionProps) {
+  const open = useOpenScenarioWithAutoplay()
   const assumption = describeEarlierEntries(board)
   return (
     <section>
@@ -88,7 +84,7 @@ function ReachabilitySection({
         <div className="button-row board-actions">
           <Button
             onClick={() =>
-              onOpen(
+              open(
                 withStepsExplainingLogs(
                   buildScenarioProducingLogs(board, result.replay),
                   describeSimulatorDifferences(board),
@@ -101,7 +97,7 @@ function ReachabilitySection({
           <Button
             variant="quiet"
             onClick={() => {
-              onOpen(buildScenarioStartingFromLogs(board, result.replay))
+              open(buildScenarioStartingFromLogs(board, result.replay))
               announceDifferences(board)
             }}
           >
@@ -118,7 +114,7 @@ function announceDifferences(board: LogBoardState): void {
   if (sentence !== '') showToast(sentence)
 }
 
-function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnalysis }) {
+function Verdict({ board, result }: SectionProps) {
   if (result.kind === 'possible')
     return (
       <>
@@ -195,10 +191,10 @@ interface EntrySafetyProps {
   readonly cell: LogBoardCell
   readonly result: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
   readonly loss: LogEntryOverwritePlan | null
-  readonly onShowLoss: Props['onShowLoss']
 }
 
-function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps) {
+function EntrySafety({ board, cell, result, loss }: EntrySafetyProps) {
+  const open = useOpenScenarioWithAutoplay()
   const { server, index } = cell
   const status = result.commitStatuses[server - 1]?.[index - 1] ?? null
   const { verdict, reason } = describeWhetherEntryIsSafe(
@@ -217,7 +213,14 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
         <div className="button-row board-actions">
           <Button
             onClick={() => {
-              onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)
+              open(
+                buildEntryLossScenario(
+                  board,
+                  buildScenarioStartingFromLogs(board, result.replay),
+                  loss,
+                  cell,
+                ),
+              )
               announceDifferences(board)
             }}
           >

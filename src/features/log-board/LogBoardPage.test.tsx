@@ -10,9 +10,9 @@ import { RunContext } from '#ui/hooks/run-context.ts'
 import { LogBoardPage } from './LogBoardPage.tsx'
 import { analyzeLogBoard } from './model/analyze.ts'
 import { listLogEntryOverwritePlans } from './model/entry-loss.ts'
-import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
-type ResponseHandler = (response: LogAnalysisResponse, request: LogAnalysisRequest) => void
+type ResponseHandler = (analysis: AnalyzedLogs) => void
 
 vi.mock('#ui/workspace/PageLayout.tsx', () => ({
   PageLayout: ({ children }: { children: ReactNode }) => children,
@@ -24,12 +24,8 @@ vi.mock('./worker-client.ts', () => ({
     constructor({ onResponse }: { onResponse: ResponseHandler }) {
       this.onResponse = onResponse
     }
-    request(request: LogAnalysisRequest): void {
-      const { board } = request
-      this.onResponse(
-        { kind: 'analysis', result: analyzeLogBoard(board), losses: listLogEntryOverwritePlans(board) },
-        request,
-      )
+    request(board: AnalyzedLogs['board']): void {
+      this.onResponse({ board, result: analyzeLogBoard(board), losses: listLogEntryOverwritePlans(board) })
     }
     close(): void {}
   },

@@ -26,7 +26,6 @@ import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
-import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
@@ -59,9 +58,9 @@ export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
 
 function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   const { board, input, enterText, selected, change, select, undo } = useLogBoardEditor(route)
-  const open = useOpenScenarioWithAutoplay()
+
   const [isExportOpen, setExportOpen] = useState(false)
-  const { analysis: latestAnalysis, requestLoss } = useLogAnalysis(board, open)
+  const latestAnalysis = useLogAnalysis(board)
   // Answers about the previous logs would be mistaken for answers about the input.
   const isUnread = input?.result.ok === false
   const analysis = isUnread ? null : latestAnalysis
@@ -155,13 +154,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
               )}
             </p>
           ) : (
-            <LogAnalysisPanel
-              analysis={analysis}
-              isStale={analysis?.board !== board}
-              cell={activeCell}
-              onOpen={open}
-              onShowLoss={requestLoss}
-            />
+            <LogAnalysisPanel analysis={analysis} isStale={analysis?.board !== board} cell={activeCell} />
           )}
         </aside>
         <div className="board-more">

@@ -6,7 +6,7 @@ import { ShapeList } from '#ui/cluster/logs/ShapeDrawing.tsx'
 import { StaticLogsDrawing } from '#ui/cluster/logs/StaticLogs.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
-import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
+import { rasterizeToPng, toSvgImage } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
 import { layOutBoardImage } from './board-image.ts'
 import { CommitSwatch } from './CommitSwatch.tsx'
@@ -23,7 +23,7 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
   const [colored, setColored] = useState(true)
   const [solved, setSolved] = useState(false)
   const image = analysis === null ? null : layOutBoardImage(analysis, solved)
-  const save = async (saveAs: typeof saveAsPng) => {
+  const save = async (format: 'svg' | 'png') => {
     await loadExportFonts()
     const drawing = preview.current?.firstElementChild
     if (image === null || !drawing) return
@@ -35,7 +35,12 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         title: t('Logs of {count, plural, one {# server} other {# servers}}', { count: image.rows.length }),
       },
     )
-    await saveAs(file)
+    if (format === 'svg') return downloadFile('logs.svg', file.svg, 'image/svg+xml')
+    try {
+      downloadFile('logs.png', await rasterizeToPng(file, PNG_SCALE), 'image/png')
+    } catch {
+      showToast(t('The PNG could not be created. Try SVG instead.'), 'bad')
+    }
   }
   return (
     <section className="board-sheet" aria-label={t('Export image')}>
@@ -66,23 +71,13 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         {t('Black and white')}
       </label>
       <span className="button-row board-actions">
-        <Button disabled={image === null} onClick={() => void save(saveAsSvg)}>
+        <Button disabled={image === null} onClick={() => void save('svg')}>
           {t('Save as SVG')}
         </Button>
-        <Button disabled={image === null} onClick={() => void save(saveAsPng)}>
+        <Button disabled={image === null} onClick={() => void save('png')}>
           {t('Save as PNG')}
         </Button>
       </span>
     </section>
   )
-}
-
-const saveAsSvg = async ({ svg }: SvgImage): Promise<void> => downloadFile('logs.svg', svg, 'image/svg+xml')
-
-async function saveAsPng(image: SvgImage): Promise<void> {
-  try {
-    downloadFile('logs.png', await rasterizeToPng(image, PNG_SCALE), 'image/png')
-  } catch {
-    showToast(t('The PNG could not be created. Try SVG instead.'), 'bad')
-  }
 }

@@ -12,7 +12,6 @@ import { LOG_BOARD_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/rou
 import { Button } from '#ui/components/Button.tsx'
 import { StaticExercisePage } from '#ui/exercise/StaticExercisePage.tsx'
 import { EXERCISES_HOME, placeInSeries } from '#ui/exercise/series.tsx'
-import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
@@ -21,6 +20,7 @@ import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import type { CommitStatus } from './model/analyze.ts'
 import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
 import {
+  COMMIT_STATUSES,
   describeEarlierEntries,
   describeLeaderAndCommitIndex,
   withServerLabels,
@@ -47,8 +47,8 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
 
 function Questions({ logs, board: first }: { logs: string; board: LogBoardState }) {
   const [board] = useState(first)
-  const open = useOpenScenarioWithAutoplay()
-  const { analysis, requestLoss } = useLogAnalysis(board, open)
+
+  const analysis = useLogAnalysis(board)
   const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
   const [reasons, setReasons] = useState<readonly string[] | null>(null)
   const [activeCell, setActiveCell] = useState<LogBoardCell | null>(null)
@@ -123,13 +123,7 @@ function Questions({ logs, board: first }: { logs: string; board: LogBoardState 
             </Button>
           </div>
           <div className="board-answers">
-            <LogAnalysisPanel
-              analysis={analysis}
-              isStale={false}
-              cell={cell}
-              onOpen={open}
-              onShowLoss={requestLoss}
-            />
+            <LogAnalysisPanel analysis={analysis} isStale={false} cell={cell} />
           </div>
         </>
       )}
@@ -175,7 +169,7 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
   return (
     <>
       <Choice title={t('Can a correct cluster reach this state?')}>
-        {([true, false] as const).map((yes) => (
+        {[true, false].map((yes) => (
           <ToggleButton
             key={`${yes}`}
             isOn={isReachable === yes}
@@ -205,7 +199,7 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
                 index: toShownIndex(board, cell.index),
               })}
             >
-              {(Object.keys(COMMIT_STATUS_CHOICES) as CommitStatus[]).map((status) => (
+              {COMMIT_STATUSES.map((status) => (
                 <ToggleButton
                   key={status}
                   isOn={commitStatus === status}

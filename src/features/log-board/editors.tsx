@@ -158,13 +158,7 @@ function listCurrentTermChoices(board: LogBoardState): Term[] {
 }
 
 /** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */
-export function TermAndVoteEditor({
-  board,
-  onChange,
-}: {
-  board: LogBoardState
-  onChange: LogBoardChangeHandler
-}) {
+export function TermAndVoteEditor({ board, onChange }: Omit<Props, 'cell'>) {
   const terms = listCurrentTermChoices(board)
   // Only the initial state: afterward the user controls the disclosure.
   const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
@@ -183,9 +177,7 @@ export function TermAndVoteEditor({
               aria-label={t('{server}’s current term', { server: name })}
               value={currentTerm ?? ''}
               onChange={({ currentTarget: { value } }) =>
-                onChange(
-                  withLogBoardCurrentTerm(board, server, value === '' ? null : (Number(value) as Term)),
-                )
+                onChange(withLogBoardCurrentTerm(board, server, value === '' ? null : term(Number(value))))
               }
             >
               <option value="">{t('any term')}</option>

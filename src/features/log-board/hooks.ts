@@ -1,42 +1,26 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
-import type { LogEntryOverwritePlan } from './model/entry-loss.ts'
 import { type ClusterLogsParseResult, parseClusterLogs } from './model/notation/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './model/notation/board-url.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
 
-/**
- * Analyzes the user's logs in a worker. Returns the latest analysis (`null` at first), and a function that
- * requests a scenario in which a given entry is lost.
- * @param onLossScenario Called when that scenario is ready.
- */
-export function useLogAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
+/** Analyzes the user's logs in a worker, and returns the latest analysis. It is `null` at first. */
+export function useLogAnalysis(board: LogBoardState): AnalyzedLogs | null {
   const [analysis, setAnalysis] = useState<AnalyzedLogs | null>(null)
   const client = useRef<LogAnalysisWorkerClient | null>(null)
-  const onLossScenarioRef = useRef(onLossScenario)
-  onLossScenarioRef.current = onLossScenario
   useEffect(() => {
-    const opened = new LogAnalysisWorkerClient({
-      onResponse: (response, { board }) =>
-        response.kind === 'lossScenario'
-          ? onLossScenarioRef.current(response.run)
-          : setAnalysis({ ...response, board }),
-      onFail: notifyChunkLoadError,
-    })
+    const opened = new LogAnalysisWorkerClient({ onResponse: setAnalysis, onFail: notifyChunkLoadError })
     client.current = opened
     return () => opened.close()
   }, [])
-  useEffect(() => client.current?.request({ kind: 'analysis', board }), [board])
-  const requestLoss = (start: Scenario, loss: LogEntryOverwritePlan, cell: LogBoardCell) =>
-    client.current?.request({ kind: 'lossScenario', board, start, loss, cell })
-  return { analysis, requestLoss }
+  useEffect(() => client.current?.request(board), [board])
+  return analysis
 }
 
 /** What the user last entered, and how it was read. It is forgotten when the logs are edited in another way. */

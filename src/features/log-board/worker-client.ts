@@ -1,22 +1,23 @@
+import type { LogBoardState } from '#analysis/logs/board.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
-import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.ts'
+import type { AnalyzedLogs, LogAnalysisResponse } from './worker/protocol.ts'
 
 /** How long a worker request may run before it is aborted in favor of a newer, queued one. */
 const SUPERSEDE_AFTER_MS = 1000
 
-type BoardPort = WorkerPort<LogAnalysisRequest, LogAnalysisResponse>
+type BoardPort = WorkerPort<LogBoardState, LogAnalysisResponse>
 
 interface Options {
-  readonly onResponse: (response: LogAnalysisResponse, request: LogAnalysisRequest) => void
+  readonly onResponse: (analysis: AnalyzedLogs) => void
   readonly onFail: () => void
 }
 
-/** Sends requests to the log analysis worker one at a time, queuing only the latest while it is busy. */
+/** Sends boards to the log analysis worker one at a time, queuing only the latest while it is busy. */
 export class LogAnalysisWorkerClient {
   private readonly options: Options
   private worker: BoardPort
-  private inProgress: { readonly request: LogAnalysisRequest; readonly at: number } | null = null
-  private queued: LogAnalysisRequest | null = null
+  private inProgress: { readonly board: LogBoardState; readonly at: number } | null = null
+  private queued: LogBoardState | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(options: Options) {
@@ -24,9 +25,9 @@ export class LogAnalysisWorkerClient {
     this.worker = this.startWorker()
   }
 
-  request(request: LogAnalysisRequest): void {
-    if (this.inProgress === null) return this.send(request)
-    this.queued = request
+  request(board: LogBoardState): void {
+    if (this.inProgress === null) return this.send(board)
+    this.queued = board
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.restartWorker(), this.inProgress.at + SUPERSEDE_AFTER_MS - Date.now())
   }
@@ -45,17 +46,17 @@ export class LogAnalysisWorkerClient {
     return worker
   }
 
-  private send(request: LogAnalysisRequest): void {
-    this.inProgress = { request, at: Date.now() }
-    this.worker.postMessage(request)
+  private send(board: LogBoardState): void {
+    this.inProgress = { board, at: Date.now() }
+    this.worker.postMessage(board)
   }
 
   private handleResponse(response: LogAnalysisResponse): void {
     clearTimeout(this.timer)
-    const request = this.inProgress?.request
+    const board = this.inProgress?.board
     this.inProgress = null
     this.sendQueued()
-    if (request !== undefined) this.options.onResponse(response, request)
+    if (board !== undefined) this.options.onResponse({ ...response, board })
   }
 
   private restartWorker(): void {

@@ -22,7 +22,11 @@ import { simplifyLeaderHistory } from './simplify-history.ts'
 import { findUnreachableLogsReason, type UnreachableLogsReason } from './unreachable.ts'
 
 /** Whether a correct Raft cluster can reach a set of logs, with an example run or the reason it cannot. */
-export type LogBoardAnalysis = ReachableLogsAnalysis | UnreachableLogsAnalysis | UndecidedLogsAnalysis
+export type LogBoardAnalysis =
+  | ReachableLogsAnalysis
+  | { readonly kind: 'impossible'; readonly why: UnreachableLogsReason }
+  /** The search found neither a run nor a reason. */
+  | ({ readonly kind: 'undecided' } & BoardDetails)
 
 /** The analysis of logs that a correct cluster can reach, including a history that produces them. */
 export interface ReachableLogsAnalysis extends BoardDetails {
@@ -30,16 +34,6 @@ export interface ReachableLogsAnalysis extends BoardDetails {
   readonly history: LeaderTermHistory
   /** A simulated run from empty logs to these logs. */
   readonly replay: LeaderHistoryReplay
-}
-
-interface UnreachableLogsAnalysis {
-  readonly kind: 'impossible'
-  readonly why: UnreachableLogsReason
-}
-
-/** The result when the search cannot tell whether a correct Raft cluster can produce the given logs. */
-interface UndecidedLogsAnalysis extends BoardDetails {
-  readonly kind: 'undecided'
 }
 
 interface BoardDetails {

@@ -1,9 +1,10 @@
-import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import {
   commonPrefixLength,
   getLogEnd,
   isLogEndUpToDate,
   type LogBasedElectionResult,
+  type LogBoardCell,
+  type LogBoardState,
   predictElectionsFromLogs,
 } from '#analysis/logs/board.ts'
 import { ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
@@ -31,30 +32,20 @@ export function findLogEntryOverwritePlan(
   cell: LogBoardCell,
 ): LogEntryOverwritePlan | null {
   const lacks = ({ server, wins }: LogBasedElectionResult) => wins && !hasEntry(board, server, cell)
-  const winner = predictElectionsFromLogs(board).find(lacks)
-  if (winner !== undefined)
-    return {
-      winner: winner.server,
-      voters: winner.voters,
-      winnerMustRestart: false,
-      votersMustRestart: false,
-    }
-  for (const [s, { up }] of board.entries()) {
-    const restarted = board.map((candidate, other) => (other === s ? { ...candidate, up: true } : candidate))
-    const candidate = predictElectionsFromLogs(restarted)[s]
-    if (!up && candidate !== undefined && lacks(candidate))
-      return {
-        winner: candidate.server,
-        voters: candidate.voters,
-        winnerMustRestart: true,
-        votersMustRestart: false,
-      }
-  }
+  const toPlan = ({ server, voters }: LogBasedElectionResult, votersMustRestart: boolean) => ({
+    winner: server,
+    voters,
+    winnerMustRestart: board[server - 1]?.up === false,
+    votersMustRestart,
+  })
+  const afterOwnRestart = board.flatMap((state, s) =>
+    state.up ? [] : (predictElectionsFromLogs(board.with(s, { ...state, up: true }))[s] ?? []),
+  )
+  const winner = predictElectionsFromLogs(board).find(lacks) ?? afterOwnRestart.find(lacks)
+  if (winner !== undefined) return toPlan(winner, false)
   const allUp = board.map((candidate) => ({ ...candidate, up: true }))
   const last = predictElectionsFromLogs(allUp).find(lacks)
-  if (last === undefined) return findLaterOverwritePlan(allUp, cell)
-  const winnerMustRestart = board[last.server - 1]?.up === false
-  return { winner: last.server, voters: last.voters, winnerMustRestart, votersMustRestart: true }
+  return last === undefined ? findLaterOverwritePlan(allUp, cell) : toPlan(last, true)
 }
 
 /**

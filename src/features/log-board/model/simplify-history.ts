@@ -1,4 +1,4 @@
-import { getLogEnd, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
+import { commonPrefixLength, getLogEnd, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 
@@ -92,7 +92,8 @@ function revalidate(board: LogBoardState, history: LeaderTermHistory | null): Le
     for (const { server, length } of recipients) {
       const taken = log.slice(0, length)
       // Entries that the follower already has would not truncate its log.
-      if (!reachedTerm(server) || isPrefix(taken, logs[server - 1] as readonly Term[])) return null
+      const hasThem = commonPrefixLength(taken, logs[server - 1] as readonly Term[]) === taken.length
+      if (!reachedTerm(server) || hasThem) return null
       next[server - 1] = taken
     }
     logs = next
@@ -100,6 +101,3 @@ function revalidate(board: LogBoardState, history: LeaderTermHistory | null): Le
   }
   return logs.every((log, s) => `${log}` === `${board[s]?.log}`) ? checked : null
 }
-
-const isPrefix = (part: readonly Term[], log: readonly Term[]): boolean =>
-  part.length <= log.length && part.every((term, i) => term === log[i])

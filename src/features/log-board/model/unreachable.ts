@@ -6,11 +6,11 @@ import {
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { type ContradictedClaim, findContradictedClaim } from './claims.ts'
-import type { UnwinnableElection } from './history.ts'
 import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
   MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
+  type UnwinnableElection,
 } from './history.ts'
 import { couldHaveBeenCandidate } from './votes.ts'
 

@@ -9,7 +9,6 @@ import {
   toShownIndex,
 } from '#analysis/logs/board.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
-import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -250,16 +249,8 @@ export const REACHABILITY_VERDICTS: Readonly<Record<LogBoardAnalysis['kind'], st
 /** Returns text on whether a correct Raft cluster can produce the user-entered logs, and how or why not. */
 export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis, board: LogBoardState): string {
   const verdict = REACHABILITY_VERDICTS[analysis.kind]
-  switch (analysis.kind) {
-    case 'possible':
-      return joinSentences(verdict, summarizeRunThatProducesLogs(analysis))
-    case 'impossible': {
-      const { sentences, name, rule } = explainUnreachableLogs(analysis.why, board)
-      return joinSentences(verdict, ...sentences, name === null ? `(${rule})` : `(${name}, ${rule})`)
-    }
-    case 'undecided':
-      return verdict
-    default:
-      return unreachable(analysis)
-  }
+  if (analysis.kind === 'undecided') return verdict
+  if (analysis.kind === 'possible') return joinSentences(verdict, summarizeRunThatProducesLogs(analysis))
+  const { sentences, name, rule } = explainUnreachableLogs(analysis.why, board)
+  return joinSentences(verdict, ...sentences, name === null ? `(${rule})` : `(${name}, ${rule})`)
 }

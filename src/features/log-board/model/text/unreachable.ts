@@ -1,11 +1,10 @@
-import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
+import { type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
-import type { ContradictedClaim } from '../claims.ts'
 import type { UnreachableLogsReason } from '../unreachable.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
@@ -26,45 +25,42 @@ export function explainUnreachableLogs(
   reason: UnreachableLogsReason,
   board: LogBoardState,
 ): ExplanationWithCitation {
-  const [cell, otherCell] = toShownCells(reason, board)
-  const [server, other] = [formatNodeName(cell.server), formatNodeName(otherCell.server)]
-  const { index } = cell
+  const [cell, otherCell] = reason.cells
+  const values = {
+    server: formatNodeName(cell.server),
+    index: toShownIndex(board, cell.index),
+    other: formatNodeName(otherCell.server),
+    otherIndex: toShownIndex(board, otherCell.index),
+    term: 'term' in reason ? reason.term : 0,
+  }
   switch (reason.kind) {
     case 'TermsFall': {
       const [before, after] = reason.terms
       return explain(
         '§5.3',
-        t('In {server}’s log, term {after} follows term {before}.', { server, before, after }),
+        t('In {server}’s log, term {after} follows term {before}.', { ...values, before, after }),
         t('Terms in a log never decrease from one entry to the next.'),
       )
     }
     case 'TermAhead': {
-      const { term, currentTerm } = reason
+      const { currentTerm } = reason
       return explain(
         '§5.1',
         t('{server} has an entry from term {term}, but its current term is only {currentTerm}.', {
-          server,
-          term,
+          ...values,
           currentTerm,
         }),
         t('A server must enter a term before it can store entries from that term.'),
       )
     }
     case 'EntriesBefore': {
-      const { term } = reason
       const sentences = [
-        t('{server} and {other} both have an entry from term {term} at index {index}.', {
-          server,
-          other,
-          term,
-          index,
-        }),
+        t('{server} and {other} both have an entry from term {term} at index {index}.', values),
         t('Their logs must therefore be identical up to that index, but they differ.'),
       ]
       return { sentences, name: t('Log Matching'), rule: '§5.3' }
     }
     case 'TwoLeaders': {
-      const values = { term: reason.term, server, index, other, otherIndex: otherCell.index }
       const sentences = [
         t('Term {term} begins at index {index} on {server}, but at index {otherIndex} on {other}.', values),
         t('That would require two leaders in one term, but a term has at most one.'),
@@ -72,18 +68,15 @@ export function explainUnreachableLogs(
       return { sentences, name: t('Election Safety'), rule: '§5.2' }
     }
     case 'NoCandidate': {
-      const values = { server, candidate: other, term: reason.term }
+      const vote = { ...values, candidate: values.other }
       if (reason.votedFor === null)
         return explain(
           '§5.2',
-          t(
-            '{server} voted for {candidate} in term {term}, but {candidate} never reached that term.',
-            values,
-          ),
+          t('{server} voted for {candidate} in term {term}, but {candidate} never reached that term.', vote),
         )
       return explain(
         '§5.2',
-        t('{server} voted for {candidate} in term {term}, but {candidate} did not vote for itself.', values),
+        t('{server} voted for {candidate} in term {term}, but {candidate} did not vote for itself.', vote),
         t('A candidate always votes for itself.'),
       )
     }
@@ -91,102 +84,78 @@ export function explainUnreachableLogs(
       return explainWrongVote(reason)
     case 'NoMajority':
       return explainNoMajority(reason, board)
-    default:
-      return explainContradictedClaim(reason, board)
-  }
-}
-
-function toShownCells({ cells: [first, second] }: UnreachableLogsReason, board: LogBoardState) {
-  const toShown = ({ server, index }: LogBoardCell) => ({ server, index: toShownIndex(board, index) })
-  return [toShown(first), toShown(second)] as const
-}
-
-function explainContradictedClaim(claim: ContradictedClaim, board: LogBoardState): ExplanationWithCitation {
-  const [cell, evidence] = toShownCells(claim, board)
-  const [server, other] = [formatNodeName(cell.server), formatNodeName(evidence.server)]
-  const { index } = cell
-  switch (claim.kind) {
     case 'LeaderDown':
       return explain(
         '§5.1',
-        t('{server} is down, so it cannot be the current leader.', { server }),
+        t('{server} is down, so it cannot be the current leader.', values),
         t('Mark it as up, or leave the leader unspecified.'),
       )
     case 'LeaderVote':
       return explain(
         '§5.2',
-        t('{server} cannot be the leader of term {term} without having voted for itself in that term.', {
-          server,
-          term: claim.term,
-        }),
+        t(
+          '{server} cannot be the leader of term {term} without having voted for itself in that term.',
+          values,
+        ),
       )
-    case 'LaterTerm': {
-      const values = { server, other, term: claim.term, laterTerm: claim.later }
+    case 'LaterTerm':
       return explain(
         '§5.1',
         t(
           '{server} cannot be the current leader in term {term}, because {other} has reached term {laterTerm}.',
-          values,
+          { ...values, laterTerm: reason.later },
         ),
       )
-    }
-    case 'LeaderLacksEntry': {
-      const values = { server, other, term: claim.term, index: evidence.index }
+    case 'LeaderLacksEntry':
       return explain(
         '§5.3',
-        t('{other} has an entry from term {term} at index {index} that {server} lacks.', values),
+        t('{other} has an entry from term {term} at index {index} that {server} lacks.', {
+          ...values,
+          index: values.otherIndex,
+        }),
         t('The leader of a term has every entry from that term.'),
       )
-    }
     case 'LeaderLacksVotes':
       return explain(
         '§5.4.1',
-        t(/* id: cannotHaveWon */ '{server} cannot have won the election in term {term}.', {
-          server,
-          term: claim.term,
-        }),
+        t(/* id: cannotHaveWon */ '{server} cannot have won the election in term {term}.', values),
         t(
           'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
           {
-            servers: formatList(claim.refusing.map(formatNodeName), 'disjunction'),
+            servers: formatList(reason.refusing.map(formatNodeName), 'disjunction'),
           },
         ),
       )
     case 'LeaderImpossible':
       return explain(
         '§5.4.1',
-        t('These logs can occur, but not with {server} as the leader of term {term}.', {
-          server,
-          term: claim.term,
-        }),
+        t('These logs can occur, but not with {server} as the leader of term {term}.', values),
         t('Try a later term or another leader.'),
       )
     case 'CommitBeyondLog':
       return explain(
         '§5.3',
-        t('The commit index is {index}, but {server} has no entry at that index.', { index, server }),
+        t('The commit index is {index}, but {server} has no entry at that index.', values),
       )
-    case 'CommitOnMinority': {
-      const values = { index, server, count: claim.holders, total: claim.servers }
+    case 'CommitOnMinority':
       return explain(
         '§5.3',
         t(
           /* id: commitIndexOnMinority */ 'The commit index is {index}, but {server}’s entry at that index is on only {count} of {total} servers.',
-          values,
+          { ...values, count: reason.holders, total: reason.servers },
         ),
         t('A committed entry is always stored on a majority of the servers.'),
       )
-    }
     case 'CommitImpossible':
       return explain(
         '§5.4.2',
-        t('Entry {index} is stored on a majority, but it cannot have been committed yet.', { index }),
+        t('Entry {index} is stored on a majority, but it cannot have been committed yet.', values),
         t(
           'Neither this entry nor any later one can have been replicated to a majority in the term in which it was created.',
         ),
       )
     default:
-      return unreachable(claim)
+      return unreachable(reason)
   }
 }
 
