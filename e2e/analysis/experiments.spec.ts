@@ -3,8 +3,9 @@ import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_EXPERIMENT, figure16Variation } from '#features/experiments/model/built-in.ts'
 import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
-import { measureSeries, summarizeSeries } from '#features/experiments/model/experiment.ts'
+import { summarizeSeries } from '#features/experiments/model/experiment.ts'
 import { encodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
+import { measureSeries } from '#features/experiments/model/testing/measure.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastStep,

@@ -1,4 +1,5 @@
 import { minIndex, range } from 'd3'
+import { SlidersHorizontal } from 'lucide-react'
 import { micros, millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -29,6 +30,19 @@ export function ExperimentControls({ definition }: Props) {
     </section>
   )
 }
+
+/** Shows or hides the sliders on a slide or in present mode. */
+export const SetupButton = ({
+  isPressed,
+  onChange,
+}: {
+  isPressed: boolean
+  onChange: (next: boolean) => void
+}) => (
+  <Button variant="quiet" aria-pressed={isPressed} onClick={() => onChange(!isPressed)}>
+    <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
+  </Button>
+)
 
 const LATENCY_STOPS = [0.2, 0.5, ...range(1, 10), 10, 12, 15, 20, 25, 30, 40, 50, 75, 100].map(millis)
 const LOSS_STOPS = range(0, 51).map((percent) => percent * 10_000)

@@ -1,11 +1,9 @@
-import { SlidersHorizontal } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { Button } from '#ui/components/Button.tsx'
 
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
-import { ExperimentControls } from './ExperimentControls.tsx'
+import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { useExperimentFromSource } from './state/persistence.ts'
 import { useExperimentState } from './state/store.ts'
@@ -34,13 +32,7 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
           </div>
           <section className="experiment-presenter presenter-only" aria-label={t('Experiment')}>
             {(presenting || !showsControls) && <RunCount total={definition.runs * definition.vary.length} />}
-            <Button
-              variant="quiet"
-              aria-pressed={showsControls}
-              onClick={() => setShowsControls(!showsControls)}
-            >
-              <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
-            </Button>
+            <SetupButton isPressed={showsControls} onChange={setShowsControls} />
           </section>
         </>
       )}

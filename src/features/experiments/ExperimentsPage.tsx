@@ -1,4 +1,4 @@
-import { Download, Link, Presentation, SlidersHorizontal, X } from 'lucide-react'
+import { Download, Link, Presentation, X } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -28,7 +28,7 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
-import { ExperimentControls } from './ExperimentControls.tsx'
+import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ExperimentList } from './ExperimentList.tsx'
 import { addExperimentToLesson, LessonMenuItems } from './LessonMenuItems.tsx'
 import { exportExperiment } from './results/export.tsx'
@@ -87,13 +87,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
       )}
       {presenting && (
         <footer className="experiment-presenter">
-          <Button
-            variant="quiet"
-            aria-pressed={presentsControls}
-            onClick={() => setPresentsControls(!presentsControls)}
-          >
-            <SlidersHorizontal aria-hidden="true" /> {t('Setup')}
-          </Button>
+          <SetupButton isPressed={presentsControls} onChange={setPresentsControls} />
           <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
             <X aria-hidden="true" />
           </CommandButton>

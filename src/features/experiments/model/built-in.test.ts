@@ -18,14 +18,8 @@ import {
   findBuiltInExperiment,
 } from './built-in.ts'
 import { resolveExperiment } from './definition.ts'
-import {
-  buildRunScenario,
-  type Experiment,
-  type ExperimentSeries,
-  measureSeries,
-  summarizeSeries,
-} from './experiment.ts'
-import { measureRun } from './metrics.ts'
+import { buildRunScenario, type Experiment, type ExperimentSeries, summarizeSeries } from './experiment.ts'
+import { measureRun, measureSeries } from './testing/measure.ts'
 
 function builtIn(name: string, runs: number): Experiment {
   const found = findBuiltInExperiment(name)

@@ -14,7 +14,7 @@ import type { ExperimentDefinition, Variation } from './definition.ts'
 
 /** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
 export interface BuiltInExperiment extends ExperimentDefinition {
-  /** Never change it, because links and lectures refer to it. */
+  /** Never change it, because links and lessons refer to it. */
   readonly id: string
   /** What the results show, as long as the experiment is not edited. The tests check each claim. */
   readonly finding: string

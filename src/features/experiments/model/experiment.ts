@@ -2,7 +2,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { followLeader } from './follow-leader.ts'
-import { type Measurement, type MetricId, measureRun } from './metrics.ts'
+import type { Measurement, MetricId } from './metrics.ts'
 
 /** Variants of a scenario, each simulated with many seeds and measured in the same way. */
 export interface Experiment {
@@ -63,12 +63,6 @@ export function buildRunScenario(
   }
   return { ...seeded, script }
 }
-
-/** Simulates every run of a series, and returns the measurements in run order. */
-export const measureSeries = (experiment: Experiment, series: ExperimentSeries): Measurement[] =>
-  Array.from({ length: experiment.runs }, (_, run) =>
-    measureRun(experiment.metric, buildRunScenario(experiment, series, run), experiment.limit),
-  )
 
 /**
  * Returns the index of the run at a quantile (0 to 1) of the values. It uses the nearest-rank method, so that

@@ -10,7 +10,8 @@ import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,
 } from '#core/simulation/testing/observed-run.ts'
-import { type MetricId, measureRun } from './metrics.ts'
+import type { MetricId } from './metrics.ts'
+import { measureRun } from './testing/measure.ts'
 
 type Options = NonNullable<Parameters<typeof createTestSimulationConfig>[0]>
 

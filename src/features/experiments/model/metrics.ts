@@ -9,10 +9,8 @@ import type { SimulationObserver } from '#core/simulation/cluster/event-context.
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { isFault } from '#core/simulation/interventions/intervention-traits.ts'
-import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import { Connectivity } from './connectivity.ts'
-import { createTrialWorld } from './trial-world.ts'
 
 /** The result of one run. */
 export interface Measurement {
@@ -49,10 +47,6 @@ export const METRICS = {
 
 /** Identifies a metric. */
 export type MetricId = keyof typeof METRICS
-
-/** Simulates one run for at most `limit` µs and returns its value. Equal inputs give equal results. */
-export const measureRun = (metric: MetricId, run: SimulationConfig, limit: Micros): Measurement =>
-  METRICS[metric].measure(createTrialWorld(run), limit)
 
 /** The time up to which a run that has no further events before `limit` was observed. */
 const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at ?? limit

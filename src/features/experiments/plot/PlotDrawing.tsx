@@ -38,11 +38,7 @@ export const PlotDrawing = memo(function PlotDrawing({
         {xAxis.title}
       </text>
       {series.map(({ points, path }, i) => (
-        <g
-          key={seriesKey(i)}
-          color={seriesColor(i)}
-          opacity={emphasized === null || emphasized === i ? 1 : 0.35}
-        >
+        <g key={i} color={seriesColor(i)} opacity={emphasized === null || emphasized === i ? 1 : 0.35}>
           <path className="plot-series" d={path} strokeWidth={fontSize / (kind === 'sweep' ? 3.2 : 5.5)} />
           <path className="plot-unfinished" d={traceCrosses(points, fontSize / 3.5)} />
         </g>
@@ -50,13 +46,11 @@ export const PlotDrawing = memo(function PlotDrawing({
       {kind === 'sweep' && <path className="plot-medians" d={line()(medians) ?? ''} />}
       {series.map(
         ({ median }, i) =>
-          median && <SeriesSymbol key={seriesKey(i)} series={i} x={median.x} y={median.y} size={fontSize} />,
+          median && <SeriesSymbol key={i} series={i} x={median.x} y={median.y} size={fontSize} />,
       )}
     </g>
   )
 })
-
-const seriesKey = (series: number): string => `series-${series}`
 
 /** Returns the CSS color of the series with a 0-based index. */
 export const seriesColor = (series: number): string => termColor(series + 1)

@@ -1,17 +1,21 @@
+import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
 import type { Experiment } from '../model/experiment.ts'
 import type { Measurement } from '../model/metrics.ts'
-import type { TrialRequest } from '../worker/session.ts'
-import { TrialRunner } from './trial-runner.ts'
+import type { TrialRequest, TrialResponse } from '../worker/session.ts'
+import { borrowTrialWorker } from './trial-workers.ts'
 
 /** The measurements of an experiment, indexed by series and then by run. */
 type Results = readonly (readonly Measurement[])[]
 
 /** How long a batch should take. Shorter batches waste time on messages, and longer ones delay a restart. */
 const TARGET_BATCH_MS = 30
+/** A second batch keeps a worker busy while the page is rendering. */
+const BATCHES_PER_WORKER = 2
+const PROGRESS_INTERVAL_MS = 100
 
 /**
- * Runs an experiment on the worker pool, and resolves to the same measurements as `measureSeries`.
+ * Runs an experiment on the worker pool, and resolves to its measurements. They do not depend on the number of workers.
  *
  * `onProgress` is called at most ten times per second, and not for the final results. It gets new arrays that hold
  * the first runs of every series, equally many of each and at least one, so partial results are an unbiased sample.
@@ -34,38 +38,56 @@ export function runExperiment(
   return new Promise((resolve, reject) => {
     signal.throwIfAborted()
     const trials = new ExperimentTrials(experiment, earlier)
+    /** The unanswered batches, oldest first, of each worker that has loaded the experiment. */
+    const assigned = new Map<number, TrialRequest[]>()
+    let pool: WorkerPool<TrialRequest> | undefined
     let reportedRuns = 0
-    const abort = () => {
-      stop()
-      reject(signal.reason)
-    }
+    const progressTimer = setInterval(() => {
+      if (trials.completeRuns === reportedRuns) return
+      reportedRuns = trials.completeRuns
+      onProgress(trials.results())
+    }, PROGRESS_INTERVAL_MS)
+
     const stop = () => {
       signal.removeEventListener('abort', abort)
-      runner.stop()
+      clearInterval(progressTimer)
+      pool?.stop()
     }
-    signal.addEventListener('abort', abort)
-    const runner = new TrialRunner({
-      experiment,
-      nextBatch: () => trials.nextBatch(),
-      onResponse(response) {
-        if (response.kind === 'refused') {
-          stop()
-          return reject(new InvalidExperimentError(response.message))
+    const fail = (reason: unknown) => {
+      stop()
+      reject(reason)
+    }
+    const abort = () => fail(signal.reason)
+    const assignBatches = () => {
+      for (let depth = 0; depth < BATCHES_PER_WORKER; depth++)
+        for (const [worker, batches] of assigned) {
+          if (batches.length > depth) continue
+          const batch = trials.nextBatch()
+          if (batch === null) return
+          batches.push(batch)
+          pool?.post(worker, batch)
         }
+    }
+
+    signal.addEventListener('abort', abort)
+    pool = startWorkerPool<TrialRequest, TrialResponse>({
+      startWorker: borrowTrialWorker,
+      size: workerPoolSize(),
+      job: () => ({ kind: 'load', experiment }),
+      onReport(response, worker) {
+        if (response.kind === 'refused') return fail(new InvalidExperimentError(response.message))
         if (response.kind === 'measured')
           trials.add(response.first, response.measurements, response.elapsedMs)
-        if (!trials.isComplete) return
+        assigned.set(worker, assigned.get(worker)?.slice(1) ?? [])
+        if (!trials.isComplete) return assignBatches()
         stop()
         resolve(trials.results())
       },
-      onProgress() {
-        if (trials.completeRuns === reportedRuns) return
-        reportedRuns = trials.completeRuns
-        onProgress(trials.results())
-      },
-      onFailure(message) {
-        signal.removeEventListener('abort', abort)
-        reject(new Error(message))
+      onFail(message, worker, workersLeft) {
+        if (workersLeft === 0) return fail(new Error(message))
+        trials.orphaned.push(...(assigned.get(worker) ?? []))
+        assigned.delete(worker)
+        assignBatches()
       },
     })
   })
@@ -73,6 +95,8 @@ export function runExperiment(
 
 /** Splits an experiment's trials into batches, and puts their measurements back in order. */
 class ExperimentTrials {
+  /** The batches of workers that have failed. They are handed out again first. */
+  readonly orphaned: TrialRequest[] = []
   private readonly total: number
   private readonly bySeries: Measurement[][]
   /** Batches that finished before an earlier one, by their first trial. */
@@ -105,6 +129,8 @@ class ExperimentTrials {
   }
 
   nextBatch(): TrialRequest | null {
+    const orphan = this.orphaned.shift()
+    if (orphan !== undefined) return orphan
     const first = this.handedOut
     if (first === this.total) return null
     // The first trials may be untypical, or too quick for a coarse clock, so batches grow gradually.
