@@ -97,7 +97,7 @@ export interface ProgramWorkerApi {
 /** The worker API for a trace file recorded by another Raft implementation. */
 export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
-  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceFileLine[] }>
+  lines(request: { events: number }): Promise<{ lines: readonly TraceFileLine[] }>
 }
 
 /**

@@ -17,8 +17,6 @@ import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-cont
 import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
-const CONTEXT_LINES = 2
-
 /**
  * Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event.
  */
@@ -93,7 +91,7 @@ function useLines(events: number): readonly TraceFileLine[] {
   const [lines, setLines] = useState<readonly TraceFileLine[]>([])
   useEffect(() => {
     let isCanceled = false
-    void run.request({ kind: 'lines', events, around: CONTEXT_LINES }).then((response) => {
+    void run.request({ kind: 'lines', events }).then((response) => {
       if (!isCanceled && response !== null) setLines(response.lines)
     })
     return () => {

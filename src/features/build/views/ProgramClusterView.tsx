@@ -36,7 +36,7 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
       {status === 'failed' ? (
         <p className="build-raft-stopped" role="alert">
           {t(
-            /* id: programStopped */ 'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
+            'The cluster stopped responding, or could not start. Your code is unchanged. Press Run to check it and try again.',
           )}
         </p>
       ) : (

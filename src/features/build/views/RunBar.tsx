@@ -87,7 +87,7 @@ function describeCheck(check: ProgramSessionState['check']): string {
     case 'none':
       return ''
     case 'unavailable':
-      return t(/* id: checkUnavailable */ 'The check could not run. Reload the page and try again.')
+      return t('The check could not run. Reload the page and try again.')
     case 'running':
       return t('Checking stage {stage}, run {number}…', { stage: check.stage, number: check.index + 1 })
     case 'shrinking':
@@ -96,7 +96,7 @@ function describeCheck(check: ProgramSessionState['check']): string {
       const { passed, stage, finding } = check.verdict
       if (!passed)
         return finding.section === null
-          ? t(/* id: programError */ 'The code has an error.')
+          ? t('The code has an error.')
           : t(/* id: stageFailed */ 'Stage {stage} failed.', { stage })
       return stage === BUILD_RAFT_STAGES.length
         ? t(/* id: allStagesPassed */ 'All stages passed.')

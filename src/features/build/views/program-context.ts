@@ -2,10 +2,9 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeep } from '#ui/hooks/use-deep.ts'
-import type { ProgramEvent } from '../model/playback/program-playback.ts'
+import type { ProgramEvent, ProgramView } from '../model/playback/program-playback.ts'
 import type { ProgramSession, ProgramSessionState } from '../state/program-session.ts'
-import type { ProgramCounterexample } from '../worker/protocol.ts'
-import { getProgramView } from '../worker/protocol.ts'
+import { getProgramView, type ProgramCounterexample } from '../worker/protocol.ts'
 
 /** Provides the open program of Build Raft. */
 export const ProgramContext = createContext<ProgramSession | null>(null)
@@ -24,27 +23,23 @@ export function useProgramSession(): ProgramSession {
 export const useProgramState = <T>(selector: (state: ProgramSessionState) => T): T =>
   useStore(useProgramSession().state, selector)
 
-/** Returns the event that the caption and the editor show. Playback passes over heartbeats, which would flicker. */
-export function useShownEvent(): ProgramEvent | null {
+/** Selects from what the displayed frame shows of the program. Returns `null` while that frame is of an earlier run. */
+function useProgramView<T>(select: (view: ProgramView, playing: boolean) => T): T | null {
   const run = useRun()
   return useRunState(
-    useDeep(({ frame, playing }) =>
-      frame !== null && run.isCurrentFrame(frame)
-        ? (getProgramView(frame)?.[playing ? 'lastNotableEvent' : 'lastEvent'] ?? null)
-        : null,
-    ),
+    useDeep(({ frame, playing }) => {
+      const view = frame !== null && run.isCurrentFrame(frame) ? getProgramView(frame) : undefined
+      return view === undefined ? null : select(view, playing)
+    }),
   )
 }
 
+/** Returns the event that the caption and the editor show. Playback passes over heartbeats, which would flicker. */
+export const useShownEvent = (): ProgramEvent | null =>
+  useProgramView((view, playing) => (playing ? view.lastNotableEvent : view.lastEvent))
+
 /** Returns the error that has ended the run at the displayed position, if any. */
-export function useProgramError() {
-  const run = useRun()
-  return useRunState(
-    useDeep(({ frame }) =>
-      frame !== null && run.isCurrentFrame(frame) ? (getProgramView(frame)?.error ?? null) : null,
-    ),
-  )
-}
+export const useProgramError = (): ProgramView['error'] => useProgramView(({ error }) => error)
 
 /** Returns the failure that happens at the displayed position, if any. */
 export function useFailureHere(): ProgramCounterexample | null {

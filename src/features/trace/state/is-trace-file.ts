@@ -2,8 +2,8 @@
 export const TRACE_FILE_DETECTION_BYTES = 20_000
 
 /**
- * Guesses whether a file is a trace: it has a log or gzip extension, or one JSON object per line. Scenario and
- * lecture files hold a single object.
+ * Guesses whether a file is a trace: it has a log or gzip extension, or one JSON object per line. Scenario
+ * and experiment files hold a single object.
  */
 export function isTraceFile(name: string, beginning: string): boolean {
   if (/\.(ndjson|jsonl|log|gz)$/i.test(name)) return true

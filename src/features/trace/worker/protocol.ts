@@ -3,7 +3,7 @@ import type { Numbering } from '#core/base/numbering.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import type { TraceMapping } from '../model/normalize/conventions.ts'
 import type { ParsedTrace } from '../model/parsing/parser.ts'
-import type { ReportedTraceProblem, TraceProblemSummary, TraceReport } from '../model/text/report.ts'
+import type { ReportedTraceProblem, TraceReport } from '../model/text/report.ts'
 import type { LineNote, ReportedProgress } from '../model/text/run-progress.ts'
 
 /** Tells the trace worker what to check. Sent with a MessagePort for playback requests. */
@@ -73,12 +73,7 @@ export interface TraceLinePosition {
 export interface SeekableTraceProblem extends ReportedTraceProblem, TraceLinePosition {
   readonly severity: 'problem' | 'warning'
   /** The later violations that this problem led to, with their playback positions. */
-  readonly consequences: readonly SeekableTraceProblemSummary[]
-}
-
-/** A short description of a problem in a trace, with the playback position at which it appears. */
-interface SeekableTraceProblemSummary extends TraceProblemSummary {
-  readonly events: number
+  readonly consequences: readonly SeekableLineNote[]
 }
 
 /** A sentence about a line, with the playback position just after that line's event. */

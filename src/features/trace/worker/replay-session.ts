@@ -28,7 +28,7 @@ import {
 import { getTermsOfLastLogEntries } from '#engine/worker/frame.ts'
 import { RunRecordsBatcher } from '#engine/worker/record-sync.ts'
 import type { TraceServerState } from '../model/events/event.ts'
-import { locateTraceLine } from '../model/parsing/parser.ts'
+import { listLinesAround } from '../model/parsing/parser.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
 import { shortenServerNames } from '../model/replay/server-names.ts'
@@ -82,22 +82,16 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { links: find(this.replay, event) }
   }
 
-  async lines({ events, around }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
+  async lines({ events }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
     const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
-    const fileOf = (merged: number) => locateTraceLine(replay.recording, merged).file
-    const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i).filter(
-      (other) => fileOf(other) === fileOf(line),
-    )
-    const texts = this.file.readLines(replay.recording, near)
-    const lines = near.flatMap((lineNumber): TraceFileLine[] => {
-      const text = texts.get(lineNumber)
-      if (text === undefined) return []
-      const eventCount = replay.stepsThroughLine(lineNumber)
+    const texts = this.file.readLines(replay.recording, listLinesAround(replay.recording, line))
+    const lines = [...texts].map(([near, text]): TraceFileLine => {
+      const eventCount = replay.stepsThroughLine(near)
       const event = replay.timeline.events[eventCount - 1]
       return event === undefined
-        ? [{ line: lineNumber, text, server: null, events: null }]
-        : [{ line: lineNumber, text, server: nodeIndexToServerId(event.node), events: eventCount }]
+        ? { line: near, text, server: null, events: null }
+        : { line: near, text, server: nodeIndexToServerId(event.node), events: eventCount }
     })
     return { lines }
   }

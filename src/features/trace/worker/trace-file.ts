@@ -3,15 +3,13 @@ import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import { checkTraceIncrementally } from '../model/checks/checker.ts'
 import type { TraceVerdict } from '../model/checks/finding.ts'
 import type { TraceMapping } from '../model/normalize/conventions.ts'
-import type { ParsedTrace } from '../model/parsing/parser.ts'
+import { listLinesAround, type ParsedTrace } from '../model/parsing/parser.ts'
 import { readTraceFiles } from '../model/parsing/read-files.ts'
 import { shortenServerNames } from '../model/replay/server-names.ts'
 import { buildTraceReport, type ReportedTraceProblem, type TraceReport } from '../model/text/report.ts'
 import type { LineNote } from '../model/text/run-progress.ts'
 import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePosition } from './protocol.ts'
 
-/** The number of trace lines shown before and after a line that has a problem. */
-const CONTEXT_LINES = 2
 /** For each problem, the maximum number of follow-on violations that get an excerpt of the trace. */
 const MAX_CONSEQUENCES = 10
 const MAX_UNREADABLE_LINES = 100
@@ -98,19 +96,18 @@ export function buildTraceCheckResult(
     }),
     unreadable: report.unreadable.slice(0, MAX_UNREADABLE_LINES),
     unreadableLines: report.unreadable.length,
-    texts: lines.readLines(trace, linesToShow(report)),
+    texts: lines.readLines(
+      trace,
+      linesToShow(report).flatMap((line) => listLinesAround(trace, line)),
+    ),
   }
 }
 
-function linesToShow({ problems, warnings }: TraceReport): number[] {
-  const lines = [...problems, ...warnings].flatMap(({ line, then }) => [
+const linesToShow = ({ problems, warnings }: TraceReport): number[] =>
+  [...problems, ...warnings].flatMap(({ line, then }) => [
     line,
     ...then.slice(0, MAX_CONSEQUENCES).map((other) => other.line),
   ])
-  return lines.flatMap((line) =>
-    Array.from({ length: 2 * CONTEXT_LINES + 1 }, (_, i) => line - CONTEXT_LINES + i),
-  )
-}
 
 /** The number of characters to which a trace line is truncated for display. */
 const MAX_LINE_LENGTH = 2000

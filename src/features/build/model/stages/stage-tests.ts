@@ -18,7 +18,7 @@ import {
   sendCommand,
 } from '../goals.ts'
 import type { ProgramRun } from '../program-run.ts'
-import { directedTest, libraryTest, randomTest } from './tests-by-stage.ts'
+import { directedTest, libraryTest, randomTest } from './test-kinds.ts'
 
 const RANDOM_RUNS = 120
 const HOLD_MS = 100_000

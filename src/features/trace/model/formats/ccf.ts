@@ -1,11 +1,12 @@
 import { t } from '#core/i18n/translate.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import type {
   LineParseResult,
   RecordedEntryId,
   TraceLineReader,
   TraceMessage,
 } from '../events/parsed-line.ts'
-import { isNonArrayObject, JsonFieldReader } from './fields.ts'
+import { JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'
 
 /** Reads the `raft_trace` lines of CCF (https://github.com/microsoft/CCF), which calls a term a view. */
@@ -95,7 +96,7 @@ function votersOf(event: JsonFieldReader): string[] | null | undefined {
   if (!Array.isArray(active)) return undefined
   const nodes: unknown = active[0]?.nodes
   const isStable = active.length === 1 && !event.has('newconfiguration')
-  return isStable && isNonArrayObject(nodes) ? Object.keys(nodes) : null
+  return isStable && isJsonObject(nodes) ? Object.keys(nodes) : null
 }
 
 function eventKindOf(name: string) {

@@ -1,3 +1,5 @@
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+
 /** Reads the fields of a JSON object, ignoring case and punctuation in its keys. Pass names in lowercase. */
 export class JsonFieldReader {
   private readonly values = new Map<string, unknown>()
@@ -32,7 +34,7 @@ export class JsonFieldReader {
   /** Returns a reader for a nested object. */
   inside(...names: readonly string[]): JsonFieldReader | undefined {
     const value = this.get(...names)
-    return isNonArrayObject(value) ? new JsonFieldReader(value) : undefined
+    return isJsonObject(value) ? new JsonFieldReader(value) : undefined
   }
 }
 
@@ -57,7 +59,3 @@ export function coerceToNumber(value: unknown): number | undefined {
 /** Returns a string or a number as a string, and anything else as `undefined`. */
 export const coerceToString = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : undefined
-
-/** Whether a value is an object other than `null` or an array. */
-export const isNonArrayObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

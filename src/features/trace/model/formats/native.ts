@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {
   LineParseResult,
@@ -12,7 +13,7 @@ import type {
   TraceEventKind,
   TraceLineReader,
 } from '../events/parsed-line.ts'
-import { coerceToNumber, coerceToString, isNonArrayObject, JsonFieldReader } from './fields.ts'
+import { coerceToNumber, coerceToString, JsonFieldReader } from './fields.ts'
 
 const EVENT_KINDS = new Map<string, TraceEventKind>([
   ...(['start', 'crash', 'timeout', 'send', 'recv', 'propose', 'apply', 'state'] as const).map(
@@ -106,7 +107,7 @@ export class NativeTraceReader implements TraceLineReader {
 
   /** Reads an entry given as a term, an object or a tuple. A tuple's term comes first or is its only number. */
   private readonly readEntry = (item: unknown): RecordedLogEntry => {
-    if (isNonArrayObject(item)) {
+    if (isJsonObject(item)) {
       const fields = new JsonFieldReader(item)
       const command = readCommand(fields.get('command', 'cmd', 'data'))
       return this.intern(fields.number('term', 'logterm', 'entryterm', 'commandterm', 'termnumber'), command)
@@ -144,7 +145,7 @@ export class NativeTraceReader implements TraceLineReader {
       if (name.length > MAX_NAME_LENGTH || name === '__proto__') continue
       const plain = this.readFieldValue(value)
       if (plain !== undefined) fields[name] = plain
-      else if (isNonArrayObject(value) && depth < MAX_MESSAGE_DEPTH)
+      else if (isJsonObject(value) && depth < MAX_MESSAGE_DEPTH)
         this.addFields(fields, value, `${name}.`, depth + 1)
     }
   }
@@ -162,7 +163,7 @@ const readCommand = (command: unknown): string | null =>
 
 /** Rust writes an enum variant with its data, as in `Follower(State { … })` or `{"Follower": { … }}`. */
 function readRole(role: unknown): string | undefined {
-  const name = isNonArrayObject(role) ? Object.keys(role)[0] : coerceToString(role)
+  const name = isJsonObject(role) ? Object.keys(role)[0] : coerceToString(role)
   return name?.slice(0, MAX_NAME_LENGTH).split(/[({]/, 1)[0]
 }
 

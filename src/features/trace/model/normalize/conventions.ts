@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { isNonArrayObject } from '../formats/fields.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 
 /** The values that each convention of a trace can have. */
 export const TRACE_CONVENTION_CHOICES = {
@@ -92,7 +92,7 @@ export const DEFAULT_TRACE_CONVENTIONS: TraceConventions = {
  * @throws Error with a user-facing message that names the invalid setting and its choices.
  */
 export function parseTraceMapping(json: unknown): TraceMapping {
-  if (!isNonArrayObject(json)) throw new Error(t('A mapping must be a JSON object.'))
+  if (!isJsonObject(json)) throw new Error(t('A mapping must be a JSON object.'))
   for (const [key, value] of Object.entries(json)) {
     if (!Object.hasOwn(DEFAULT_TRACE_CONVENTIONS, key))
       throw new Error(
@@ -105,7 +105,7 @@ export function parseTraceMapping(json: unknown): TraceMapping {
       requireChoice(key, value, TRACE_CONVENTION_CHOICES[key as keyof Choices])
       continue
     }
-    if (!isNonArrayObject(value))
+    if (!isJsonObject(value))
       throw new Error(t('"{setting}" must be an object that maps your names to Raft’s.', { setting: key }))
     for (const [name, meaning] of Object.entries(value))
       requireChoice(`${key}.${name}`, meaning, [...TRACE_NAME_CHOICES[key as keyof Names], null])

@@ -1,3 +1,4 @@
+import { range } from 'd3'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {
@@ -8,7 +9,6 @@ import type {
   TraceLineReader,
   TraceMessage,
 } from '../events/parsed-line.ts'
-import { isNonArrayObject } from '../formats/fields.ts'
 import { TRACE_FORMATS } from '../formats/formats.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
 import { type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
@@ -31,6 +31,12 @@ export function locateTraceLine({ files }: Pick<ParsedTrace, 'files'>, line: num
   const { name = '', firstLine = 1 } = files.findLast((file) => file.firstLine <= line) ?? {}
   return { file: name, line: line - firstLine + 1 }
 }
+
+/** Lists the numbers of a line and of the two on each side of it, as far as they belong to the same file. */
+export const listLinesAround = (trace: Pick<ParsedTrace, 'files'>, line: number): number[] =>
+  range(line - 2, line + 3).filter(
+    (near) => locateTraceLine(trace, near).file === locateTraceLine(trace, line).file,
+  )
 
 /** Longer lines are skipped without being kept in memory. */
 const MAX_LINE_LENGTH = 10_000_000
@@ -181,8 +187,7 @@ const findNodeNames = (text: string): string[] =>
 function parseJsonObject(text: string): object | null {
   if (!text.startsWith('{')) return null
   try {
-    const value: unknown = JSON.parse(text)
-    return isNonArrayObject(value) ? value : null
+    return JSON.parse(text)
   } catch {
     return null
   }

@@ -5,6 +5,7 @@ import { type Log, termAt } from '#core/raft/model/log.ts'
 import { emptyPersistentState, initialConfiguration, startServer } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { TraceEvent } from '../events/event.ts'
+import { outcomeOf } from '../history/logs.ts'
 import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'
 
@@ -62,7 +63,7 @@ function replyFacts(context: ReplayStep): ServerFact[] {
   const reply = kind === 'send' ? message : context.reply
   if (reply === null || peer < 0) return []
   const other = nodeIndexToServerId(peer)
-  const isAccepted = 'granted' in reply ? reply.granted : 'success' in reply ? reply.success : null
+  const isAccepted = outcomeOf(reply)
   if (isAccepted === null) return []
   if (!isAccepted) return referenceFacts(context, ['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
   if (reply.kind === 'RequestVoteReply') {

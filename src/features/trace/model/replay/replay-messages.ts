@@ -21,12 +21,12 @@ export interface ReplayMessage {
 }
 
 /** The latency in µs to assume if no message has both a send and a receive line. */
-const SHORT = 2000
+const DEFAULT_LATENCY_MICROS = 2000
 
 /** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
-export function collectReplayMessages(course: TraceTimeline): ReplayMessage[] {
-  const { events, times, senders } = course
-  const whole: ReplayMessage[] = []
+export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] {
+  const { events, times, senders } = timeline
+  const messages: ReplayMessage[] = []
   const isReceived = new Uint8Array(events.length)
   const unsent: number[] = []
   events.forEach((event, step) => {
@@ -40,23 +40,23 @@ export function collectReplayMessages(course: TraceTimeline): ReplayMessage[] {
       const endsAt = times[step] as number
       const request = requestOf(events[sent])
       const ends = { sent, arrived: step, sentAt, endsAt, after: sent }
-      whole.push({ from: peer, to: node, said: message, request, ...ends })
+      messages.push({ from: peer, to: node, said: message, request, ...ends })
     }
   })
-  const half = halfOf(whole)
-  for (const step of unsent) whole.push(unsentBy(course, step, half))
+  const half = estimateHalfLatency(messages)
+  for (const step of unsent) messages.push(estimateSending(timeline, step, half))
   events.forEach((event, step) => {
-    const said = saidBy(event)
+    const said = findSentMessage(event)
     if (said === null || isReceived[step] === 1 || !isShown(said)) return
     const sentAt = times[step] as number
     const { node: from, peer: to } = event
     const ends = { sent: step, arrived: -1, sentAt, endsAt: sentAt + half, after: step }
-    whole.push({ from, to, said, request: requestOf(event), ...ends })
+    messages.push({ from, to, said, request: requestOf(event), ...ends })
   })
-  return whole.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
+  return messages.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
 }
 
-function unsentBy({ events, times }: TraceTimeline, step: number, half: number): ReplayMessage {
+function estimateSending({ events, times }: TraceTimeline, step: number, half: number): ReplayMessage {
   const { peer: from, node: to, message } = events[step] as TraceEvent
   const endsAt = times[step] as number
   const sentAt = Math.max(0, endsAt - half)
@@ -79,7 +79,7 @@ function unsentBy({ events, times }: TraceTimeline, step: number, half: number):
 }
 
 /** Returns the message that an event sends, which may be a reply logged on its request's line. */
-function saidBy({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
+function findSentMessage({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
   if (peer < 0) return null
   return kind === 'send' ? message : reply
 }
@@ -91,8 +91,8 @@ const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
 const isShown = ({ kind }: TraceMessage): boolean => kind !== 'Other'
 
 /** Returns half the median latency in µs. Messages with only one logged end are drawn for half their path. */
-function halfOf(messages: readonly ReplayMessage[]): number {
+function estimateHalfLatency(messages: readonly ReplayMessage[]): number {
   const some = messages.filter((_, i) => i % Math.ceil(messages.length / 1000) === 0)
   const times = some.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
-  return Math.max(1, Math.round((times[times.length >> 1] ?? SHORT) / 2))
+  return Math.max(1, Math.round((times[times.length >> 1] ?? DEFAULT_LATENCY_MICROS) / 2))
 }

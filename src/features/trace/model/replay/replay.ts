@@ -57,8 +57,8 @@ export class TraceReplay {
 
   /** The median message latency in µs, or 0 if no message has both a send and a receive line. */
   get medianLatency(): number {
-    const whole = this.messages.filter(({ sent, arrived }, i) => i < 5000 && sent >= 0 && arrived >= 0)
-    const flights = whole.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
+    const paired = this.messages.filter(({ sent, arrived }, i) => i < 5000 && sent >= 0 && arrived >= 0)
+    const flights = paired.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
     return flights[flights.length >> 1] ?? 0
   }
 
@@ -72,14 +72,12 @@ export class TraceReplay {
     return this.leaders.get(`${this.runOf(step)} ${this.timeline.events[step]?.after.term}`) ?? null
   }
 
-  /** Returns the servers of the run to which `step` belongs. */
-  clusterAt(step: number): ServerId[] {
-    return this.recording.runs[this.runOf(step)]?.servers.map(nodeIndexToServerId) ?? []
-  }
-
   /** Returns the voters in a state's configuration, or all servers of the run if the trace does not name them. */
   configurationOf({ members }: TraceServerState, step: number): ServerId[] {
-    return members?.every((node) => node >= 0) ? members.map(nodeIndexToServerId) : this.clusterAt(step)
+    const nodes = members?.every((node) => node >= 0)
+      ? members
+      : this.recording.runs[this.runOf(step)]?.servers
+    return nodes?.map(nodeIndexToServerId) ?? []
   }
 
   private runOf(step: number): number {

@@ -43,7 +43,7 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
       const sender = nearest[place] as number
       senders[first + i] = sender < 0 ? -1 : (steps[sender] as number)
     })
-    end = putTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
+    end = assignTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
   }
   const hasClock = end >= MIN_MICROS_PER_EVENT * events.length
   return {
@@ -77,7 +77,7 @@ function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int
  * Fills in the times of one run and returns its end time. A server's clock is shifted forward whenever it
  * would receive a message before it was sent.
  */
-function putTimes(
+function assignTimes(
   events: readonly TraceEvent[],
   senders: Int32Array,
   times: number[],

@@ -78,7 +78,7 @@ export class TraceWriter implements SimulationObserver {
     if (received !== null) this.writeReceived(received, sends)
     for (const host of this.world.hosts) this.writeChange(host)
     for (const message of sends)
-      this.line(message.from as ServerId, 'send', { peer: message.to, ...saying(message) })
+      this.line(message.from as ServerId, 'send', { peer: message.to, ...serializeMessage(message) })
     for (const host of this.world.hosts) this.writeApplied(host)
   }
 
@@ -94,7 +94,7 @@ export class TraceWriter implements SimulationObserver {
     const answer = sends.findIndex((sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`)
     const [reply] = answer < 0 ? [] : sends.splice(answer, 1)
     const replied = reply === undefined ? {} : { reply: serializeMessageFields(reply) }
-    this.line(to, 'recv', { peer: message.from, ...saying(message), ...replied })
+    this.line(to, 'recv', { peer: message.from, ...serializeMessage(message), ...replied })
   }
 
   private writeChange(host: Host): void {
@@ -142,7 +142,7 @@ export class TraceWriter implements SimulationObserver {
   }
 }
 
-const saying = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
+const serializeMessage = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
 
 function stateOf(server: Host['server']): Record<string, unknown> {
   const { currentTerm: term, votedFor: vote, role, commitIndex: commit } = server

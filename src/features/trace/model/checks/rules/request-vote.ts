@@ -6,7 +6,7 @@ import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf, outcomeOf, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { defineRule, oncePerRun, receives } from './rule.ts'
+import { createRunMemory, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
@@ -19,8 +19,10 @@ const requestVoteMatchesLog = defineRule({
   when: ({ event }) => event.message?.kind === 'RequestVote',
   needs: ['messageTerm', 'entryId', 'peer'],
   check(step, history) {
-    const { messageTerm: term, entryId: claimed, sender: candidate } = step
-    if (!noteNewRequest(step, history)) return holds()
+    const { messageTerm: term, entryId: claimed } = step
+    const candidate = step.received ? step.peer : step.node
+    const earlierSenders = noteRequest(history, `${term} ${claimed.index} ${claimed.term}`, candidate)
+    if (earlierSenders.includes(candidate)) return holds()
     const candidacy = findOnlyCandidacy(candidate, term, history)
     if (candidacy === null) return holds()
     if (candidacy.log === null) return unchecked('log')
@@ -36,18 +38,11 @@ const requestVoteMatchesLog = defineRule({
 /** A step that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
 type VoteRequestStep = StepWith<'messageTerm' | 'entryId'>
 
-const requestsSoFar = oncePerRun(() => new Set<string>())
-
-/** Remembers a request, and returns whether it is the first with these arguments. */
-function noteNewRequest({ sender, messageTerm, entryId }: VoteRequestStep, history: TraceHistory): boolean {
-  const key = `${sender} ${messageTerm} ${entryId.index} ${entryId.term}`
-  if (requestsSoFar(history).has(key)) return false
-  requestsSoFar(history).add(key)
-  return true
-}
+/** The candidates that have so far sent a request with each set of arguments. */
+const noteRequest = createRunMemory()
 
 /** Returns the step at which a server entered a term as candidate, unless it may have done so twice. */
-function findOnlyCandidacy(candidate: number | null, term: number, history: TraceHistory): TraceStep | null {
+function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceStep | null {
   const { steps, hasGap } = history.inTerm(candidate, term)
   const [first] = steps
   if (first?.role !== 'candidate' || hasGap) return null
@@ -96,7 +91,7 @@ const votesOncePerTerm = defineRule({
     if (vote === null) return mayFollowUnseenCrash(step, history) ? unchecked('previousLine') : holds()
     const { voter, candidate, term } = vote
     if (candidate === null || term === null) return holds()
-    const earlierCandidates = noteVote({ voter, candidate, term }, history)
+    const earlierCandidates = noteVote(history, `${voter} ${term}`, candidate)
     const [first] = earlierCandidates
     if (first === undefined || earlierCandidates.includes(candidate)) return holds()
     return violates(
@@ -124,15 +119,7 @@ interface ShownVote {
 }
 
 /** The candidates for which each server has voted so far, keyed by voter and term. */
-const votesSoFar = oncePerRun(() => new Map<string, readonly number[]>())
-
-/** Remembers a vote, and returns the candidates for which the voter had already voted in that term. */
-function noteVote({ voter, candidate, term }: Vote, history: TraceHistory): readonly number[] {
-  const key = `${voter} ${term}`
-  const earlier = votesSoFar(history).get(key) ?? []
-  if (!earlier.includes(candidate)) votesSoFar(history).set(key, [...earlier, candidate])
-  return earlier
-}
+const noteVote = createRunMemory()
 
 /** Returns the vote that a step shows, unless a crash could still undo it because nobody has been told. */
 function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | null {

@@ -37,6 +37,16 @@ export function oncePerRun<Value>(
   }
 }
 
+/** Returns a function that adds a value under a key, and returns the distinct values that the run had there before. */
+export function createRunMemory(): (history: TraceHistory, key: string, value: number) => readonly number[] {
+  const valuesByKey = oncePerRun(() => new Map<string, readonly number[]>())
+  return (history, key, value) => {
+    const earlier = valuesByKey(history).get(key) ?? []
+    if (!earlier.includes(value)) valuesByKey(history).set(key, [...earlier, value])
+    return earlier
+  }
+}
+
 /** Whether a step receives a message of one of these kinds. */
 export const receives = ({ received }: TraceStep, ...kinds: readonly string[]): boolean =>
   received !== null && kinds.includes(received.kind)

@@ -6,7 +6,7 @@ import type { TraceHistory } from '../../history/history.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { becomesLeader, changes, defineRule, oncePerRun } from './rule.ts'
+import { becomesLeader, changes, createRunMemory, defineRule, oncePerRun } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
@@ -25,7 +25,7 @@ const electionSafety = defineRule({
     if (!requestsShowLeaders && !showsTerm) return unchecked('term')
     if (leadership === null) return holds()
     const { leader, term } = leadership
-    const earlierLeaders = noteLeader(leadership, history)
+    const earlierLeaders = noteLeader(history, `${term}`, leader)
     const [other] = earlierLeaders
     if (other === undefined || earlierLeaders.includes(leader)) return holds()
     return violates({ other, term }, { server: leader })
@@ -44,14 +44,8 @@ function findLeadership({ event, sender, messageTerm, node, role, term }: TraceS
   return role === 'leader' && term !== null ? { leader: node, term } : null
 }
 
-const leadersByTerm = oncePerRun(() => new Map<number, readonly number[]>())
-
-/** Remembers a leader, and returns the servers that had already led that term. */
-function noteLeader({ leader, term }: Leadership, history: TraceHistory): readonly number[] {
-  const earlier = leadersByTerm(history).get(term) ?? []
-  if (!earlier.includes(leader)) leadersByTerm(history).set(term, [...earlier, leader])
-  return earlier
-}
+/** The servers that have led each term so far. */
+const noteLeader = createRunMemory()
 
 /** A leader never overwrites or deletes entries in its log. */
 const leaderAppendOnly = defineRule({
@@ -131,8 +125,9 @@ const leaderCompleteness = defineRule({
   when: becomesLeader,
   needs: ['role', 'term', 'log', 'commit'],
   check(step, history) {
-    const { term, log } = step
-    if (!noteNewElection(step, history)) return holds()
+    const { node, term, log } = step
+    const isAlreadyChecked = noteWinner(history, `${term}`, node).includes(node)
+    if (isAlreadyChecked) return holds()
     const lacking = [...history.committed].filter(([index, { step: commitStep, term: entryTerm }]) => {
       const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
       const wasCommittedBefore = isFromEarlierTerm && commitStep.place < step.place
@@ -145,15 +140,8 @@ const leaderCompleteness = defineRule({
   },
 })
 
-const electionsSoFar = oncePerRun(() => new Set<string>())
-
-/** Remembers that a server has won a term, and returns whether this step is the first to show it. */
-function noteNewElection({ node, term }: TraceStep, history: TraceHistory): boolean {
-  const key = `${node} ${term}`
-  if (electionsSoFar(history).has(key)) return false
-  electionsSoFar(history).add(key)
-  return true
-}
+/** The servers that have won each term so far. */
+const noteWinner = createRunMemory()
 
 /** No two servers commit or apply different entries at the same index. */
 const stateMachineSafety = defineRule({
