@@ -1,5 +1,6 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, assert, beforeEach, expect, test, vi } from 'vitest'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
+import { diffClusterStates } from '#analysis/compare/state-diff.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
@@ -40,9 +41,9 @@ const port = () => {
 }
 
 /** Runs animation frames and answers worker requests until the runs are idle. */
-async function settle(): Promise<void> {
+async function settle(frameMs = 16): Promise<void> {
   for (let i = 0; i < 6; i++) {
-    clock += 16
+    clock += frameMs
     const now = [...ticks.values()]
     ticks.clear()
     for (const tick of now) tick(clock)
@@ -106,6 +107,27 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
     expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
   },
 )
+
+test('wherever playback is paused, the marked entries are those of the two frames on screen', async () => {
+  const { original, variant, differences } = await compareWithS1Isolated({
+    ...DEFAULT_SCENARIO,
+    settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
+    script: ELECT_S1_SCRIPT,
+  })
+  original.state.setState({ autoRate: 4 })
+  for (let i = 0; i < 60; i++) {
+    togglePlayback(original)
+    // A busy computer draws few frames, so playback gets far between two of them.
+    await settle(100)
+    togglePlayback(original)
+    await settle()
+    const [a, b] = [original.state.getState().frame, variant.state.getState().frame]
+    assert(a !== null && b !== null, 'both runs have a frame')
+    expect(differences.getState().now.entries, `at ${original.player.now}`).toEqual(
+      diffClusterStates(a, b).entries,
+    )
+  }
+})
 
 test('replaying a repair of the what-if run plays both runs through it, and pauses them', async () => {
   const withRepair = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO

@@ -247,5 +247,9 @@ function trackRunDifferences(
   }
 }
 
-const isAtPlayhead = (run: Run, { at, until }: Frame): boolean =>
-  run.player.seekTarget === null && at <= run.player.now && (run.player.now < until || run.player.now === at)
+function isAtPlayhead({ player, state }: Run, { at, until }: Frame): boolean {
+  if (player.seekTarget !== null) return false
+  // A run that holds at an event is behind the shared clock. If it is paused there, no later frame will come.
+  if (!state.getState().playing) return true
+  return at <= player.now && (player.now < until || player.now === at)
+}
