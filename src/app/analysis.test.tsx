@@ -13,6 +13,7 @@ import type {
   ViolationSearchRequest,
   ViolationSearchWorkerMessage,
 } from '#features/counterexample/worker/search-messages.ts'
+import { startComparison } from '#services/ui-state/ui-store.ts'
 import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { button, clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
 import { playUntil, press, renderScenario } from './testing/render-app.tsx'
@@ -46,6 +47,13 @@ describe('a comparison', () => {
     await expectText(pageTitle, question.text)
     await expectText(() => region('What if'), sourceText('isolateIntervention', { server: 'S1' }))
   })
+})
+
+test('a comparison with another ending of a scenario is headed by that ending’s name', async () => {
+  await renderScenario(libraryScenario('figure-8'), 100)
+  const scenario = libraryScenario('figure-8-overwritten')
+  await act(async () => startComparison({ scenario }))
+  await expectText(pageTitle, scenario.name)
 })
 
 test('the entry of a leader in the minority is said to wait for the network to heal', async () => {

@@ -1,4 +1,7 @@
 // @vitest-environment jsdom
+
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
 import 'fake-indexeddb/auto'
 import { cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
@@ -58,6 +61,15 @@ test('one click gives a link for just the lesson, and the earlier draft is kept'
   await userEvent.click(screen.getByText('Add the lesson to that draft instead'))
   expect(loadDraft()).toMatchObject({ title: 'Week 1', challenges: ['elect-s4'], ownLessons: [QUIZ] })
   expect(status()).toBe('Total points: 3')
+})
+
+test('a lesson takes as many minutes as its editor says', async () => {
+  await assign(QUIZ)
+  const parsed = parseLessonFile(QUIZ)
+  assert(parsed.ok)
+  expect(screen.getByLabelText(/^Quiz/).closest('label')?.textContent).toContain(
+    `${estimatePresentationMinutes(parsed.lesson)} min`,
+  )
 })
 
 test('the teacher leaves a question out, and makes finishing count', async () => {
