@@ -73,6 +73,14 @@ export function ExportPanel() {
   const actions = (
     <div className="dialog-footer export-actions">
       {progress !== null && <progress value={progress.done} aria-label={t('Rendering the video')} />}
+      {!isVideo && (
+        <Button
+          disabled={isOutdated}
+          onClick={() => image !== null && void copyImageToClipboard(image, scale)}
+        >
+          <Copy aria-hidden="true" /> {t('Copy')}
+        </Button>
+      )}
       <Button
         key="main"
         variant={progress === null ? 'primary' : 'plain'}
@@ -83,14 +91,6 @@ export function ExportPanel() {
         {progress === null && <Download aria-hidden="true" />}
         {progress === null ? t('Save') : t('Cancel')}
       </Button>
-      {!isVideo && (
-        <Button
-          disabled={isOutdated}
-          onClick={() => image !== null && void copyImageToClipboard(image, scale)}
-        >
-          <Copy aria-hidden="true" /> {t('Copy')}
-        </Button>
-      )}
     </div>
   )
   return (

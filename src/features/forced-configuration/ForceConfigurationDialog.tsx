@@ -48,7 +48,7 @@ export function ForceConfigurationDialog() {
       )}
       shape="small"
       footer={
-        <div className="button-row force-actions">
+        <div className="button-row">
           <Button onClick={closeDialog}>{t('Cancel')}</Button>
           <Button variant="primary" disabled={obstacle !== null || preview === null} onClick={confirm}>
             {t('Force configuration')}

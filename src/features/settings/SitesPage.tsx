@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import { formatNodeName, type Micros, micros } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
-import { t } from '#core/i18n/translate.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
 import type { SettingsWarning } from '#core/scenario/settings/warnings.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -21,8 +21,8 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
   const names = frame.topology.sites.map(({ name }) => name).join()
   return (
     <fieldset className="sites-page" disabled={frame.end !== null}>
-      <section className="settings-group" aria-label={t('Layout')}>
-        <h3>{t('Layout')}</h3>
+      <section className="settings-group" aria-label={tInContext('sites', 'Layout')}>
+        <h3>{tInContext('sites', 'Layout')}</h3>
         <p className="setting-description">
           {t(
             'A site is a group of servers that are close together and can fail together. Select a site in the diagram to crash or disconnect it.',
