@@ -1,8 +1,11 @@
 // Lays out the exported image of the log board. All sizes are in pixels.
 
 import { formatCitation } from '#content/narration/paper-sections.ts'
-import { centerOf, type Point, rightOf, type TextShape, textShape } from '#ui/cluster/logs/scene/shapes.ts'
+import type { TextShape } from '#ui/cluster/logs/scene/shapes.ts'
+import { textShape } from '#ui/cluster/logs/scene/shapes.ts'
 import { buildStaticLogsScene, type StaticLogsScene } from '#ui/cluster/logs/static-scene.ts'
+import type { Point } from '#ui/cluster/scene/geometry.ts'
+import { centerOf, rightOf } from '#ui/cluster/scene/geometry.ts'
 import { type BoardAnswers, listBoardLogs } from './board-logs.ts'
 import { SWATCH_PX } from './CommitSwatch.tsx'
 import type { CommitStatus } from './model/analyze.ts'

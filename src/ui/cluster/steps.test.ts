@@ -104,7 +104,7 @@ function* findMissingOnRing(
   const facts = moment.facts.slice(0, moment.factCount).map(({ fact }) => fact)
   for (const claim of subject.evidence) {
     const fact = facts.findLast((other) => isOccurrence(other, claim))
-    const cards = fact === undefined ? [] : listCards(fact, null)
+    const cards = fact === undefined ? [] : listCards(fact)
     if (cards.length > 0 && !ring.decisions.some(({ label }) => cards.includes(label)))
       yield `nothing shows ${claim.kind}`
   }
@@ -118,7 +118,7 @@ function* findMissingOnRing(
   const last = moment.frame.lastEvent?.facts.find(
     (fact) => (fact.kind === 'VoteGranted' && !fact.again) || fact.kind === 'VoteRefused',
   )
-  if (isAnswered && last !== undefined && !listCards(last, null).includes(ring.decisions[0]?.label as never))
+  if (isAnswered && last !== undefined && !listCards(last).includes(ring.decisions[0]?.label as never))
     yield 'the vote has no card'
 }
 

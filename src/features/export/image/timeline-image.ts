@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { clamp } from '#ui/cluster/scene/geometry.ts'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import type { Context2D } from '#ui/cluster/timeline/canvas/context.ts'
 import { drawInterventionMarks, drawTimeAxis } from '#ui/cluster/timeline/canvas/draw-annotations.ts'
@@ -117,9 +118,7 @@ export class TimelineImageRenderer {
       context.font = `500 10.5px ${palette['font-ui']}`
       context.fillText(t('Term'), 4, layout.bandTop + layout.bandHeight / 2)
     }
-    const pastWidth = formatSvgNumber(
-      Math.max(0, Math.min(view.width, (now - view.start) / view.microsPerPixel)),
-    )
+    const pastWidth = formatSvgNumber(clamp((now - view.start) / view.microsPerPixel, 0, view.width))
     return [
       `<clipPath id="past"><path d="M0 0h${pastWidth}v${height}h-${pastWidth}z"/></clipPath>`,
       recordCanvasAsSvg(drawLabels),

@@ -1,24 +1,23 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { opacityAttribute, ShapeList } from '../../cluster/logs/ShapeDrawing.tsx'
-import { ALIGNMENTS, centerOf, type Point } from '../../cluster/logs/scene/shapes.ts'
 import type { RingInteraction } from '../../cluster/ring/drawing/RingDrawing.tsx'
 import { ServerGlyph } from '../../cluster/ring/drawing/ServerGlyph.tsx'
 import { SERVER_DISC_RADIUS } from '../../cluster/ring/layout/glyph-metrics.ts'
+import type { Size } from '../../cluster/scene/geometry.ts'
+import { centerOf, distanceBetween, formatPoint } from '../../cluster/scene/geometry.ts'
 import { termColor } from '../../components/format.ts'
 import type { FigureScene } from './figure.ts'
-import type { FigureShape, LineShape, ServerShape, WordsShape } from './figure-shapes.ts'
+import type { FigureShape, LineShape, ServerShape } from './figure-shapes.ts'
 import '../../cluster/logs/logs-drawing.css'
 import '../../cluster/ring/drawing/ring.css'
 import './figure.css'
 
-interface Props {
+interface Props extends Size {
   readonly scene: FigureScene
-  readonly width: number
-  readonly height: number
   readonly minFontSize: number
   /** Without it, the figure is only a picture. */
-  readonly interaction?: RingInteraction
+  readonly interaction?: RingInteraction | undefined
 }
 
 /** Draws a figure. Its servers lie on top, and are buttons as on the ring. */
@@ -41,16 +40,11 @@ export function FigureDrawing({ scene, width, height, minFontSize, interaction }
   )
 }
 
-interface ShapeProps<S> {
-  readonly shape: S
-  readonly minFontSize: number
-}
-
 function Server({
   shape,
   minFontSize,
   interaction,
-}: ShapeProps<ServerShape> & { readonly interaction: RingInteraction | undefined }) {
+}: Omit<Props, 'scene' | keyof Size> & { shape: ServerShape }) {
   const { box, disc, timers, crown, opacity, isCutOff } = shape
   const [center, radius] = [centerOf(box), box.width / 2]
   return (
@@ -71,15 +65,16 @@ const paint = ({ term, opacity }: Pick<LineShape, 'term' | 'opacity'>) => ({
   opacity: opacityAttribute(opacity),
 })
 
-const Shape = memo(function Shape({ shape, minFontSize }: ShapeProps<Exclude<FigureShape, ServerShape>>) {
+type ShapeProps = Pick<Props, 'minFontSize'> & { readonly shape: Exclude<FigureShape, ServerShape> }
+
+const Shape = memo(function Shape({ shape, minFontSize }: ShapeProps) {
   switch (shape.kind) {
     case 'panel': {
       const { box, style } = shape
       const rx = Math.min(style === 'tinted' || style === 'solid' ? 5 : 12, box.height / 5, box.width / 2)
       return rx > 0 && <rect className={`figure-panel ${style}`} {...box} rx={rx} {...paint(shape)} />
     }
-    case 'words':
-      return <Words shape={shape} minFontSize={minFontSize} />
+
     case 'line':
       return <Line {...shape} />
     default:
@@ -87,40 +82,8 @@ const Shape = memo(function Shape({ shape, minFontSize }: ShapeProps<Exclude<Fig
   }
 }, dequal)
 
-const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const
-
-function Words({ shape, minFontSize }: ShapeProps<WordsShape>) {
-  const { text, box, align, fontSize, style } = shape
-  const [, before, subscript, after] = /^(.*C)_([a-z,]+)(.*)$/.exec(text) ?? []
-  return (
-    <text
-      className={`figure-words ${style}`}
-      x={box.x + ALIGNMENTS[align] * box.width}
-      y={box.y + 0.86 * box.height}
-      textAnchor={TEXT_ANCHORS[align]}
-      fontSize={fontSize}
-      {...paint(shape)}
-    >
-      {subscript === undefined ? (
-        text
-      ) : (
-        <>
-          <tspan>{before}</tspan>
-          <tspan dy={0.2 * fontSize} fontSize={Math.max(minFontSize, 0.75 * fontSize)}>
-            {subscript}
-          </tspan>
-          <tspan dy={-0.2 * fontSize}>{after}</tspan>
-        </>
-      )}
-    </text>
-  )
-}
-
 /** The length of an arrowhead is this many pixels plus this many line widths. */
 const HEAD = { px: 4, widths: 3 } as const
-
-const formatPoints = (points: readonly Point[]) =>
-  points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(' ')
 
 function Line(shape: LineShape) {
   const { points, width, style, hasHead, isDashed } = shape
@@ -128,10 +91,7 @@ function Line(shape: LineShape) {
   if (tip === undefined) return null
   const length = hasHead ? HEAD.px + HEAD.widths * width : 0
   // The line ends at the base of its head.
-  const shaft = points.slice(
-    0,
-    points.findLastIndex(({ x, y }) => Math.hypot(tip.x - x, tip.y - y) >= length) + 1,
-  )
+  const shaft = points.slice(0, points.findLastIndex((point) => distanceBetween(point, tip) >= length) + 1)
   const from = shaft.at(-1) ?? tip
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x)
   const [dx, dy] = [length * Math.cos(angle), length * Math.sin(angle)]
@@ -139,11 +99,11 @@ function Line(shape: LineShape) {
   return (
     <g className={`figure-line ${style}`} {...paint(shape)}>
       <polyline
-        points={formatPoints([...shaft, corner(0)])}
+        points={[...shaft, corner(0)].map(formatPoint).join(' ')}
         strokeWidth={width}
         strokeDasharray={isDashed ? `${2 + 1.6 * width} ${2 + 1.2 * width}` : undefined}
       />
-      {hasHead && <polygon points={formatPoints([tip, corner(0.5), corner(-0.5)])} />}
+      {hasHead && <polygon points={[tip, corner(0.5), corner(-0.5)].map(formatPoint).join(' ')} />}
     </g>
   )
 }

@@ -1,12 +1,13 @@
 // The clients of Figure 1, with their requests and the replies.
 
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
-import { centerOf, labelShape, type Point, rightOf } from '../../cluster/logs/scene/shapes.ts'
-import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
+import { labelShape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
 import {
   describeOperation,
   isOwnCommand,
@@ -14,28 +15,27 @@ import {
   pickShownOperation,
 } from '../../cluster/ring/scene/clients.ts'
 import { describeReplyToClient, formatCommand } from '../../cluster/ring/scene/message-labels.ts'
-import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
+import type { Point } from '../../cluster/scene/geometry.ts'
+import { type Box, boxAround, centerOf, estimateLabelWidth, rightOf } from '../../cluster/scene/geometry.ts'
 import { isStaleRead, messageProgressFraction } from '../../cluster/selectors/messages.ts'
 import { formatServerName } from '../../components/format.ts'
+import { combineScenes, smallFontSize } from '../scene/scene.ts'
 import { type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
 import {
   type FigureShape,
   fade,
-  fitWords,
   LINE_HEIGHT_EM,
   lineShape,
   panelShape,
   pointAlong,
   sampleCurve,
-  stackWords,
-  wordsShape,
+  stackText,
   wrapText,
 } from './figure-shapes.ts'
 
-/** A message that has come less than this share of its way has only just left. A figure at rest leaves it out. */
-export const JUST_LEFT = 0.2
-
 const BOX_EM = { height: 4.4, pitch: 5.2 } as const
+
+const STATUS_STYLES = { granted: 'granted', warning: 'warning', refused: 'loss' } as const
 
 /** Where the clients are: `x` is their left edge and `y` their middle. */
 interface ClientsLayout extends Point {
@@ -58,7 +58,7 @@ export function buildClients(options: FigureOptions, layout: ClientsLayout): Fig
       clients.length === 1 ? t('Client') : t('Client {client}', { client: formatNodeName(client.id) })
     return buildClient(options, layout, { client, box, title })
   })
-  return { shapes: parts.flatMap(({ shapes }) => shapes), description: parts.map(({ text }) => text) }
+  return combineScenes(...parts)
 }
 
 interface PlacedClient {
@@ -80,30 +80,27 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
       open.length,
       isStaleRead(moment.facts, client.id, shown),
     )
-  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const small = smallFontSize(options, fontSize)
   const maxWidth = box.width - 0.4 * fontSize
   const fits = (lines: string[]) =>
     lines.length <= 2 && lines.every((line) => estimateLabelWidth(line, small) <= maxWidth)
   const lines = status?.texts.map((text) => wrapText(text, small, maxWidth)).find(fits) ?? []
   const { x, y } = centerOf(box)
   const top = y - (lines.length * LINE_HEIGHT_EM * small) / 2
-  const style = typeof status?.color === 'string' ? status.color : 'note'
+  const style = typeof status?.color === 'string' ? STATUS_STYLES[status.color] : 'note'
   const shapes = [
     ...(shown === undefined ? [] : buildRoutes(options, layout, placed, shown)),
     panelShape('box', box),
-    ...fitWords(
-      [title],
-      { x, y: top, align: 'center' },
-      { fontSize, minFontSize, maxWidth, style: 'strong' },
-    ),
-    ...stackWords(
+    ...fitText([title], { x, y: top }, { fontSize, minFontSize, maxWidth, style: 'strong' }),
+    ...stackText(
       lines,
-      { x, y: top + (LINE_HEIGHT_EM * (fontSize + small)) / 2, align: 'center' },
+      { x, y: top + (LINE_HEIGHT_EM * (fontSize + small)) / 2 },
       { fontSize: small, style },
+      'down',
     ),
     ...buildMessages(options, layout, placed),
   ]
-  return { shapes, text: joinPhrases(title, status?.texts[0] ?? false) }
+  return { shapes, description: [joinPhrases(title, status?.texts[0] ?? false)] }
 }
 
 /** Returns the way from a client to a server. */
@@ -140,13 +137,13 @@ function buildRoutes(
   if (redirect?.fact.kind !== 'ClientSentOn' || redirect.fact.server === operation.server) return shapes
   const { server, leader } = redirect.fact
   const port = ports[server - 1] ?? box
-  const small = Math.max(options.minFontSize, 0.85 * fontSize)
+  const small = smallFontSize(options, fontSize)
   // The words go on the side of the arrow's end from which it does not come.
   const side = port.y > centerOf(box).y ? 1 : -1
-  const words = wordsShape(
+  const words = textShape(
     t('ask {server}', { server: formatServerName(leader) }),
     { x: port.x - 0.3 * fontSize, y: port.y + side * small, align: 'right' },
-    { fontSize: small, style: 'refused' },
+    { fontSize: small, style: 'loss' },
   )
   return [...fade([arrow(server, true), words], progressOf(options, redirect)), ...shapes]
 }
@@ -158,7 +155,7 @@ function buildMessages(
   { client, box }: PlacedClient,
 ): FigureShape[] {
   const { frame, now } = options.moment
-  const fontSize = Math.max(options.minFontSize, 0.85 * layout.fontSize)
+  const fontSize = smallFontSize(options, layout.fontSize)
   return frame.inFlightMessages.flatMap((flight) => {
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
@@ -179,6 +176,6 @@ function buildMessages(
     if (message.kind !== 'ClientReply') return []
     const { text, tone } = describeReplyToClient(message)
     const at = pointAlong(getRoute(layout, box, message.from), 1 - progress)
-    return fade([labelShape(text, { ...at, align: 'center' }, { fontSize, tone })], opacity)
+    return fade([labelShape(text, at, { fontSize, tone })], opacity)
   })
 }

@@ -2,8 +2,6 @@
 
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { centerOf, type Point } from '../../cluster/logs/scene/shapes.ts'
-import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
 import type { ServerLabelSource } from '../../cluster/ring/scene/server-labels.ts'
 import {
   describeDisc,
@@ -11,7 +9,8 @@ import {
   listTimers,
   type SceneCrown,
 } from '../../cluster/ring/scene/servers.ts'
-import type { Box } from '../../cluster/scene/geometry.ts'
+import type { Box, Point } from '../../cluster/scene/geometry.ts'
+import { boxAround, centerOf } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
 import { colorTermOf, type FigureOptions, progressOf } from './figure.ts'
 import type { ServerShape } from './figure-shapes.ts'

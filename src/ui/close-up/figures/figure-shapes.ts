@@ -1,9 +1,11 @@
 // The shapes that the figures add to those of the logs.
 
 import { t } from '#core/i18n/translate.ts'
-import { type Anchor, boxAt, type Point, type Shape } from '../../cluster/logs/scene/shapes.ts'
+import type { TextShape, TextStyle } from '../../cluster/logs/scene/shapes.ts'
+import { type Anchor, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../../cluster/ring/scene/servers.ts'
-import { type Box, estimateLabelWidth, lerp } from '../../cluster/scene/geometry.ts'
+import type { Point } from '../../cluster/scene/geometry.ts'
+import { type Box, distanceBetween, estimateLabelWidth, lerpPoint } from '../../cluster/scene/geometry.ts'
 
 interface Painted {
   readonly opacity: number
@@ -19,16 +21,6 @@ export interface ServerShape extends Painted {
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null
   readonly isCutOff: boolean
-}
-
-/** One line of text. The name of a configuration, such as `C_old`, is drawn with a subscript. */
-export interface WordsShape extends Painted {
-  readonly kind: 'words'
-  readonly text: string
-  readonly box: Box
-  readonly fontSize: number
-  readonly align: Anchor['align']
-  readonly style: 'note' | 'strong' | 'inverse' | 'granted' | 'warning' | 'refused'
 }
 
 /** A box with rounded corners. Like an entry, a span of time is `tinted` while it is open and `solid` once decided. */
@@ -49,35 +41,10 @@ export interface LineShape extends Painted {
 }
 
 /** Any shape of a figure. */
-export type FigureShape = Shape | ServerShape | WordsShape | PanelShape | LineShape
-
-type WordsStyle = Pick<WordsShape, 'fontSize' | 'style'> & Partial<Painted>
+export type FigureShape = Shape | ServerShape | PanelShape | LineShape
 
 /** The distance between two lines of text. */
 export const LINE_HEIGHT_EM = 1.2
-
-/** Builds one line of text. */
-export function wordsShape(text: string, anchor: Anchor, style: WordsStyle): WordsShape {
-  const box = boxAt(anchor, estimateLabelWidth(text.replaceAll('C_', 'C'), style.fontSize), style.fontSize)
-  return { kind: 'words', text, box, align: anchor.align, opacity: 1, ...style }
-}
-
-/** Builds the first of `texts` that is at most `maxWidth` wide, at the style's size or as little as `minFontSize`. */
-export function fitWords(
-  texts: readonly string[],
-  anchor: Anchor,
-  {
-    maxWidth,
-    minFontSize,
-    ...style
-  }: WordsStyle & { readonly maxWidth: number; readonly minFontSize: number },
-): WordsShape[] {
-  for (const text of texts) {
-    const fontSize = style.fontSize * Math.min(1, maxWidth / wordsShape(text, anchor, style).box.width)
-    if (fontSize >= minFontSize) return [wordsShape(text, anchor, { ...style, fontSize })]
-  }
-  return []
-}
 
 /** Breaks a text into lines of at most `maxWidth`, between words. A long run of Chinese breaks anywhere. */
 export function wrapText(text: string, fontSize: number, maxWidth: number): string[] {
@@ -94,23 +61,28 @@ export function wrapText(text: string, fontSize: number, maxWidth: number): stri
   return lines.map((line) => line.trim())
 }
 
-/** Builds lines of text, the first of which is at `anchor`. */
-export const stackWords = (lines: readonly string[], anchor: Anchor, style: WordsStyle): WordsShape[] =>
-  lines.map((line, i) =>
-    wordsShape(line, { ...anchor, y: anchor.y + i * LINE_HEIGHT_EM * style.fontSize }, style),
-  )
+/** For each direction in which lines of text can grow from their anchor, the share of them that goes above it. */
+const SHARES_ABOVE = { down: 0, both: 0.5, up: 1 } as const
+
+/** Builds lines of text that start at `anchor`, are centered on it, or end at it. */
+export function stackText(
+  lines: readonly string[],
+  anchor: Anchor,
+  style: TextStyle,
+  grows: keyof typeof SHARES_ABOVE,
+): TextShape[] {
+  const lineHeight = LINE_HEIGHT_EM * style.fontSize
+  const top = anchor.y - SHARES_ABOVE[grows] * (lines.length - 1) * lineHeight
+  return lines.map((line, i) => textShape(line, { ...anchor, y: top + i * lineHeight }, style))
+}
 
 /** Builds a box with rounded corners. */
-export const panelShape = (
-  style: PanelShape['style'],
-  box: Box,
-  paint: Partial<Painted> = {},
-): PanelShape => ({
+export const panelShape = (style: PanelShape['style'], box: Box, term?: number): PanelShape => ({
   kind: 'panel',
   style,
   box,
   opacity: 1,
-  ...paint,
+  term,
 })
 
 /** Builds an arrow, or a bare line if `hasHead` is false. */
@@ -140,11 +112,6 @@ export const replace = (
   progress: number,
 ): FigureShape[] => [...fade(before, 1 - 2 * progress), ...fade(after, 2 * progress - 1)]
 
-const lerpPoint = (from: Point, to: Point, fraction: number): Point => ({
-  x: lerp(from.x, to.x, fraction),
-  y: lerp(from.y, to.y, fraction),
-})
-
 const CURVE_SEGMENTS = 20
 
 /** Returns points along the Bézier curve with the given control points. */
@@ -163,7 +130,7 @@ export function sampleCurve(...controls: readonly Point[]): Point[] {
 export function pointAlong(points: readonly Point[], fraction: number): Point {
   const legs = points.slice(1).map((to, i) => {
     const from = points[i] as Point
-    return { from, to, length: Math.hypot(to.x - from.x, to.y - from.y) }
+    return { from, to, length: distanceBetween(from, to) }
   })
   let remaining = fraction * legs.reduce((sum, { length }) => sum + length, 0)
   for (const { from, to, length } of legs) {
@@ -175,6 +142,6 @@ export function pointAlong(points: readonly Point[], fraction: number): Point {
 
 /** Builds an arrow from `start` to the word “time”, which ends at `right`. */
 export function buildTimeAxis(start: Point, right: number, fontSize: number): FigureShape[] {
-  const label = wordsShape(t('time'), { x: right, y: start.y, align: 'right' }, { fontSize, style: 'note' })
+  const label = textShape(t('time'), { x: right, y: start.y, align: 'right' }, { fontSize, style: 'note' })
   return [lineShape([start, { ...start, x: label.box.x - 0.3 * fontSize }], 0.08 * fontSize), label]
 }

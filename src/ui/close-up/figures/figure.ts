@@ -6,15 +6,15 @@ import type { FactRecord, ServerStatusChange } from '#core/simulation/history/re
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
+import type { Size } from '../../cluster/scene/geometry.ts'
 import { smoothstep } from '../../cluster/scene/geometry.ts'
 import type { Subject } from '../../cluster/scene/subject.ts'
+import type { CloseUpScene } from '../scene/scene.ts'
 import type { FigureShape } from './figure-shapes.ts'
 
 /** What every figure depends on. */
-export interface FigureOptions {
+export interface FigureOptions extends Size {
   readonly moment: PlaybackMoment
-  readonly width: number
-  readonly height: number
   readonly minFontSize: number
   readonly subject: Pick<Subject, 'servers' | 'entries'>
   readonly omitted: readonly OmittableDetail[]
@@ -23,12 +23,7 @@ export interface FigureOptions {
 }
 
 /** A figure at one moment. */
-export interface FigureScene {
-  /** Bottom first. */
-  readonly shapes: readonly FigureShape[]
-  /** What the figure shows, for screen readers. */
-  readonly description: readonly string[]
-}
+export type FigureScene = CloseUpScene<FigureShape>
 
 /** Returns how far the change that an event made has been shown, from 0 to 1. Without an event, it is complete. */
 export const progressOf = ({ moment, isStill }: FigureOptions, record: EventTime | undefined): number =>

@@ -12,13 +12,12 @@ import {
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { centerOf, inflate, rightOf } from '../../cluster/logs/scene/shapes.ts'
 import {
   createEditedScenario,
   createRandomScenario,
   stepThrough,
 } from '../../cluster/ring/testing/ring-runs.ts'
-import { type Box, boxesOverlap } from '../../cluster/scene/geometry.ts'
+import { type Box, boxesOverlap, centerOf, inflate, rightOf } from '../../cluster/scene/geometry.ts'
 import { buildEventfulRun, buildRun, JOINT_CHANGE } from '../testing/figure-runs.ts'
 import { buildFigure } from './build-figure.ts'
 import type { FigureOptions, FigureScene } from './figure.ts'
@@ -60,7 +59,7 @@ const listShapes = <Kind extends FigureShape['kind']>({ shapes }: FigureScene, k
   shapes.filter(
     (shape): shape is Extract<FigureShape, { kind: Kind }> => shape.kind === kind && shape.opacity > 0,
   )
-const listTexts = (scene: FigureScene) => listShapes(scene, 'words').map(({ text }) => text)
+const listTexts = (scene: FigureScene) => listShapes(scene, 'text').map(({ text }) => text)
 const holdsCenter = (outer: Box, inner: Box) =>
   boxesOverlap(outer, { ...centerOf(inner), width: 0.1, height: 0.1 })
 const findDisc = (scene: FigureScene, id: number) =>
@@ -76,7 +75,7 @@ describe('Figure 1', () => {
       ...listShapes(scene, 'entry')
         .filter(isInRow)
         .map(({ label }) => label),
-      ...listShapes(scene, 'words')
+      ...listShapes(scene, 'text')
         .filter(isInRow)
         .map(({ text }) => text),
     ]
@@ -134,7 +133,7 @@ describe('Figure 4', () => {
   /** Reads from the picture which box a server is in. */
   function readRole(scene: FigureScene, id: number): string {
     const box = listShapes(scene, 'panel').find(({ box }) => holdsCenter(box, findDisc(scene, id).box))?.box
-    const title = box && listShapes(scene, 'words').find((words) => holdsCenter(box, words.box))
+    const title = box && listShapes(scene, 'text').find((words) => holdsCenter(box, words.box))
     return title?.text.toLowerCase() ?? 'outside'
   }
 
@@ -204,7 +203,7 @@ describe('Figure 4', () => {
       const scene = draw(['roles'], momentAt(EVENTFUL, 710), {
         subject: { servers: servers.map(serverId), entries: [] },
       })
-      return listShapes(scene, 'words').flatMap(({ text, term }) => (term === undefined ? [] : text))
+      return listShapes(scene, 'text').flatMap(({ text, term }) => (term === undefined ? [] : text))
     }
     expect(listFired([])).toEqual(['times out', 'S3: currentTerm 1 → 2, votedFor ← S3, election timer reset'])
     expect(listFired([2])).toEqual([
@@ -365,7 +364,7 @@ describe.each(Object.entries(SIZES))('on a %s', (_, size) => {
     (_, ids) => {
       const problems = moments.flatMap((moment) => {
         const scene = draw(ids, moment, size)
-        const words = listShapes(scene, 'words')
+        const words = listShapes(scene, 'text')
         const parts = [
           ...words.map(({ text, box }) => ({ name: text, box })),
           ...listShapes(scene, 'server').map(({ disc, box }) => ({ name: `disc ${disc.id}`, box })),

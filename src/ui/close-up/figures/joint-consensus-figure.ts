@@ -1,5 +1,6 @@
 // Figure 11: the configurations of a membership change over time, and the majorities that a decision needs (§6).
 
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -9,25 +10,21 @@ import { t } from '#core/i18n/translate.ts'
 import { isSameConfiguration, isSameServerSet } from '#core/raft/model/configuration.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { centerOf, clamp, rightOf } from '../../cluster/logs/scene/shapes.ts'
+import { textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
-import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
-import { type Box, lerp } from '../../cluster/scene/geometry.ts'
+import { type Box, boxAround, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
 import { measureTally } from '../../cluster/scene/TallyGlyph.tsx'
 import { formatServerName } from '../../components/format.ts'
-import { fitFontSize, MARGIN_EM } from '../scene/scene.ts'
+import { combineScenes, fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { MIN_RADIUS_EM, packDiscs, type Spot, serverShape } from './discs.ts'
 import { colorTermOf, type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
 import {
   buildTimeAxis,
   type FigureShape,
   fade,
-  fitWords,
-  LINE_HEIGHT_EM,
   lineShape,
   panelShape,
-  stackWords,
-  wordsShape,
+  stackText,
   wrapText,
 } from './figure-shapes.ts'
 
@@ -118,11 +115,10 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
     y: chart.y + chart.height + BAND_EM.axis * fontSize,
     height: stretch * BAND_EM.set * fontSize,
   }
-  const sets = buildSets(options, change, area, fontSize)
-  return {
-    shapes: [...buildChart(options, change, chart, fontSize), ...sets.shapes],
-    description: [...describeStages(change), ...sets.description],
-  }
+  return combineScenes(
+    { shapes: buildChart(options, change, chart, fontSize), description: describeStages(change) },
+    buildSets(options, change, area, fontSize),
+  )
 }
 
 /** The chart's scales. Its right edge is now. */
@@ -133,7 +129,7 @@ interface Chart {
   readonly small: number
   readonly minFontSize: number
   /** How far a stage has appeared, from 0 to 1. */
-  presence(stage: Stage): number
+  appearanceOf(stage: Stage): number
   /** Where a stage starts. One that has not been reached starts at the right edge. */
   xOf(stage: Stage): number
   /** The middle of a row, counted from the bottom. */
@@ -142,17 +138,17 @@ interface Chart {
 
 function layOutChart(options: FigureOptions, { stages }: Change, area: Box, fontSize: number): Chart {
   const { minFontSize } = options
-  const presence = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
+  const appearanceOf = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
   const sumWidths = (some: readonly Stage[]) =>
-    some.reduce((sum, stage) => sum + presence(stage) * STAGE_WIDTHS[stage], 0)
+    some.reduce((sum, stage) => sum + appearanceOf(stage) * STAGE_WIDTHS[stage], 0)
   const shareBefore = (stage: Stage) => sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES)
   const pitch = (area.height - BAND_EM.title * fontSize) / 3
   return {
     area,
     fontSize,
-    small: Math.max(minFontSize, 0.85 * fontSize),
+    small: smallFontSize(options, fontSize),
     minFontSize,
-    presence,
+    appearanceOf,
     xOf: (stage) => lerp(area.x + NAME_WIDTH_EM * fontSize, rightOf(area), shareBefore(stage)),
     yOf: (row) => area.y + area.height - (row + 0.5) * pitch,
   }
@@ -162,7 +158,7 @@ function layOutChart(options: FigureOptions, { stages }: Change, area: Box, font
 function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
   const { stages, removedLeader } = change
   const chart = layOutChart(options, change, area, fontSize)
-  const { xOf, presence, small } = chart
+  const { xOf, appearanceOf, small } = chart
   const hasJoint = stages.has('jointCreated')
   const newRow = hasJoint ? 2 : 1
   const [left, right] = [xOf('old'), rightOf(area)]
@@ -172,7 +168,7 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
   const axisY = area.y + area.height + 0.45 * BAND_EM.axis * fontSize
   return [
     ...buildPeriod(chart, NAMES.old, [left, oldEnd], [left, Math.min(oldEnd, newStart)]),
-    ...fade(newPeriod, presence('newCreated')),
+    ...fade(newPeriod, appearanceOf('newCreated')),
     ...buildLine(chart, NAMES.old, 0, ['old', 'old'], oldEnd),
     ...buildLine(chart, NAMES.joint, 1, ['jointCreated', 'jointCommitted'], xOf('newCommitted')),
     ...buildLine(chart, NAMES.new, newRow, ['newCreated', 'newCommitted'], right),
@@ -183,7 +179,7 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
 
 /** Builds a configuration's name and its line up to `end`, which is dashed until its entry is committed. */
 function buildLine(
-  { area, fontSize, small, presence, xOf, yOf }: Chart,
+  { area, fontSize, small, appearanceOf, xOf, yOf }: Chart,
   name: string,
   row: number,
   [created, committed]: readonly [Stage, Stage],
@@ -197,14 +193,14 @@ function buildLine(
       : []
   }
   const anchor = { x: xOf(created) - 0.4 * small, y, align: 'right' } as const
-  const note = wordsShape(t('not committed'), anchor, { fontSize: small, style: 'note' })
+  const note = textShape(t('not committed'), anchor, { fontSize: small, style: 'note' })
   const shapes = [
-    wordsShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong' }),
+    textShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong', hasSubscript: true }),
     ...segment(xOf(created), xOf(committed), true),
     ...segment(xOf(committed), end, false),
-    ...fade([note], 1 - presence(committed)),
+    ...fade([note], 1 - appearanceOf(committed)),
   ]
-  return fade(shapes, presence(created))
+  return fade(shapes, appearanceOf(created))
 }
 
 type Span = readonly [from: number, to: number]
@@ -221,10 +217,16 @@ function buildPeriod(
     t('{configuration} can decide alone', { configuration }),
     t('{configuration} alone', { configuration }),
   ]
-  const anchor = { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize, align: 'center' } as const
+  const anchor = { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize }
   return [
     panelShape('band', { ...area, x: start, width: end - start }),
-    ...fitWords(texts, anchor, { fontSize: small, minFontSize, maxWidth: to - from, style: 'note' }),
+    ...fitText(texts, anchor, {
+      fontSize: small,
+      minFontSize,
+      maxWidth: to - from,
+      style: 'note',
+      hasSubscript: true,
+    }),
   ]
 }
 
@@ -243,10 +245,10 @@ function buildStepDown(
     small,
     rightOf(area) - left,
   )
-  const y = yOf(0) - (lines.length - 1) * LINE_HEIGHT_EM * small
+
   return [
     lineShape(points, 0.1 * fontSize, { style: 'strong' }),
-    ...stackWords(lines, { x: left, y, align: 'left' }, { fontSize: small, style: 'strong' }),
+    ...stackText(lines, { x: left, y: yOf(0), align: 'left' }, { fontSize: small, style: 'strong' }, 'up'),
   ]
 }
 
@@ -274,10 +276,7 @@ function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: 
     })
     parts.push({ ...set, shapes: fade(set.shapes, 2 * arrival - 1) })
   }
-  return {
-    shapes: parts.flatMap(({ shapes }) => shapes),
-    description: parts.flatMap(({ description }) => description),
-  }
+  return combineScenes(...parts)
 }
 
 interface ServerSet {
@@ -298,7 +297,7 @@ function buildSet(
   const { minFontSize } = options
   const { servers, settings } = options.moment.frame
   const members = servers.filter(({ id }) => ids.includes(id))
-  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const small = smallFontSize(options, fontSize)
   const line = 1.5 * fontSize
   const needed = quorumSize(ids, settings)
   const idleTitle =
@@ -322,10 +321,16 @@ function buildSet(
   })
   const shapes: FigureShape[] = [
     panelShape(isNeeded ? 'group' : 'absent', box),
-    ...fitWords(
+    ...fitText(
       [title, name],
-      { x, y: box.y + 0.6 * line, align: 'center' },
-      { fontSize, minFontSize, maxWidth: area.width, style: isNeeded ? 'strong' : 'note' },
+      { x, y: box.y + 0.6 * line },
+      {
+        fontSize,
+        minFontSize,
+        maxWidth: area.width,
+        style: isNeeded ? 'strong' : 'note',
+        hasSubscript: true,
+      },
     ),
     ...members.map((server, i) => serverShape(options, server, spots[i] as Spot)),
   ]
@@ -342,7 +347,7 @@ function buildSet(
   const count = t('{count, plural, one {# copy} other {# copies}} of entry {index}', values)
   const size = measureTally(tally, fontSize)
   const y = box.y + box.height - 0.58 * line
-  const [words] = fitWords(
+  const [words] = fitText(
     [count],
     { x, y, align: 'left' },
     { fontSize: small, minFontSize, maxWidth: area.width - size.width - small, style: 'note' },

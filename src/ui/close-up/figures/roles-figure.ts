@@ -1,28 +1,36 @@
 // Figure 4: the three roles, and the transitions between them.
 
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { type Anchor, centerOf, clamp, type Point, rightOf } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, estimateLabelWidth, lerp } from '../../cluster/scene/geometry.ts'
+import { type Anchor, textShape } from '../../cluster/logs/scene/shapes.ts'
+import type { Point } from '../../cluster/scene/geometry.ts'
+import {
+  type Box,
+  centerOf,
+  clamp,
+  estimateLabelWidth,
+  inflate,
+  lerp,
+  rightOf,
+} from '../../cluster/scene/geometry.ts'
 import { formatServerIdRanges } from '../../cluster/selectors/members.ts'
 import { ROLE_TITLES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
-import { fitFontSize, MARGIN_EM } from '../scene/scene.ts'
+import { combineScenes, fitFontSize, MARGIN_EM } from '../scene/scene.ts'
 import { isCutOff, MIN_RADIUS_EM, packDiscs, type Spot, serverShape } from './discs.ts'
 import { colorTermOf, type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import {
   type FigureShape,
   fade,
-  fitWords,
   LINE_HEIGHT_EM,
   lineShape,
   panelShape,
   pointAlong,
   replace,
   sampleCurve,
-  stackWords,
-  wordsShape,
+  stackText,
   wrapText,
 } from './figure-shapes.ts'
 import { buildTermsBar, TERMS_BAR_EM } from './terms-figure.ts'
@@ -82,9 +90,7 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
   const [previous, latest] = [named.at(-2), named.at(-1)]
   const progress = progressOf(options, latest?.after)
   const spots = placeServers(layout, transitions)
-  const bar = hasTermsBar
-    ? buildTermsBar(options, layout.termsBar, layout.small)
-    : { shapes: [], description: [] }
+
   const arrows = (Object.keys(layout.arrows) as Arrow[]).flatMap((arrow) => {
     const [before, after] = [previous, latest].map((one) => (one?.arrows.includes(arrow) ? one : undefined))
     if (before === undefined && after === undefined) return buildArrow(layout, arrow, undefined)
@@ -93,21 +99,20 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
       ...fade(buildArrow(layout, arrow, after), progress),
     ]
   })
-  return {
+  const diagram = {
     shapes: [
       ...ROLES.flatMap((role) => buildBox(layout, role)),
       ...arrows,
       ...buildFaults(layout, spots),
       ...replace(buildResets(layout, previous), buildResets(layout, latest), progress),
       ...servers.map((server) => serverShape(options, server, spots[server.id - 1] as Spot, true)),
-      ...bar.shapes,
     ],
     description: [
       ...describePlaces(servers),
       ...(latest === undefined ? [] : [describeTransition(options, latest)]),
-      ...bar.description,
     ],
   }
+  return combineScenes(diagram, hasTermsBar ? buildTermsBar(options, layout.termsBar, layout.small) : {})
 }
 
 const hasResets = ({ omitted }: FigureOptions) => !omitted.includes('names') && !omitted.includes('terms')
@@ -167,7 +172,7 @@ function layOutArrows(
       { x: from, y },
       { x: to, y },
     ],
-    anchor: { x: (from + to) / 2, y: y + (grows === 'up' ? -1 : 1) * 0.95 * small, align: 'center' },
+    anchor: { x: (from + to) / 2, y: y + (grows === 'up' ? -1 : 1) * 0.95 * small },
     grows,
     maxWidth: Math.abs(to - from),
   })
@@ -175,11 +180,7 @@ function layOutArrows(
   const [forth, back] = [middle - 1.1 * em, middle]
   const entry = follower.x + estimateLabelWidth(t('starts up'), small) + 0.6 * em
   const [trayY, underY] = [top - ((BAND_EM.top + 0.3) * em) / 2, bottom + 1.1 * em]
-  const [first, second, third] = [follower, candidate, leader].map((box) => centerOf(box).x) as [
-    number,
-    number,
-    number,
-  ]
+  const [first, second, third] = [centerOf(follower).x, centerOf(candidate).x, centerOf(leader).x]
   return {
     startsUp: {
       points: sampleCurve(
@@ -200,7 +201,7 @@ function layOutArrows(
           y: top - gap - (i % 3 === 0 ? 0 : 1.7 * em),
         })),
       ),
-      anchor: { x: second, y: top - 2.2 * em, align: 'center' },
+      anchor: { x: second, y: top - 2.2 * em },
       grows: 'up',
       maxWidth: Infinity,
     },
@@ -213,7 +214,7 @@ function layOutArrows(
         { x: first, y: underY },
         { x: first, y: bottom + gap },
       ],
-      anchor: { x: second, y: underY + 0.8 * small, align: 'center' },
+      anchor: { x: second, y: underY + 0.8 * small },
       grows: 'down',
       maxWidth: Infinity,
     },
@@ -242,8 +243,8 @@ function labelArrow({ omitted }: FigureOptions, arrow: Arrow, fired?: Transition
 
 function buildBox({ boxes, fontSize }: Layout, role: Role): FigureShape[] {
   const box = boxes[role]
-  const anchor = { x: centerOf(box).x, y: box.y + 0.58 * BAND_EM.title * fontSize, align: 'center' } as const
-  return [panelShape('group', box), wordsShape(ROLE_TITLES[role], anchor, { fontSize, style: 'strong' })]
+  const anchor = { x: centerOf(box).x, y: box.y + 0.58 * BAND_EM.title * fontSize }
+  return [panelShape('group', box), textShape(ROLE_TITLES[role], anchor, { fontSize, style: 'strong' })]
 }
 
 /** Builds an arrow, which stands out if a transition has taken it. */
@@ -256,10 +257,10 @@ function buildArrow(
   // Term 0 is gray, which would not stand out.
   const term = fired && (colorTermOf(options, fired.after.term) || undefined)
   const lines = wrapText(labelArrow(options, arrow, fired), small, maxWidth)
-  const y = anchor.y - (grows === 'up' ? (lines.length - 1) * LINE_HEIGHT_EM * small : 0)
+
   return [
     lineShape(points, (fired ? 0.17 : 0.09) * fontSize, { term, style: fired ? 'strong' : 'plain' }),
-    ...stackWords(lines, { ...anchor, y }, { fontSize: small, style: fired ? 'strong' : 'note', term }),
+    ...stackText(lines, anchor, { fontSize: small, style: fired ? 'strong' : 'note', term }, grows),
   ]
 }
 
@@ -269,14 +270,9 @@ function arrange({ options, boxes, tray, fontSize }: Layout, places: readonly Pl
   const pack = (place: Place, count: number): Spot[] => {
     if (place === 'crashed')
       return packDiscs(count, { ...tray, width: Math.min(tray.width, count * tray.height) }, limits)
-    const { x, y, width, height } = boxes[place]
-    const [title, padding] = [BAND_EM.title * fontSize, 0.2 * fontSize]
-    const area = {
-      x: x + padding,
-      y: y + title,
-      width: width - 2 * padding,
-      height: height - title - padding,
-    }
+    const inside = inflate(boxes[place], -0.2 * fontSize)
+    const top = boxes[place].y + BAND_EM.title * fontSize
+    const area = { ...inside, y: top, height: inside.y + inside.height - top }
     return packDiscs(count, area, { ...limits, hasCrowns: place === 'leader' })
   }
   const free = new Map(
@@ -317,7 +313,7 @@ function buildFaults({ options, boxes, tray, small }: Layout, spots: readonly Sp
   const { moment, minFontSize } = options
   const { frame } = moment
   const { y } = centerOf(tray)
-  const style = { fontSize: small, minFontSize, style: 'refused' } as const
+  const style = { fontSize: small, minFontSize, style: 'loss' } as const
   const parked = spots.filter((spot, i) => frame.servers[i]?.state === 'down' && spot.y < boxes.follower.y)
   const x = Math.max(...parked.map(({ x, radius }) => x + radius)) + 0.4 * small
   const cutOff = frame.servers.filter((server) => isCutOff(frame, server)).map(({ id }) => id)
@@ -325,10 +321,10 @@ function buildFaults({ options, boxes, tray, small }: Layout, spots: readonly Sp
   return [
     ...(parked.length === 0
       ? []
-      : fitWords([t('crashed')], { x, y, align: 'left' }, { ...style, maxWidth: rightOf(tray) - x })),
+      : fitText([t('crashed')], { x, y, align: 'left' }, { ...style, maxWidth: rightOf(tray) - x })),
     ...(cutOff.length === 0
       ? []
-      : fitWords(
+      : fitText(
           texts,
           { x: rightOf(boxes.leader), y, align: 'right' },
           { ...style, maxWidth: 1.5 * boxes.leader.width },
@@ -346,20 +342,13 @@ function buildResets(
   if (resets.length === 0) return []
   const { server, term } = transition.after
   const text = t('{server}: {changes}', { server: formatServerName(server), changes: joinPhrases(...resets) })
-  const { x, y } = centerOf(area)
   const style = { fontSize: small, style: 'strong', term: term || undefined } as const
-  const line = fitWords(
-    [text],
-    { x, y, align: 'center' },
-    { ...style, minFontSize: options.minFontSize, maxWidth: area.width },
-  )
-  if (line.length > 0) return line
-  const lines = wrapText(text, small, area.width)
-  return stackWords(
-    lines,
-    { x, y: y - ((lines.length - 1) * LINE_HEIGHT_EM * small) / 2, align: 'center' },
-    style,
-  )
+  const line = fitText([text], centerOf(area), {
+    ...style,
+    minFontSize: options.minFontSize,
+    maxWidth: area.width,
+  })
+  return line.length > 0 ? line : stackText(wrapText(text, small, area.width), centerOf(area), style, 'both')
 }
 
 const describePlaces = (servers: readonly ServerViewModel[]): string[] =>

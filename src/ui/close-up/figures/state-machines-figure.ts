@@ -1,5 +1,6 @@
 // Figure 1: clients send commands, the servers copy them into their logs, and each state machine applies its own log.
 
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -8,24 +9,26 @@ import type { AppendEntries } from '#core/raft/model/messages.ts'
 import { applyKeyValueCommand } from '#core/raft/model/state-machine.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
+import { entryShape, formatEntryLabel, rectShape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { listStoreAbbreviations } from '../../cluster/logs/scene/state-machines.ts'
+import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
+import type { EntryLook } from '../../cluster/scene/EntryGlyph.tsx'
 import {
+  type Box,
+  boxAround,
   centerOf,
   clamp,
-  entryShape,
-  formatEntryLabel,
+  estimateLabelWidth,
   inflate,
   lerpBox,
   rightOf,
-} from '../../cluster/logs/scene/shapes.ts'
-import { listStoreAbbreviations } from '../../cluster/logs/scene/state-machines.ts'
-import { boxAround } from '../../cluster/ring/layout/glyph-metrics.ts'
-import type { EntryLook } from '../../cluster/scene/EntryGlyph.tsx'
-import { type Box, estimateLabelWidth, smoothstep } from '../../cluster/scene/geometry.ts'
+  smoothstep,
+} from '../../cluster/scene/geometry.ts'
 import { messageProgressFraction } from '../../cluster/selectors/messages.ts'
 import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
 import { formatServerName } from '../../components/format.ts'
-import { fitFontSize, MARGIN_EM, rectShape } from '../scene/scene.ts'
-import { buildClients, JUST_LEFT } from './clients.ts'
+import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
+import { buildClients } from './clients.ts'
 import { CROWN_HEIGHT, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import {
   colorTermOf,
@@ -39,14 +42,12 @@ import {
 import {
   type FigureShape,
   fade,
-  fitWords,
   LINE_HEIGHT_EM,
   lineShape,
   panelShape,
   pointAlong,
   sampleCurve,
-  stackWords,
-  wordsShape,
+  stackText,
 } from './figure-shapes.ts'
 
 /** The widths of the figure's columns. The log takes what the others leave. */
@@ -202,15 +203,15 @@ function buildEntry(
 function buildHeader({ options, rows, log, machine, fontSize }: Layout): FigureShape[] {
   const { minFontSize, omitted } = options
   const y = (rows[0] as Box).y - (HEADER_EM * fontSize) / 2
-  const style = { fontSize: Math.max(minFontSize, 0.85 * fontSize), style: 'note' } as const
+  const style = { fontSize: smallFontSize(options, fontSize), style: 'note' } as const
   const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: committed)'), t('Log')]
   return [
-    ...fitWords(
+    ...fitText(
       titles,
       { x: log.x, y, align: 'left' },
       { ...style, minFontSize, maxWidth: machine.x - log.x },
     ),
-    wordsShape(t('State machine'), { x: machine.x + machine.width / 2, y, align: 'center' }, style),
+    textShape(t('State machine'), { x: machine.x + machine.width / 2, y }, style),
   ]
 }
 
@@ -237,7 +238,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     fontSize,
     minFontSize,
     maxWidth: (layout.columns.arrow - 0.4) * fontSize,
-    style: 'refused',
+    style: 'loss',
   } as const
   const crownRoom = ((rows[1]?.y ?? Infinity) - (rows[0] as Box).y) / (2.1 + CROWN_HEIGHT)
   const radius = Math.max(
@@ -250,11 +251,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     ...(isCutOff(moment.frame, server) ? [panelShape('wall', row)] : []),
     ...(fault === null
       ? [lineShape(arrow, 0.1 * fontSize)]
-      : fitWords(
-          [fault],
-          { x: machine.x - (layout.columns.arrow * fontSize) / 2, y, align: 'center' },
-          note,
-        )),
+      : fitText([fault], { x: machine.x - (layout.columns.arrow * fontSize) / 2, y }, note)),
     ...(isDown ? [panelShape('absent', machine)] : buildMachine(layout, server, machine)),
     { ...disc, isCutOff: false },
   ]
@@ -296,7 +293,6 @@ function buildValues(
   store: ServerViewModel['store'],
   box: Box,
 ): FigureShape[] {
-  const { x, y } = centerOf(box)
   const split = (pairs: readonly string[], at: number) =>
     [pairs.slice(0, at), pairs.slice(at)].filter(({ length }) => length > 0).map((line) => line.join(', '))
   const forms = listStoreAbbreviations(store).flatMap((pairs) => [
@@ -311,8 +307,7 @@ function buildValues(
       box.height / (lines.length * LINE_HEIGHT_EM),
     )
     if (size < Math.max(options.minFontSize, 0.75 * fontSize)) continue
-    const top = y - ((lines.length - 1) * LINE_HEIGHT_EM * size) / 2
-    return stackWords(lines, { x, y: top, align: 'center' }, { fontSize: size, style: 'strong' })
+    return stackText(lines, centerOf(box), { fontSize: size, style: 'strong' }, 'both')
   }
   return []
 }
@@ -386,7 +381,7 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
   if (server.lastIndex === 0) return shapes
   const start = { x: log.x - 0.1 * fontSize, y: centerOf(rows[id - 1] as Box).y, align: 'right' } as const
   return [
-    ...fade([wordsShape('…', start, { fontSize: options.minFontSize, style: 'note' })], scrolled),
+    ...fade([textShape('…', start, { fontSize: options.minFontSize, style: 'note' })], scrolled),
     ...shapes,
   ]
 }

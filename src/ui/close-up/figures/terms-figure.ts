@@ -1,19 +1,21 @@
 // Figure 5: time is divided into terms, each of which begins with an election and may go on with a leader.
 
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
+import { sum } from 'd3'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
-import { centerOf, clamp, rightOf } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import { listTermStarts } from '../../cluster/playback/seek-bar-layout.ts'
-import { type Box, lerp } from '../../cluster/scene/geometry.ts'
+import type { Band } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
 import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
-import { fitFontSize, MARGIN_EM } from '../scene/scene.ts'
+import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { CROWN_HEIGHT, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import { type FigureOptions, type FigureScene, listStatusChanges, progressOf } from './figure.ts'
-import { buildTimeAxis, type FigureShape, fitWords, lineShape, panelShape } from './figure-shapes.ts'
+import { buildTimeAxis, type FigureShape, lineShape, panelShape } from './figure-shapes.ts'
 
 /** The height of the bar under another figure. */
 export const TERMS_BAR_EM = 1.7
@@ -88,9 +90,14 @@ function placePhases(
     const min = share * progressOf(options, phase.start) * minEm(phase, phase.term) * fontSize
     return { ...phase, duration, time: share * duration, min }
   })
-  const sum = (key: 'time' | 'min') => needs.reduce((total, need) => total + need[key], 0)
-  const squeeze = Math.min(1, area.width / sum('min'))
-  const rate = (area.width - squeeze * sum('min')) / Math.max(MIN_SPAN, sum('time'))
+
+  const squeeze = Math.min(1, area.width / sum(needs, ({ min }) => min))
+  const rate =
+    (area.width - squeeze * sum(needs, ({ min }) => min)) /
+    Math.max(
+      MIN_SPAN,
+      sum(needs, ({ time }) => time),
+    )
   let end = area.x
   return needs
     .map(({ time, min, ...phase }) => {
@@ -109,7 +116,7 @@ const GAP_EM = 0.3
 function buildBar(
   { minFontSize }: FigureOptions,
   phases: readonly PlacedPhase[],
-  { y, height, fontSize }: Pick<Box, 'y' | 'height'> & { readonly fontSize: number },
+  { y, height, fontSize }: Band & { readonly fontSize: number },
   listTexts: (phase: PlacedPhase) => string[],
 ): FigureShape[] {
   return phases.flatMap((phase, i) => {
@@ -123,8 +130,8 @@ function buildBar(
       style: kind === 'leader' ? 'inverse' : 'strong',
     } as const
     return [
-      panelShape(PHASE_STYLES[kind], box, { term: term.term }),
-      ...fitWords(listTexts(phase), { ...centerOf(box), align: 'center' }, style),
+      panelShape(PHASE_STYLES[kind], box, term.term),
+      ...fitText(listTexts(phase), centerOf(box), style),
     ]
   })
 }
@@ -167,7 +174,7 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   const { servers } = moment.frame
   const topEm = BAND_EM.names + BAND_EM.bar + BAND_EM.axis
   const fontSize = fitFontSize(options, WIDTH_EM, topEm + servers.length * BAND_EM.fittedLane)
-  const small = Math.max(minFontSize, 0.85 * fontSize)
+  const small = smallFontSize(options, fontSize)
   const margin = MARGIN_EM * fontSize
   const room = Math.min(BAND_EM.maxLane * fontSize, (height - margin - topEm * fontSize) / servers.length)
   const pitch = room >= 2 * MIN_RADIUS_EM * minFontSize ? room : 0
@@ -187,9 +194,9 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   const names = terms.flatMap((term) => {
     const own = phases.filter((phase) => phase.term === term)
     const maxWidth = own.reduce((sum, phase) => sum + phase.width, 0)
-    const anchor = { x: (own[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize, align: 'center' } as const
+    const anchor = { x: (own[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize }
     const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
-    return fitWords([nameTerm(term), `T${displayTerm(term.term)}`], anchor, style)
+    return fitText([nameTerm(term), `T${displayTerm(term.term)}`], anchor, style)
   })
   const listTexts = (phase: PlacedPhase) => {
     const { kind, term } = phase
@@ -245,16 +252,8 @@ function buildLane(
     const isDown = state === 'down'
     if (isDown || role === 'follower' || role === 'pre-candidate') {
       const look = { hasHead: false, isDashed: isDown, term: isDown ? undefined : term }
-      return [
-        lineShape(
-          [
-            { x, y },
-            { x: end, y },
-          ],
-          (isDown ? 0.1 : 0.22) * fontSize,
-          look,
-        ),
-      ]
+      const ends = [x, end].map((x) => ({ x, y }))
+      return [lineShape(ends, (isDown ? 0.1 : 0.22) * fontSize, look)]
     }
     const isLeader = role === 'leader'
     const style = {
@@ -263,10 +262,10 @@ function buildLane(
       maxWidth: end - x - 0.4 * fontSize,
     } as const
     return [
-      panelShape(isLeader ? 'solid' : 'tinted', { ...lane, x, width: end - x }, { term }),
-      ...fitWords(
+      panelShape(isLeader ? 'solid' : 'tinted', { ...lane, x, width: end - x }, term),
+      ...fitText(
         [ROLE_NAMES[role]],
-        { x: (x + end) / 2, y, align: 'center' },
+        { x: (x + end) / 2, y },
         { ...style, style: isLeader ? 'inverse' : 'note' },
       ),
     ]

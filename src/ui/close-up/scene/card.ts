@@ -4,27 +4,24 @@ import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import {
-  centerOf,
-  clamp,
   entryShape,
   formatEntryLabel,
-  inflate,
-  rightOf,
+  pathShape,
+  rectShape,
   type Shape,
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
 import {
-  BLANK_TEXT,
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  isBlank,
-  isNamed,
-  MARGIN_EM,
-  pathShape,
-  rectShape,
-} from './scene.ts'
+  type Box,
+  centerOf,
+  clamp,
+  estimateLabelWidth,
+  inflate,
+  rightOf,
+  truncateLabel,
+} from '../../cluster/scene/geometry.ts'
+import type { CloseUpScene } from './scene.ts'
+import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isNamed, MARGIN_EM } from './scene.ts'
 import { formatFieldName } from './variables.ts'
 
 /** One field of a card. */
@@ -124,7 +121,7 @@ export function buildCard(
     .filter(({ name }) => isNamed(options, name) && !isBlank(options, name))
     .flatMap((field) => findReferents(field.name).flatMap((referent) => buildTie(field.box, referent)))
   return combineScenes(
-    { shapes: [rectShape('envelope', box, term), ...ties] },
+    { shapes: [rectShape('envelope', box, { term }), ...ties] },
     ...fields.map((field) => buildField(options, field, fontSize)),
   )
 }
@@ -149,7 +146,7 @@ function buildField(options: CloseUpOptions, field: CardLayout['fields'][number]
   const isFocus = isNamed(options, name)
   const { x } = centerOf(box)
   const heading = listHeadingLines(field).map((line, i) => {
-    const anchor = { x, y: box.y + (0.85 + i * HEADING_LINE_EM) * fontSize, align: 'center' } as const
+    const anchor = { x, y: box.y + (0.85 + i * HEADING_LINE_EM) * fontSize }
     return textShape(line, anchor, { fontSize, style: isFocus ? 'focus' : 'note' })
   })
   const height = VALUE_HEIGHT_EM * fontSize
@@ -158,11 +155,10 @@ function buildField(options: CloseUpOptions, field: CardLayout['fields'][number]
   const contents =
     typeof value === 'string'
       ? [
-          textShape(
-            truncateLabel(value, size, box.width),
-            { ...centerOf(area), align: 'center' },
-            { fontSize: size, style: value === 'false' && name !== 'done' ? 'loss' : 'strong' },
-          ),
+          textShape(truncateLabel(value, size, box.width), centerOf(area), {
+            fontSize: size,
+            style: value === 'false' && name !== 'done' ? 'loss' : 'strong',
+          }),
         ]
       : buildEntries(value, area, fontSize)
   const text =
@@ -182,6 +178,6 @@ function buildEntries(entries: readonly LogEntry[], area: Box, fontSize: number)
     const box = { ...area, x: left + i * pitch + 2, width: pitch - 4 }
     return entryShape(entry, { box, look: 'stored', opacity: 1, hasLabel: true })
   })
-  const anchor = { x: left + shown.length * pitch + fontSize, y: centerOf(area).y, align: 'center' } as const
+  const anchor = { x: left + shown.length * pitch + fontSize, y: centerOf(area).y }
   return more > 0 ? [...shapes, textShape(`+${more}`, anchor, { fontSize, style: 'note' })] : shapes
 }

@@ -5,17 +5,10 @@ import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
-import { estimateLabelWidth, lerp, truncateLabel } from '../../cluster/scene/geometry.ts'
-import {
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  fitFontSize,
-  MARGIN_EM,
-  pathShape,
-  rectShape,
-} from './scene.ts'
+import { pathShape, rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { clamp, estimateLabelWidth, lerp, truncateLabel } from '../../cluster/scene/geometry.ts'
+import type { CloseUpScene } from './scene.ts'
+import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './scene.ts'
 
 const MAX_OPERATIONS = 6
 const ROW_EM = 2.4

@@ -5,23 +5,28 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLog } from '../../cluster/logs/describe-log.ts'
-import type { Band } from '../../cluster/logs/scene/layout.ts'
 import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
 import {
-  centerOf,
-  clamp,
   discOf,
   entryShape,
   formatEntryLabel,
-  inflate,
   type NameShape,
-  rightOf,
+  rectShape,
   type Shape,
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, estimateLabelWidth } from '../../cluster/scene/geometry.ts'
+import type { Band } from '../../cluster/scene/geometry.ts'
+import {
+  type Box,
+  centerOf,
+  clamp,
+  estimateLabelWidth,
+  inflate,
+  rightOf,
+} from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
-import { type CloseUpOptions, type CloseUpScene, isBlank, MARGIN_EM, rectShape } from './scene.ts'
+import type { CloseUpScene } from './scene.ts'
+import { type CloseUpOptions, isBlank, MARGIN_EM } from './scene.ts'
 
 /** Where the log indexes `first` to `last` are. */
 export interface LogGrid {
@@ -73,7 +78,7 @@ export function buildIndexLabels(grid: LogGrid, y: number, named: readonly numbe
   return [...(named.includes(0) && first === 1 ? [0] : []), ...indexes].map((index) => {
     const { x } = centerOf(indexBox(grid, { y, height: 0 }, index))
     const style = named.includes(index) ? 'focus' : 'note'
-    return textShape(String(index), { x, y, align: 'center' }, { fontSize, style })
+    return textShape(String(index), { x, y }, { fontSize, style })
   })
 }
 
@@ -138,7 +143,7 @@ export function buildLog(
       shapes.push(rectShape('focus', inflate(box, 3.5)))
   }
   const ellipsisAt = (index: number) => {
-    const anchor = { ...centerOf(indexBox(grid, band, index)), align: 'center' } as const
+    const anchor = centerOf(indexBox(grid, band, index))
     return textShape('…', anchor, { fontSize: grid.fontSize, style: 'note' })
   }
   if (grid.first > 1 && server.lastIndex > 0) shapes.push(ellipsisAt(grid.first - 1))

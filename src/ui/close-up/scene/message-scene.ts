@@ -6,23 +6,15 @@ import type { PeerMessage } from '#core/raft/model/messages.ts'
 import { CLOSE_UP_FIELDS, type CloseUpField, PAPER_MESSAGE_FIELDS } from '#core/scenario/close-up-fields.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { listMessageFields } from '../../cluster/inspector/message-fields.ts'
-import type { Band } from '../../cluster/logs/scene/layout.ts'
-import { clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
-import type { Box } from '../../cluster/scene/geometry.ts'
+import { pathShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import type { Band, Box } from '../../cluster/scene/geometry.ts'
+import { clamp } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
 import { buildIndexLabels, buildLog, buildName, DISC_WIDTH_EM, spanBox } from './log-row.ts'
-import {
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  fitFontSize,
-  isBlank,
-  isNamed,
-  MARGIN_EM,
-  pathShape,
-} from './scene.ts'
+import type { CloseUpScene } from './scene.ts'
+import { type CloseUpOptions, combineScenes, fitFontSize, isBlank, isNamed, MARGIN_EM } from './scene.ts'
 import {
   buildBoxes,
   buildHeadings,
@@ -116,9 +108,7 @@ export function buildMessageScene(
   const titleY = rows[0].band.y - (outer + 0.6 * TITLE_EM) * fontSize
   return combineScenes(
     {
-      shapes: [
-        textShape(title, { x: options.width / 2, y: titleY, align: 'center' }, { fontSize, style: 'title' }),
-      ],
+      shapes: [textShape(title, { x: options.width / 2, y: titleY }, { fontSize, style: 'title' })],
       description: [title],
     },
     ...rows.map((row) => buildRow(options, row, { columns, contents, namedIndexes })),

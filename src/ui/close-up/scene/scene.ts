@@ -3,22 +3,21 @@
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { clamp, type Shape } from '../../cluster/logs/scene/shapes.ts'
-import type { Box } from '../../cluster/scene/geometry.ts'
+import type { Shape } from '../../cluster/logs/scene/shapes.ts'
+import type { Size } from '../../cluster/scene/geometry.ts'
+import { clamp } from '../../cluster/scene/geometry.ts'
 import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
 /** A picture of what a step names. */
-export interface CloseUpScene {
+export interface CloseUpScene<S = Shape> {
   /** Bottom first. */
-  readonly shapes: readonly Shape[]
+  readonly shapes: readonly S[]
   /** What the picture shows, for screen readers. */
   readonly description: readonly string[]
 }
 
 /** What every close-up depends on. */
-export interface CloseUpOptions {
-  readonly width: number
-  readonly height: number
+export interface CloseUpOptions extends Size {
   readonly minFontSize: number
   readonly targets: readonly HighlightTarget[]
   /** Whether the step's question is still open, which hides its blanks. */
@@ -67,23 +66,14 @@ export function fitFontSize(
   return clamp(fitting, minFontSize, Math.max(MAX_FONT_SIZE.px, MAX_FONT_SIZE.ofMin * minFontSize))
 }
 
-/** Builds a rounded rectangle. */
-export const rectShape = (
-  style: Extract<Shape, { kind: 'rect' }>['style'],
-  box: Box,
-  term?: number,
-): Shape => ({ kind: 'rect', style, box, opacity: 1, ...(term !== undefined && { term }) })
-
-/** Builds a line or a marker from SVG path data. */
-export const pathShape = (style: Extract<Shape, { kind: 'path' }>['style'], d: string): Shape => ({
-  kind: 'path',
-  style,
-  d,
-  opacity: 1,
-})
+/** Returns the font size of a picture's notes and labels, given that of its ordinary text. */
+export const smallFontSize = ({ minFontSize }: { readonly minFontSize: number }, fontSize: number): number =>
+  Math.max(minFontSize, 0.85 * fontSize)
 
 /** Joins the parts of a picture, bottom first. */
-export const combineScenes = (...parts: readonly Partial<CloseUpScene>[]): CloseUpScene => ({
+export const combineScenes = <S = Shape>(
+  ...parts: readonly Partial<CloseUpScene<NoInfer<S>>>[]
+): CloseUpScene<S> => ({
   shapes: parts.flatMap(({ shapes = [] }) => shapes),
   description: parts.flatMap(({ description = [] }) => description),
 })

@@ -3,20 +3,19 @@
 import { t } from '#core/i18n/translate.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Band } from '../../cluster/logs/scene/layout.ts'
-import { clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { pathShape, rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import type { Band } from '../../cluster/scene/geometry.ts'
+import { clamp } from '../../cluster/scene/geometry.ts'
 import { getLastIndexOnDisk } from '../../cluster/selectors/storage.ts'
 import { buildIndexLabels, buildLog, buildName, indexBox, NAME_WIDTH_EM } from './log-row.ts'
+import type { CloseUpScene } from './scene.ts'
 import {
   type CloseUpOptions,
-  type CloseUpScene,
   combineScenes,
   fitFontSize,
   isNamed,
   listNamedServers,
   MARGIN_EM,
-  pathShape,
-  rectShape,
 } from './scene.ts'
 import {
   type BoxedVariable,
@@ -130,7 +129,7 @@ function buildStorageAreas({ columns, top, rows }: RowsLayout): Shape[] {
     return `V${band.y - pad}H${x}V${band.y + band.height + pad}`
   })
   const title = (text: string, x: number) =>
-    textShape(text, { x, y: top + fontSize, align: 'center' }, { fontSize, style: 'title' })
+    textShape(text, { x, y: top + fontSize }, { fontSize, style: 'title' })
   return [
     rectShape('card', { x: left, y: top, width: right - left, height: bottom - top }),
     pathShape('disk', `M${left} ${top}H${split}${edge.join('')}H${left}z`),

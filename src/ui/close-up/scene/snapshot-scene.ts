@@ -4,14 +4,8 @@ import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
 import { buildIndexLabels, buildLog, buildName, spanBox } from './log-row.ts'
-import {
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  fitFontSize,
-  isNamed,
-  listNamedServers,
-} from './scene.ts'
+import type { CloseUpScene } from './scene.ts'
+import { type CloseUpOptions, combineScenes, fitFontSize, isNamed, listNamedServers } from './scene.ts'
 import { formatStore, layOutRowColumns, listNamedVariables, measureRows } from './variables.ts'
 
 const ROW_EM = 3.2
@@ -59,11 +53,7 @@ export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
   })
   if (snapshot === null) return row
   const title = t('Inside {server}’s snapshot', { server: formatServerName(server.id) })
-  const anchor = {
-    x: options.width / 2,
-    y: card.box.y + card.box.height + fontSize,
-    align: 'center',
-  } as const
+  const anchor = { x: options.width / 2, y: card.box.y + card.box.height + fontSize }
   return combineScenes(
     row,
     { shapes: [textShape(title, anchor, { fontSize, style: 'title' })], description: [title] },

@@ -2,17 +2,12 @@
 
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { centerOf, clamp, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { centerOf, clamp } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildIndexLabels, buildLog, describeRow, type LogGrid, nameShape } from './log-row.ts'
-import {
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  fitFontSize,
-  MARGIN_EM,
-  rectShape,
-} from './scene.ts'
+import type { CloseUpScene } from './scene.ts'
+import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './scene.ts'
 
 /** The logs at one stage. */
 export interface Stage {
@@ -93,7 +88,7 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
       hasOpenQuestion: options.hasOpenQuestion,
       hasLabels: isCurrent,
     })
-    const cross = textShape('✕', { x: x + 0.85 * fontSize, y, align: 'center' }, { fontSize, style: 'loss' })
+    const cross = textShape('✕', { x: x + 0.85 * fontSize, y }, { fontSize, style: 'loss' })
     // The panels share one column of names, so each shows only the crown that would follow the name.
     const crown = nameShape(server, '', x, band, fontSize)
     return {
@@ -101,11 +96,7 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
       description: isCurrent ? [describeRow(server)] : [],
     }
   })
-  const anchor = {
-    x: centerOf(box).x,
-    y: top + height - 0.55 * HEIGHT_EM.caption * fontSize,
-    align: 'center',
-  } as const
+  const anchor = { x: centerOf(box).x, y: top + height - 0.55 * HEIGHT_EM.caption * fontSize }
   const shapes: Shape[] = [
     rectShape(isCurrent ? 'value' : 'card', box),
     ...buildIndexLabels(grid, top + 0.6 * HEIGHT_EM.indexes * fontSize),

@@ -4,32 +4,23 @@ import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Band } from '../../cluster/logs/scene/layout.ts'
 import { trianglePath } from '../../cluster/logs/scene/row-marks.ts'
 import {
-  centerOf,
-  clamp,
   formatEntryLabel,
   keepInside,
+  pathShape,
+  rectShape,
   type Shape,
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
-import { type Box, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
+import type { Band } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, clamp, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { NO_VALUE } from '../../cluster/variables/table-model.ts'
 import { formatServerName } from '../../components/format.ts'
 import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
-import {
-  BLANK_TEXT,
-  type CloseUpOptions,
-  type CloseUpScene,
-  combineScenes,
-  isBlank,
-  isNamed,
-  MARGIN_EM,
-  pathShape,
-  rectShape,
-} from './scene.ts'
+import type { CloseUpScene } from './scene.ts'
+import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isNamed, MARGIN_EM } from './scene.ts'
 
 /** Formats a key-value store on one line. */
 export const formatStore = (store: Iterable<readonly [string, string]>): string =>
@@ -249,11 +240,7 @@ export function buildHeadings(
     const [from, to] =
       x < grid.x ? [nameX + NAME_WIDTH_EM * fontSize, logEnd] : [logEnd + gap, right - gap / 2]
     const half = estimateLabelWidth(formatHeading(name), fontSize) / 2
-    const anchor = {
-      x: clamp(x + width / 2, from + half, to - half),
-      y: y + offset,
-      align: 'center',
-    } as const
+    const anchor = { x: clamp(x + width / 2, from + half, to - half), y: y + offset }
     return keepInside(textShape(formatHeading(name), anchor, { fontSize, style }), options)
   })
 }
@@ -276,11 +263,10 @@ export function buildBoxes(
       const box = variableBox(column, band, fontSize)
       const value = isBlank(options, column.name) ? BLANK_TEXT : formatValue(options, server, column)
       const isLost = column.source === 'memory' && server.state === 'down'
-      const text = textShape(
-        truncateLabel(value, fontSize, box.width - 4),
-        { ...centerOf(box), align: 'center' },
-        { fontSize, style: isLost ? 'note' : 'strong' },
-      )
+      const text = textShape(truncateLabel(value, fontSize, box.width - 4), centerOf(box), {
+        fontSize,
+        style: isLost ? 'note' : 'strong',
+      })
       return {
         shapes: [rectShape(isLost ? 'unwritten' : 'value', box), text],
         description: [`${formatFieldName(column.name)} = ${value}`],

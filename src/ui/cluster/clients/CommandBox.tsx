@@ -6,6 +6,7 @@ import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { buildCommandIntervention, suggestCommand } from '#services/actions/suggestions.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { clamp } from '../scene/geometry.ts'
 import '../../components/controls.css'
 import './clients.css'
 
@@ -56,7 +57,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     setError(null)
   }
   const recall = (by: 1 | -1) => {
-    historyOffset.current = Math.max(0, Math.min(commandHistory.length, historyOffset.current + by))
+    historyOffset.current = clamp(historyOffset.current + by, 0, commandHistory.length)
     setText(
       historyOffset.current === 0
         ? ''

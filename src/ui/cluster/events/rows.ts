@@ -9,6 +9,7 @@ import { isServer, type Micros, type ServerId } from '#core/base/ids.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { memoizeByObject } from '../scene/memoize.ts'
 
 /** Which facts the event list shows. */
 export interface EventListFilter {
@@ -154,17 +155,8 @@ function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow
   return contents.map((content, i) => ({ key: `e${event}.${i}`, event, at, cause, ...content, tense: 'now' }))
 }
 
-const sentenceCache = new WeakMap<Fact, EventSentence>()
-
 /** Returns the sentence for a fact, memoized by object identity. Facts are immutable. */
-function describeFactCached(fact: Fact): EventSentence {
-  let sentence = sentenceCache.get(fact)
-  if (sentence === undefined) {
-    sentence = describeFact(fact)
-    sentenceCache.set(fact, sentence)
-  }
-  return sentence
-}
+const describeFactCached = memoizeByObject((fact: Fact) => describeFact(fact))
 
 function getFactServer(fact: Fact): ServerId | null {
   const id = findFactSubject(fact)

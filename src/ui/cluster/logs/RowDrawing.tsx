@@ -4,14 +4,14 @@ import { displayTerm } from '#core/base/numbering.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatServerName } from '../../components/format.ts'
 import { EntryGlyph } from '../scene/EntryGlyph.tsx'
-import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { type Box, clamp, estimateLabelWidth, inflate, truncateLabel } from '../scene/geometry.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
 import { logCellElementId } from './cell-position.ts'
 import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
 import { DISC_TEXT_RATIO, NameGlyph } from './NameGlyph.tsx'
 import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
-import { clamp, discOf, formatEntryLabel, inflate } from './scene/shapes.ts'
+import { discOf, formatEntryLabel } from './scene/shapes.ts'
 import type { StateMachineBox } from './scene/state-machines.ts'
 
 interface Props {
@@ -201,8 +201,7 @@ function SnapshotDrawing(props: CellProps<SnapshotCell>) {
     <g {...cellAttributes(props, snapshot.lastCompactedIndex)} aria-label={description}>
       <title>{description}</title>
       <SnapshotGlyph
-        lastIncludedIndex={snapshot.lastIncludedIndex}
-        store={snapshot.store}
+        {...snapshot}
         hasState={cell.hasState}
         highlight={cell.highlight}
         term={snapshot.lastIncludedTerm}

@@ -3,11 +3,12 @@ import { memo } from 'react'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { termColor } from '../../components/format.ts'
 import { EntryGlyph } from '../scene/EntryGlyph.tsx'
-import type { Box } from '../scene/geometry.ts'
+import type { Box, Size } from '../scene/geometry.ts'
 import { LabelGlyph } from '../scene/LabelGlyph.tsx'
 import { TallyGlyph } from '../scene/TallyGlyph.tsx'
 import { NameGlyph } from './NameGlyph.tsx'
-import { ALIGNMENTS, type Shape } from './scene/shapes.ts'
+import type { TextShape } from './scene/shapes.ts'
+import { ALIGNMENTS, rectShape, type Shape } from './scene/shapes.ts'
 import { layOutSnapshotFace } from './scene/snapshot-face.ts'
 
 interface Props {
@@ -65,9 +66,10 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
           y={shape.box.y + 0.86 * shape.box.height}
           textAnchor={TEXT_ANCHORS[shape.align]}
           fontSize={shape.fontSize}
+          style={shape.term === undefined ? undefined : { fill: termColor(shape.term) }}
           opacity={opacity}
         >
-          {shape.text}
+          {shape.hasSubscript ? drawSubscript(shape, minFontSize) : shape.text}
         </text>
       )
   }
@@ -75,6 +77,19 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
     <g transform={translateTo(shape.box)} opacity={opacity}>
       {drawAtOrigin(shape, minFontSize)}
     </g>
+  )
+}
+
+function drawSubscript({ text, fontSize }: TextShape, minFontSize: number) {
+  const [, before, subscript, after] = /^(.*C)_([a-z,]+)(.*)$/.exec(text) ?? [text, text]
+  return (
+    <>
+      <tspan>{before}</tspan>
+      <tspan dy={0.2 * fontSize} fontSize={Math.max(minFontSize, 0.75 * fontSize)}>
+        {subscript}
+      </tspan>
+      <tspan dy={-0.2 * fontSize}>{after}</tspan>
+    </>
   )
 }
 
@@ -97,14 +112,7 @@ function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>,
         />
       )
     case 'snapshot':
-      return (
-        <SnapshotGlyph
-          lastIncludedIndex={shape.lastIncludedIndex}
-          store={shape.store}
-          term={shape.term}
-          {...size}
-        />
-      )
+      return <SnapshotGlyph {...shape} {...size} />
     case 'name':
       return <NameGlyph {...shape} />
     case 'tally':
@@ -114,11 +122,9 @@ function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>,
   }
 }
 
-interface SnapshotGlyphProps extends Pick<SnapshotViewModel, 'store'> {
+interface SnapshotGlyphProps extends Size, Pick<SnapshotViewModel, 'store'> {
   readonly lastIncludedIndex: number
   readonly term: number
-  readonly width: number
-  readonly height: number
   readonly minFontSize: number
   /** How much of the width, from the left, its words may take. The default is all of it. */
   readonly faceWidth?: number
@@ -135,8 +141,8 @@ export function SnapshotGlyph(props: SnapshotGlyphProps) {
   const shapes: Shape[] = title === null ? [] : [title]
   if (state !== null && hasState)
     shapes.push(
-      { kind: 'rect', style: 'state', box: state.box, opacity: 1 },
-      { kind: 'rect', style: 'changed', box: state.box, opacity: highlight },
+      rectShape('state', state.box),
+      rectShape('changed', state.box, { opacity: highlight }),
       state.text,
     )
   return (

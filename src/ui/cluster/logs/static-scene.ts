@@ -2,10 +2,12 @@
 
 import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
-import { type Box, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import type { Size } from '../scene/geometry.ts'
+import { type Box, clamp, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
 import { CROWN_WIDTH_EM, DISC_GAP_EM, DISC_TEXT_RATIO, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
 import type { CellOutline } from './scene/rows.ts'
-import { clamp, type NameDisc, type NameShape, type TextShape, textShape } from './scene/shapes.ts'
+import type { TextShape } from './scene/shapes.ts'
+import { type NameDisc, type NameShape, textShape } from './scene/shapes.ts'
 
 /** An entry of a log, or a place for one. */
 export interface StaticEntry {
@@ -75,9 +77,7 @@ export interface StaticRow {
 }
 
 /** The picture of some logs, which is as large as its content. */
-export interface StaticLogsScene {
-  readonly width: number
-  readonly height: number
+export interface StaticLogsScene extends Size {
   readonly minFontSize: number
   /** The left edge of the first column. */
   readonly left: number
@@ -182,7 +182,7 @@ export function buildStaticLogsScene(
     minFontSize,
     left,
     indexes: indexes.map((index) => {
-      const anchor = { x: columnX(index) + cellWidth / 2, y: 0.45 * top, align: 'center' } as const
+      const anchor = { x: columnX(index) + cellWidth / 2, y: 0.45 * top }
       const size = clamp(cellWidth / estimateLabelWidth(`${indexes.at(-1)}`, 1), minFontSize, noteFontSize)
       return { index, label: textShape(`${index}`, anchor, { fontSize: size, style: 'note' }) }
     }),
@@ -193,7 +193,7 @@ export function buildStaticLogsScene(
 /** Returns the largest `minFontSize` in a range at which logs fit a size, or else the range's lower end. */
 export function fitStaticFontSize(
   logs: readonly StaticLog[],
-  { width, height }: Pick<Box, 'width' | 'height'>,
+  { width, height }: Size,
   { min, max }: { readonly min: number; readonly max: number },
 ): number {
   for (let minFontSize = max; minFontSize > min; minFontSize--) {

@@ -1,4 +1,5 @@
 import { useCallback, useLayoutEffect, useRef } from 'react'
+import { clamp } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
 /** How many columns the user has scrolled out on the left, or `null` to follow the action, with its setter. */
@@ -11,7 +12,7 @@ export type LogScrollPosition = readonly [number | null, (offset: number | null)
 export function useLogScroll(columns: LogColumns | undefined, [position, setPosition]: LogScrollPosition) {
   const { pitch = 1, maxOffset = 0, offset = 0 } = columns ?? {}
   const scrollTo = (wanted: number) => {
-    const clamped = Math.max(0, Math.min(maxOffset, wanted))
+    const clamped = clamp(wanted, 0, maxOffset)
     // The next wheel event may arrive before React renders this one.
     latest.current = { ...latest.current, left: clamped * pitch }
     setPosition(clamped >= maxOffset ? null : clamped)

@@ -8,6 +8,7 @@ import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
 import { handleTimeSliderKey, updateSliderAriaTime } from './time-slider.ts'
@@ -96,7 +97,7 @@ function useScrubbing(onScrub: (share: number) => void) {
   const scrub = ({ clientX, currentTarget, pointerId }: PointerEvent<HTMLElement>) => {
     currentTarget.setPointerCapture(pointerId)
     const { left, width } = currentTarget.getBoundingClientRect()
-    onScrub(Math.max(0, Math.min(1, (clientX - left) / width)))
+    onScrub(clamp((clientX - left) / width, 0, 1))
   }
   const release = () => {
     pressedX.current = null

@@ -27,7 +27,7 @@ import {
   toggleAndSelectLink,
 } from '#services/selection/selection.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import type { RingPoint } from './layout/glyph-metrics.ts'
+import type { Point } from '../scene/geometry.ts'
 import { isInsidePolygon } from './layout/polygon.ts'
 import { findLinkAtPoint } from './layout/ring-layout.ts'
 import { findMessageAtPoint } from './scene/messages.ts'
@@ -41,7 +41,7 @@ const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, l
  */
 const AIMING_MS = 600
 
-interface Pointer extends RingPoint {
+interface Pointer extends Point {
   readonly device: keyof typeof HIT_RADIUS_PX
   readonly movedAt: number
 }

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
+import type { Size } from './geometry.ts'
 import { estimateLabelWidth, truncateLabel } from './geometry.ts'
 import './scene.css'
 
@@ -28,15 +29,13 @@ export type EntryLook =
   | 'expected'
   | 'erased'
 
-interface Props {
+interface Props extends Size {
   readonly look: EntryLook
   readonly term: number
   /** The command, such as `x←3`. It is shortened to fit. If it is empty or there is no room, only the term is shown. */
   readonly label: string
   /** False leaves out the term, if there is a command to show instead. */
   readonly hasTerm?: boolean
-  readonly width: number
-  readonly height: number
   /** The smallest font size, in CSS pixels. */
   readonly minFontSize: number
 }

@@ -1,4 +1,5 @@
 import { termColor } from '../../components/format.ts'
+import { crossPath } from './geometry.ts'
 import './scene.css'
 
 /** A count toward one majority, as the deciding server knows it. It is the same for votes, copies and reads. */
@@ -34,10 +35,8 @@ export function TallyGlyph({ tally, pitch }: { readonly tally: Tally; readonly p
     <g className={granted >= needed ? 'tally reached' : 'tally'} style={{ color: termColor(term) }}>
       {Array.from({ length: voters }, (_, i) => {
         const [x, y] = [(i + 0.5 + (i < needed ? 0 : LINE_GAP)) * pitch, height / 2]
-        if (i >= voters - refused) {
-          const cross = `M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`
-          return <path key={i} className="tally-refused" d={cross} />
-        }
+        if (i >= voters - refused)
+          return <path key={i} className="tally-refused" d={crossPath({ x, y }, arm)} />
         return (
           <circle key={i} className={i < granted ? 'granted' : undefined} cx={x} cy={y} r={0.37 * pitch} />
         )

@@ -1,12 +1,22 @@
 import { estimateTextWidthEm } from '../../components/text-width.ts'
 
-/** A rectangle in CSS pixels, given by its top left corner and size. */
-export interface Box {
+/** A point in CSS pixels. */
+export interface Point {
   readonly x: number
   readonly y: number
+}
+
+/** A width and a height, in CSS pixels. */
+export interface Size {
   readonly width: number
   readonly height: number
 }
+
+/** A rectangle in CSS pixels, given by its top left corner and size. */
+export type Box = Point & Size
+
+/** A horizontal strip, given by its top edge and its height. */
+export type Band = Pick<Box, 'y' | 'height'>
 
 /** Whether two boxes share any area. Boxes that only touch do not. */
 export const boxesOverlap = (a: Box, b: Box): boolean =>
@@ -15,9 +25,89 @@ export const boxesOverlap = (a: Box, b: Box): boolean =>
 /** Returns the value that lies `fraction` of the way from `from` to `to`. */
 export const lerp = (from: number, to: number, fraction: number): number => from + (to - from) * fraction
 
+/** Returns the point that lies `fraction` of the way from `a` to `b`. */
+export const lerpPoint = (a: Point, b: Point, fraction: number): Point => ({
+  x: lerp(a.x, b.x, fraction),
+  y: lerp(a.y, b.y, fraction),
+})
+
+/** Limits a value to a range. The lower limit wins if they conflict. */
+export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
+
+/** Returns the x coordinate of a box's right edge. */
+export const rightOf = ({ x, width }: Box): number => x + width
+
+/** Returns the middle of a box. */
+export const centerOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
+
+/** Returns the smallest box that holds one or more boxes. */
+export function enclose(boxes: readonly Box[]): Box {
+  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
+  return { x, y, width: Math.max(...boxes.map(rightOf)) - x, height: bottom - y }
+}
+
+/** Grows a box by `margin` on every side. */
+export const inflate = ({ x, y, width, height }: Box, margin: number): Box => ({
+  x: x - margin,
+  y: y - margin,
+  width: width + 2 * margin,
+  height: height + 2 * margin,
+})
+
+/** Returns the horizontal strip that lies `fraction` of the way between two others. */
+export const lerpBand = (from: Band, to: Band, fraction: number): Band => ({
+  y: lerp(from.y, to.y, fraction),
+  height: lerp(from.height, to.height, fraction),
+})
+
+/** Returns the box that lies `fraction` of the way between two boxes. */
+export const lerpBox = (from: Box, to: Box, fraction: number): Box => ({
+  x: lerp(from.x, to.x, fraction),
+  width: lerp(from.width, to.width, fraction),
+  ...lerpBand(from, to, fraction),
+})
+
+/** Returns the box of a given size around a point. */
+export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+})
+
+/** Returns the distance from a point to the nearest part of a box, or 0 if it is inside. */
+export function distanceToBox({ x, y }: Point, box: Box): number {
+  const dx = Math.max(0, box.x - x, x - box.x - box.width)
+  const dy = Math.max(0, box.y - y, y - box.y - box.height)
+  return Math.sqrt(dx * dx + dy * dy)
+}
+
+/** Returns the distance between two points. */
+export const distanceBetween = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y)
+
+/** Returns the unit vector from one point to another. */
+export function directionTo(from: Point, to: Point): Point {
+  const length = distanceBetween(from, to) || 1
+  return { x: (to.x - from.x) / length, y: (to.y - from.y) / length }
+}
+
+/** Returns the point at `distance` from `start` along a unit vector. */
+export const moveBy = (start: Point, direction: Point, distance: number): Point => ({
+  x: start.x + direction.x * distance,
+  y: start.y + direction.y * distance,
+})
+
+/** Formats a point for SVG path data, to a tenth of a pixel. */
+export const formatPoint = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`
+
+/** Returns the SVG path data of a cross whose arms reach `arm` pixels from a point along each axis. */
+export const crossPath = ({ x, y }: Point, arm: number): string =>
+  `M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`
+
 /** Eases a fraction in and out. Values outside 0 to 1 are clamped. */
 export function smoothstep(fraction: number): number {
-  const x = Math.max(0, Math.min(1, fraction))
+  const x = clamp(fraction, 0, 1)
   return x * x * (3 - 2 * x)
 }
 

@@ -5,6 +5,7 @@ import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
+import { clamp } from '../scene/geometry.ts'
 
 /** Whether `selection` refers to the given message. */
 export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {
@@ -40,5 +41,5 @@ function listCauseFacts(facts: readonly FactRecord[], { cause }: ClientOperation
 export function messageProgressFraction({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
   if (arrivesAt <= legAt) return 1
   const ofLeg = (now - legAt) / (arrivesAt - legAt)
-  return Math.max(0, Math.min(1, legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg))
+  return clamp(legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg, 0, 1)
 }

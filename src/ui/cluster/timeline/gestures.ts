@@ -1,3 +1,6 @@
+import type { Point } from '../scene/geometry.ts'
+import { clamp } from '../scene/geometry.ts'
+
 /** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
 export interface TimelineGestureHandlers {
   hover(x: number, y: number): void
@@ -17,11 +20,6 @@ const WHEEL_ZOOM = 0.008
 const MAX_WHEEL_DELTA_PX = 50
 /** Pixels per line, for wheel events in `DOM_DELTA_LINE` mode. */
 const WHEEL_LINE_PX = 16
-
-interface Point {
-  readonly x: number
-  readonly y: number
-}
 
 /**
  * Recognizes hover, click, drag, pinch and wheel gestures on `element`. Returns a function that removes the
@@ -83,7 +81,7 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     event.preventDefault()
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1
     if (event.ctrlKey || event.metaKey) {
-      const by = Math.max(-MAX_WHEEL_DELTA_PX, Math.min(MAX_WHEEL_DELTA_PX, event.deltaY * unit))
+      const by = clamp(event.deltaY * unit, -MAX_WHEEL_DELTA_PX, MAX_WHEEL_DELTA_PX)
       return handlers.zoom(Math.exp(-by * WHEEL_ZOOM), pointOf(event).x)
     }
     const { deltaX, deltaY } = event

@@ -6,6 +6,7 @@ import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { getServerFilter } from '../panels/ServerFilter.tsx'
+import { clamp } from '../scene/geometry.ts'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { timelineCamera } from './camera.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
@@ -194,10 +195,10 @@ export class TimelineController {
       const beyond =
         x < AUTO_PAN_MARGIN_PX ? x - AUTO_PAN_MARGIN_PX : x - timelineCamera.width + AUTO_PAN_MARGIN_PX
       timelineCamera.pan(
-        Math.max(-AUTO_PAN_MARGIN_PX, Math.min(AUTO_PAN_MARGIN_PX, beyond)) * (elapsed / 40),
+        clamp(beyond, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) * (elapsed / 40),
         this.run.records.knownTo + timelineCamera.span,
       )
-      seekToTime(this.run, timelineCamera.timeAt(Math.max(0, Math.min(timelineCamera.width, x))))
+      seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, timelineCamera.width)))
     }
     const { start } = timelineCamera
     timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)

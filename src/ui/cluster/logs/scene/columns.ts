@@ -3,12 +3,11 @@
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
 import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
 import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import type { Repair } from './repairs.ts'
-import { clamp } from './shapes.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
 
 /** The distance between columns, in ems: at most, and at least for commands and for terms alone. */

@@ -4,6 +4,7 @@ import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Box } from '../../scene/geometry.ts'
+import { rightOf } from '../../scene/geometry.ts'
 import { type Check, findLastArrival, readCheck } from './arrivals.ts'
 import { isInView } from './columns.ts'
 import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
@@ -16,7 +17,7 @@ import {
   measureRequest,
   outlineOf,
 } from './requests.ts'
-import { anchorsBeside, expectedShape, labelShape, rightOf, type Shape } from './shapes.ts'
+import { anchorsBeside, expectedShape, labelShape, rectShape, type Shape } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
 /**
@@ -84,13 +85,13 @@ function buildCheck(
     // By the Log Matching Property, the two logs are identical up to here (§5.3).
     for (const id of [repair.leader, repair.server]) {
       const box = prefixBox(layout, rowOf(layout, id), index)
-      if (box !== null) shapes.push({ kind: 'rect', style: 'prefix', box: outlineOf(layout, box), opacity })
+      if (box !== null) shapes.push(rectShape('prefix', outlineOf(layout, box), { opacity }))
     }
     return shapes
   }
   const cell = cellBox(layout, rowOf(layout, repair.server), index)
   if (followerTerm === null) shapes.push(expectedShape(cell, index, opacity))
-  return [...shapes, { kind: 'rect', style: 'mismatch', box: outlineOf(layout, probe, cell), opacity }]
+  return [...shapes, rectShape('mismatch', outlineOf(layout, probe, cell), { opacity })]
 }
 
 /** The comparison in words, to the left of the probe if there is room. In a very low pane, they would cover the rows. */

@@ -1,13 +1,15 @@
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatServerName } from '../../../components/format.ts'
+import type { Band } from '../../scene/geometry.ts'
+import { clamp, enclose, lerpBand } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { type Erasure, leavesUpward, PUSH_PHASE } from './erasures.ts'
-import { type Band, cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { REPAIR_LIFETIME_MS } from './repairs.ts'
 import { outlineOf } from './requests.ts'
 import { placeArrival } from './rows.ts'
-import { clamp, enclose, entryShape, lerpBand, type Shape, textBeside } from './shapes.ts'
+import { entryShape, rectShape, type Shape, textBeside } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
 /** The height of erased entries relative to their row, unless their two lines of text need more. */
@@ -61,7 +63,7 @@ function buildConflictOutline(
     cellBox(layout, band, fact.first),
   )
   const fade = timing.opacityOf(record, REPAIR_LIFETIME_MS) * columnOpacity(columns, fact.first)
-  return [{ kind: 'rect', style: 'mismatch', box: outlineOf(layout, ...cells), opacity: opacity * fade }]
+  return [rectShape('mismatch', outlineOf(layout, ...cells), { opacity: opacity * fade })]
 }
 
 /** Returns the ways to say what happened, longest first. Between two rows, it helps to name the server. */

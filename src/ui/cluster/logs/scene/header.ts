@@ -2,22 +2,15 @@
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import { estimateLabelWidth } from '../../scene/geometry.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import type { LogsLayout } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { matchIndexMarker, nextIndexMarker } from './row-marks.ts'
 import type { LogRow } from './rows.ts'
-import {
-  boxAt,
-  clamp,
-  fitText,
-  type Point,
-  rightOf,
-  type Shape,
-  type TextShape,
-  textShape,
-} from './shapes.ts'
+import type { TextShape } from './shapes.ts'
+import { boxAt, fitTextIn, rectShape, type Shape, textShape } from './shapes.ts'
 
 const TITLE_EM = 1.1
 /** In ems: the legend's greatest font size, the pane that it needs, a marker, and the gaps after a symbol and a label. */
@@ -41,7 +34,7 @@ export function buildIndexes(layout: LogsLayout): IndexHeading[] {
   const step = Math.ceil((widthEm * minFontSize) / pitch)
   return Array.from({ length: last - first + 1 }, (_, i) => {
     const index = first + i
-    const anchor = { x: columnX(columns, index) + cellWidth / 2, y, align: 'center' } as const
+    const anchor = { x: columnX(columns, index) + cellWidth / 2, y }
     const opacity = hasNumbers(layout.options) && index % step === 0 ? columnOpacity(columns, index) : 0
     return {
       index,
@@ -67,7 +60,7 @@ function buildHeadings(layout: LogsLayout): TextShape[] {
   const { start, left, right, machines } = columns
   const isSingle = frame.servers.length === 1
   const place = (texts: readonly string[], x: number, width: number) =>
-    fitText(
+    fitTextIn(
       texts,
       { x, y: y - fontSize / 2, width, height: fontSize },
       { fontSize, minFontSize, style: 'note' },
@@ -124,13 +117,8 @@ function listLegendGroups(layout: LogsLayout, rows: readonly LogRow[], size: num
   const term = Math.max(...frame.servers.map(({ lastTerm }) => lastTerm))
   const swatch =
     (style: 'stored' | 'committed' | 'unwritten') =>
-    (center: Point): Shape => ({
-      kind: 'rect',
-      style,
-      term,
-      box: boxAt({ ...center, align: 'center' }, size, size),
-      opacity: 1,
-    })
+    (center: Point): Shape =>
+      rectShape(style, boxAt(center, size, size), { term })
   const markerSize = LEGEND.marker * size
   const groups: LegendItem[][] = []
   if (markedLeader !== undefined && !omits(options, 'names'))

@@ -9,7 +9,8 @@
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Box } from '../../scene/geometry.ts'
+import type { Band, Box } from '../../scene/geometry.ts'
+import { clamp } from '../../scene/geometry.ts'
 import {
   columnX,
   type LogColumns,
@@ -21,11 +22,7 @@ import { type Erasure, listErasures } from './erasures.ts'
 import { type Gutters, measureGutters } from './gutters.ts'
 import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { listRepairs, type Repair } from './repairs.ts'
-import { clamp } from './shapes.ts'
 import type { SceneTiming } from './timing.ts'
-
-/** A horizontal strip, given by its top edge and its height. */
-export type Band = Pick<Box, 'y' | 'height'>
 
 /** Where one server's row is. */
 export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {

@@ -2,6 +2,7 @@ import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Size } from '../../scene/geometry.ts'
 import { createSkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
@@ -20,16 +21,14 @@ import {
   buildSurvivalNote,
 } from './row-marks.ts'
 import { buildRows, type LogRow } from './rows.ts'
-import { fitText, type Shape } from './shapes.ts'
+import { fitTextIn, type Shape } from './shapes.ts'
 import { buildCompaction, buildSnapshotTransfer } from './snapshots.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
 import { SceneTiming } from './timing.ts'
 
 /** The picture of the logs at one moment. All sizes are in CSS pixels. */
-export interface LogsScene {
-  readonly width: number
-  readonly height: number
+export interface LogsScene extends Size {
   readonly fontSize: number
   readonly minFontSize: number
   readonly columns: LogColumns
@@ -144,5 +143,5 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
     height: (rows.at(-1)?.below.y ?? 0) - y,
   }
   const texts = [...(canAppend ? [options.emptyText] : []), t('No entries yet.')]
-  return fitText(texts, area, { fontSize, minFontSize, style: 'note' })
+  return fitTextIn(texts, area, { fontSize, minFontSize, style: 'note' })
 }

@@ -5,20 +5,12 @@ import { t } from '#core/i18n/translate.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { type Box, lerp } from '../../scene/geometry.ts'
+import type { Band } from '../../scene/geometry.ts'
+import { type Box, centerOf, clamp, enclose, inflate, lerp } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
-import { type Band, cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
+import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
 import { easeInRequest, type Repair } from './repairs.ts'
-import {
-  centerOf,
-  clamp,
-  type EntryShape,
-  enclose,
-  entryShape,
-  inflate,
-  type Shape,
-  textBeside,
-} from './shapes.ts'
+import { type EntryShape, entryShape, pathShape, rectShape, type Shape, textBeside } from './shapes.ts'
 import { buildSnapshotCopy } from './snapshots.ts'
 import type { SceneTiming } from './timing.ts'
 
@@ -85,9 +77,7 @@ function buildEnvelope(
   look: { term: number; opacity: number },
 ): Shape[] {
   if (cells.length === 0) return []
-  return [
-    { kind: 'rect', style: 'envelope', box: outlineOf(layout, ...cells.map(({ box }) => box)), ...look },
-  ]
+  return [rectShape('envelope', outlineOf(layout, ...cells.map(({ box }) => box)), look)]
 }
 
 /** Compares the terms of the first entry that a request will replace. Returns `null` if it shows no such entry. */
@@ -109,7 +99,7 @@ function buildConflict(
   const request = enclose(cells.map((cell) => cell.box))
   return [
     // Red would be read as a refusal, but this request will be accepted.
-    { kind: 'rect', style: 'conflict', box, opacity },
+    rectShape('conflict', box, { opacity }),
     ...textBeside(describeTermConflict(theirs.term, own.term), request, options, {
       fontSize,
       style: 'warning',
@@ -179,5 +169,5 @@ export function buildGuide(
   const from = centerOf(cellBox(layout, rowOf(layout, repair.leader), index))
   const to = centerOf(cellBox(layout, laneOf(layout, repair), index))
   const d = `M${from.x} ${from.y}V${lerp(from.y, to.y, length)}`
-  return { kind: 'path', style: 'guide', d, opacity: opacity * columnOpacity(layout.columns, index) }
+  return pathShape('guide', d, { opacity: opacity * columnOpacity(layout.columns, index) })
 }

@@ -4,7 +4,8 @@ import { dequal } from 'dequal'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { lerp, truncateLabel } from '../../scene/geometry.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { centerOf, clamp, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, columnX, isInView } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
 import { findCommittedEntry } from './copy-counts.ts'
@@ -15,11 +16,9 @@ import { outlineOf } from './requests.ts'
 import {
   anchorsBeside,
   boxAt,
-  centerOf,
-  clamp,
   expectedShape,
-  type Point,
-  rightOf,
+  pathShape,
+  rectShape,
   type Shape,
   textBeside,
   textShape,
@@ -39,7 +38,7 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   if (emphasis === 0) return []
   const [x, y] = [columns.margin / 2, above.y + 1]
   const box = { x, y, width: options.width - 2 * x, height: Math.max(0, below.y + below.height - 1 - y) }
-  return [{ kind: 'rect', style: 'card', box, opacity: emphasis }]
+  return [rectShape('card', box, { opacity: emphasis })]
 }
 
 /** Builds the tray that holds a log, if there are no numbered columns to show where it is. */
@@ -47,7 +46,7 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
   const box = hasNumbers(layout.options)
     ? null
     : prefixBox(layout, rowOf(layout, server), layout.columns.last)
-  return box === null ? [] : [{ kind: 'rect', style: 'card', box: outlineOf(layout, box), opacity: 1 }]
+  return box === null ? [] : [rectShape('card', outlineOf(layout, box))]
 }
 
 /** Outlines the empty places at the end of a log that entries are on their way to. The ring shows the messages. */
@@ -115,24 +114,12 @@ export const trianglePath = (x: number, y: number, size: number): string =>
   `M${x} ${y}l${(TRIANGLE_ASPECT * size) / 2} ${size}h${-TRIANGLE_ASPECT * size}z`
 
 /** Builds the triangle that marks a nextIndex. It points up if its `height` is positive. */
-export const nextIndexMarker = (
-  { x, y }: Point,
-  height: number,
-  style: 'next' | 'probing' = 'next',
-): Shape => ({
-  kind: 'path',
-  style,
-  d: trianglePath(x, y - height / 2, height),
-  opacity: 1,
-})
+export const nextIndexMarker = ({ x, y }: Point, height: number, style: 'next' | 'probing' = 'next'): Shape =>
+  pathShape(style, trianglePath(x, y - height / 2, height))
 
 /** Builds the dot that marks a matchIndex. */
-export const matchIndexMarker = ({ x, y }: Point, height: number): Shape => ({
-  kind: 'path',
-  style: 'matched',
-  d: `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`,
-  opacity: 1,
-})
+export const matchIndexMarker = ({ x, y }: Point, height: number): Shape =>
+  pathShape('matched', `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`)
 
 /** The marker is on the side of the row away from the lane, and gives way to erased entries. */
 function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): Shape[] {
@@ -145,7 +132,7 @@ function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): 
   const center = centerOf(cellBox(layout, space, index))
   const opacity = row.emphasis * columnOpacity(columns, index)
   const height = Math.min(MARKER_EM.max * fontSize, space.height)
-  const place = boxAt({ ...center, align: 'center' }, 0, space.height)
+  const place = boxAt(center, 0, space.height)
   return [
     { ...nextIndexMarker(center, leader > server ? -height : height), opacity },
     ...textBeside(['nextIndex'], place, options, { fontSize, style: 'note', opacity }),
@@ -184,13 +171,9 @@ export function buildRowNote(
   const text = isUnknown
     ? t('log unknown')
     : t('← ends with entry {index}', { index: displayIndex(lastIndex) })
-  const anchor = {
-    x: columns.left,
-    y: centerOf(cellBox(layout, rowOf(layout, id), 1)).y,
-    align: 'left',
-  } as const
+  const { y } = centerOf(cellBox(layout, rowOf(layout, id), 1))
   const fitted = truncateLabel(text, fontSize, columns.right - columns.left)
-  const note = textShape(fitted, anchor, { fontSize, style: 'note' })
+  const note = textShape(fitted, { x: columns.left, y, align: 'left' }, { fontSize, style: 'note' })
   const isCovered = check?.server === id && columnX(columns, check.index) < rightOf(note.box)
   return isCovered ? [] : [note]
 }

@@ -5,16 +5,11 @@ import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
-import { type Box, estimateLabelWidth, lerp } from '../../scene/geometry.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
+import { type Box, centerOf, clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { formatConfigurationLabel } from '../../selectors/members.ts'
-
-/** A point in CSS pixels. */
-export interface Point {
-  readonly x: number
-  readonly y: number
-}
 
 interface Placed {
   readonly box: Box
@@ -39,8 +34,12 @@ export interface TextShape extends Placed {
   readonly kind: 'text'
   readonly text: string
   readonly fontSize: number
-  readonly align: Anchor['align']
-  readonly style: 'title' | 'note' | 'strong' | 'warning' | 'loss' | 'inverse' | 'focus'
+  readonly align: keyof typeof ALIGNMENTS
+  readonly style: 'title' | 'note' | 'strong' | 'granted' | 'warning' | 'loss' | 'inverse' | 'focus'
+  /** The term whose color it has. Otherwise, its style decides. */
+  readonly term?: number | undefined
+  /** Draws the name of a configuration, such as `C_old`, with a subscript. */
+  readonly hasSubscript?: boolean
 }
 
 /** A few words in a pill, with a check mark or a cross. */
@@ -97,7 +96,7 @@ interface RectShape extends Placed {
     | 'unwritten'
     | 'value'
     | 'focus'
-  readonly term?: number
+  readonly term?: number | undefined
 }
 
 /** A line or a small marker, given as SVG path data. */
@@ -106,7 +105,7 @@ interface PathShape {
   readonly style: 'route' | 'guide' | 'arrow' | 'next' | 'probing' | 'matched' | 'tie' | 'pointer' | 'disk'
   readonly d: string
   readonly opacity: number
-  readonly term?: number
+  readonly term?: number | undefined
 }
 
 /** A snapshot outside a log. */
@@ -154,9 +153,30 @@ export const expectedShape = (box: Box, index: number, opacity: number): EntrySh
   opacity,
 })
 
-/** Where to put something: `y` is its middle, and `x` is its left edge, its middle or its right edge. */
+/** The opacity of a rectangle or a path, which is 1 by default, and the term whose color it has. */
+type Paint = { readonly opacity?: number; readonly term?: number | undefined }
+
+/** Builds a rounded rectangle. */
+export const rectShape = (style: RectShape['style'], box: Box, paint?: Paint): Shape => ({
+  kind: 'rect',
+  style,
+  box,
+  opacity: 1,
+  ...paint,
+})
+
+/** Builds a line or a marker from SVG path data. */
+export const pathShape = (style: PathShape['style'], d: string, paint?: Paint): Shape => ({
+  kind: 'path',
+  style,
+  d,
+  opacity: 1,
+  ...paint,
+})
+
+/** Where to put something: `y` is its middle, and so is `x`, unless `align` makes that its left or right edge. */
 export interface Anchor extends Point {
-  readonly align: 'left' | 'center' | 'right'
+  readonly align?: 'left' | 'right'
 }
 
 /** For each alignment, the fraction of the width that lies left of the anchor. */
@@ -164,21 +184,29 @@ export const ALIGNMENTS = { left: 0, center: 0.5, right: 1 } as const
 
 /** Returns the box of the given size at an anchor. */
 export const boxAt = ({ x, y, align }: Anchor, width: number, height: number): Box => ({
-  x: x - ALIGNMENTS[align] * width,
+  x: x - ALIGNMENTS[align ?? 'center'] * width,
   y: y - height / 2,
   width,
   height,
 })
 
+/** How a line of text looks. It is opaque by default. */
+export type TextStyle = Omit<TextShape, 'kind' | 'text' | 'box' | 'align' | 'opacity'> & {
+  readonly opacity?: number
+}
+
 /** Builds a line of text. */
-export function textShape(
-  text: string,
-  anchor: Anchor,
-  options: Pick<TextShape, 'fontSize' | 'style'> & { readonly opacity?: number },
-): TextShape {
-  const { fontSize } = options
-  const box = boxAt(anchor, estimateLabelWidth(text, fontSize), fontSize)
-  return { kind: 'text', text, box, align: anchor.align, opacity: 1, ...options }
+export function textShape(text: string, anchor: Anchor, style: TextStyle): TextShape {
+  const { fontSize, hasSubscript } = style
+  const width = estimateLabelWidth(hasSubscript ? text.replace('_', '') : text, fontSize)
+  return {
+    kind: 'text',
+    text,
+    box: boxAt(anchor, width, fontSize),
+    align: anchor.align ?? 'center',
+    opacity: 1,
+    ...style,
+  }
 }
 
 /** Builds a label. */
@@ -191,20 +219,29 @@ export function labelShape(
   return { kind: 'label', text, box: boxAt(anchor, width, height), opacity: 1, ...options }
 }
 
-type TextStyle = Parameters<typeof textShape>[2]
-
-/** Centers the first of `texts` that fits in an area, at `fontSize` or as little as `minFontSize`. None may fit. */
+/** Builds the first of `texts` that is at most `maxWidth` wide, at the style's size or as little as `minFontSize`. */
 export function fitText(
   texts: readonly string[],
-  area: Box,
-  { minFontSize, ...style }: TextStyle & { readonly minFontSize: number },
+  anchor: Anchor,
+  options: FittedStyle & { readonly maxWidth: number },
 ): TextShape[] {
-  const measureSize = (text: string) =>
-    Math.min(style.fontSize, area.height, area.width / estimateLabelWidth(text, 1))
-  const text = texts.find((candidate) => measureSize(candidate) >= minFontSize)
-  if (text === undefined) return []
-  return [textShape(text, { ...centerOf(area), align: 'center' }, { ...style, fontSize: measureSize(text) })]
+  const { maxWidth, minFontSize, ...style } = options
+  for (const text of texts) {
+    const widthEm = textShape(text, anchor, { ...style, fontSize: 1 }).box.width
+    const fontSize = Math.min(style.fontSize, maxWidth / widthEm)
+    if (fontSize >= minFontSize) return [textShape(text, anchor, { ...style, fontSize })]
+  }
+  return []
 }
+
+type FittedStyle = TextStyle & { readonly minFontSize: number }
+
+/** Like `fitText`, for text that is centered in an area. */
+export const fitTextIn = (texts: readonly string[], area: Box, style: FittedStyle): TextShape[] => fitText(texts, centerOf(area), {
+    ...style,
+    fontSize: Math.min(style.fontSize, area.height),
+    maxWidth: area.width,
+  })
 
 /** The space between a box and the words beside it, in ems. */
 const BESIDE_GAP_EM = 0.8
@@ -233,49 +270,8 @@ export function textBeside(
 }
 
 /** Moves a shape as little as possible so that it lies within a scene of the given size. */
-export function keepInside<S extends Placed>(shape: S, { width, height }: Pick<Box, 'width' | 'height'>): S {
+export function keepInside<S extends Placed>(shape: S, { width, height }: Size): S {
   const { box } = shape
   const x = clamp(box.x, 1, width - box.width - 1)
   return { ...shape, box: { ...box, x, y: clamp(box.y, 1, height - box.height - 1) } }
 }
-
-/** Limits a value to a range. The lower limit wins if they conflict. */
-export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
-
-/** Returns the x coordinate of a box's right edge. */
-export const rightOf = ({ x, width }: Box): number => x + width
-
-/** Returns the middle of a box. */
-export const centerOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
-
-/** Returns the smallest box that holds one or more boxes. */
-export function enclose(boxes: readonly Box[]): Box {
-  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))]
-  const bottom = Math.max(...boxes.map((box) => box.y + box.height))
-  return { x, y, width: Math.max(...boxes.map(rightOf)) - x, height: bottom - y }
-}
-
-/** Grows a box by `margin` on every side. */
-export const inflate = ({ x, y, width, height }: Box, margin: number): Box => ({
-  x: x - margin,
-  y: y - margin,
-  width: width + 2 * margin,
-  height: height + 2 * margin,
-})
-
-/** Returns the horizontal strip that lies `fraction` of the way between two others. */
-export const lerpBand = (
-  from: Pick<Box, 'y' | 'height'>,
-  to: Pick<Box, 'y' | 'height'>,
-  fraction: number,
-) => ({
-  y: lerp(from.y, to.y, fraction),
-  height: lerp(from.height, to.height, fraction),
-})
-
-/** Returns the box that lies `fraction` of the way between two boxes. */
-export const lerpBox = (from: Box, to: Box, fraction: number): Box => ({
-  x: lerp(from.x, to.x, fraction),
-  width: lerp(from.width, to.width, fraction),
-  ...lerpBand(from, to, fraction),
-})

@@ -1,8 +1,10 @@
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
-import { type Box, estimateLabelWidth } from '../../scene/geometry.ts'
-import { boxAt, centerOf, clamp, type TextShape, textShape } from './shapes.ts'
+import type { Size } from '../../scene/geometry.ts'
+import { type Box, centerOf, clamp, estimateLabelWidth } from '../../scene/geometry.ts'
+import type { TextShape } from './shapes.ts'
+import { boxAt, textShape } from './shapes.ts'
 import { listStoreAbbreviations } from './state-machines.ts'
 
 /** What a snapshot's block says: which entries it replaces, and the state that they produced (§7). */
@@ -15,7 +17,6 @@ export interface SnapshotFace {
 interface Contents extends Pick<SnapshotViewModel, 'store'> {
   readonly lastIncludedIndex: number
 }
-type Size = Pick<Box, 'width' | 'height'>
 
 /** Text is sized so that a block measures at least this many ems. */
 const BLOCK_EM = { width: 14, height: 4.2 } as const
@@ -46,7 +47,7 @@ export function layOutSnapshotFace(
   ]
   const placeTitle = (area: Box, texts: readonly string[]) => {
     const text = texts.find((one) => estimateLabelWidth(one, fontSize) <= area.width)
-    const anchor = { ...centerOf(area), align: 'center' } as const
+    const anchor = centerOf(area)
     return text === undefined ? null : textShape(text, anchor, { fontSize, style: 'inverse' })
   }
   const whole = { x: PADDING, y: 0, width: width - 2 * PADDING, height }
@@ -82,7 +83,7 @@ function placeState(store: Contents['store'], area: Box, fontSize: number): Snap
     .map((items) => items.join(', '))
     .find((one) => estimateLabelWidth(one, fontSize) + PADDING <= area.width)
   if (text === undefined) return null
-  const anchor = { ...centerOf(area), align: 'center' } as const
+  const anchor = centerOf(area)
   const width = Math.min(area.width, estimateLabelWidth(text, fontSize) + fontSize)
   return {
     box: boxAt(anchor, width, Math.min(area.height, 2 * fontSize)),

@@ -8,21 +8,25 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { type Box, estimateLabelWidth } from '../../scene/geometry.ts'
+import {
+  type Box,
+  centerOf,
+  clamp,
+  estimateLabelWidth,
+  inflate,
+  lerpBox,
+  rightOf,
+} from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import type { Repair } from './repairs.ts'
 import {
   anchorsBeside,
-  centerOf,
-  clamp,
   entryShape,
   expectedShape,
-  fitText,
-  inflate,
-  lerpBox,
-  rightOf,
+  fitTextIn,
+  rectShape,
   type Shape,
   textShape,
 } from './shapes.ts'
@@ -95,8 +99,8 @@ function buildSavedState(
   const box = lerpBox(machineBox(layout, id) ?? target, target, layout.timing.transitionOf(record))
   const opacity = layout.timing.transitionOf(record, STATE_APPEAR_PHASE)
   const { text, fontSize, style } = state.text
-  const label = textShape(text, { ...centerOf(box), align: 'center' }, { fontSize, style, opacity })
-  return [{ kind: 'rect', style: 'changed', box, opacity }, ...(label.box.width <= box.width ? [label] : [])]
+  const label = textShape(text, centerOf(box), { fontSize, style, opacity })
+  return [rectShape('changed', box, { opacity }), ...(label.box.width <= box.width ? [label] : [])]
 }
 
 /** Builds a copy of the leader's snapshot, or one chunk of it, on its way from the leader's row to the lane. */
@@ -114,8 +118,8 @@ export function buildSnapshotCopy(
   const opacity = layout.timing.flightOf(flight, COPY_PHASES.appear)
   const isWhole = offset === 0 && done
   const box = isWhole ? whole : sliceBox(whole, offset / snapshot.bytes, (offset + bytes) / snapshot.bytes)
-  const halo: Shape = { kind: 'rect', style: 'halo', box: inflate(box, 2), opacity }
-  if (!isWhole) return [halo, { kind: 'rect', style: 'committed', box, term, opacity }]
+  const halo: Shape = rectShape('halo', inflate(box, 2), { opacity })
+  if (!isWhole) return [halo, rectShape('committed', box, { term, opacity })]
   return [halo, { kind: 'snapshot', box, lastIncludedIndex, store: [...snapshot.store], term, opacity }]
 }
 
@@ -169,16 +173,10 @@ export function buildSnapshotTransfer(
     repair === undefined ? { y: row.y + row.height + 1, height: THIN_BAR_PX } : laneOf(layout, repair)
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
-  const color = source?.snapshot ? { term: source.snapshot.lastIncludedTerm } : {}
+  const paint = { opacity, term: source?.snapshot?.lastIncludedTerm }
   const chunks: Shape[] = [
-    { kind: 'rect', style: 'stored', box, opacity, ...color },
-    {
-      kind: 'rect',
-      style: 'committed',
-      box: sliceBox(box, 0, received / Math.max(1, bytes)),
-      opacity,
-      ...color,
-    },
+    rectShape('stored', box, paint),
+    rectShape('committed', sliceBox(box, 0, received / Math.max(1, bytes)), paint),
   ]
   const verdictOpacity = checkShapes.find(({ kind }) => kind === 'label')?.opacity ?? 0
   const notes =
@@ -244,6 +242,6 @@ export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): S
   const [first, last] = [server.lastIndex + 1, transfer.lastIncludedIndex]
   const values = { first: displayIndex(first), last: displayIndex(last), count: last - first + 1 }
   const text = t('needs {count, plural, one {entry {first}} other {entries {first}–{last}}}', values)
-  const label = fitText([text], inflate(box, -2), { fontSize, minFontSize, style: 'note', opacity })
+  const label = fitTextIn([text], inflate(box, -2), { fontSize, minFontSize, style: 'note', opacity })
   return [expectedShape(box, last, opacity), ...label]
 }

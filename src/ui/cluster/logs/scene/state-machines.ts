@@ -2,11 +2,12 @@ import { t } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { type Box, estimateLabelWidth, lerp, truncateLabel } from '../../scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
 import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
-import { centerOf, fitText, rightOf, type Shape, type TextShape, textShape } from './shapes.ts'
+import type { TextShape } from './shapes.ts'
+import { fitTextIn, pathShape, type Shape, textShape } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
 /** How long a state machine stays highlighted after a change, in milliseconds of viewing time. */
@@ -78,13 +79,13 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const { y } = centerOf(cell)
   const head = ARROWHEAD_EM * fontSize
   const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`
-  const arrow: Shape = { kind: 'path', style: 'arrow', d, opacity }
+  const arrow: Shape = pathShape('arrow', d, { opacity })
   const isLoad = record.fact.kind === 'SnapshotInstalled'
   if (!isLoad && server.role !== 'leader') return [arrow]
   const height = Math.min(fontSize, cell.height / 2 - PADDING_PX)
   const above = { x: start, y: y - PADDING_PX - height, width: end - start - head, height }
   const style = { fontSize, minFontSize, style: 'note', opacity: opacity * growth } as const
-  return [arrow, ...fitText([isLoad ? t('load its state') : t('apply')], above, style)]
+  return [arrow, ...fitTextIn([isLoad ? t('load its state') : t('apply')], above, style)]
 }
 
 /** A change to a state machine. */
@@ -179,7 +180,7 @@ function placeValues({ fontSize: ordinary, minFontSize }: LogsLayout, box: Box, 
     lines.map((line, i) => {
       const { x, y } = centerOf(box)
       const offset = (i - (lines.length - 1) / 2) * VALUE_EM.lineHeight * fontSize
-      return textShape(line, { x, y: y + offset, align: 'center' }, { fontSize, style: 'strong' })
+      return textShape(line, { x, y: y + offset }, { fontSize, style: 'strong' })
     })
   const abbreviations = listStoreAbbreviations(store)
   for (const items of abbreviations) {

@@ -4,7 +4,8 @@ import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { centerOf, clamp, estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
 import { measureTally } from '../../scene/TallyGlyph.tsx'
 import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
@@ -13,16 +14,7 @@ import { type CopyCount, findCommittedEntry, listCopyCounts } from './copy-count
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
-import {
-  type Anchor,
-  boxAt,
-  centerOf,
-  clamp,
-  formatEntryLabel,
-  type Point,
-  type Shape,
-  textShape,
-} from './shapes.ts'
+import { type Anchor, boxAt, formatEntryLabel, rectShape, type Shape, textShape } from './shapes.ts'
 
 /** A count of copies, and the shapes that show it. */
 export interface PlacedCopyCount extends CopyCount {
@@ -247,10 +239,7 @@ export function buildColumnBand(
   const cell = cellBox(layout, { y, height: bottom - y }, index)
   const margin = (columns.pitch - columns.cellWidth) / 2
   const box = { ...cell, x: cell.x - margin, width: columns.pitch }
-  return {
-    kind: 'rect',
-    style: 'column',
-    box,
+  return rectShape('column', box, {
     opacity: Number(isShown) * opacity * (1 - sumFocus(repairs)) * columnOpacity(columns, index),
-  }
+  })
 }

@@ -4,17 +4,16 @@ import type { FactRecord, MessageRecord } from '#core/simulation/history/records
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import { messageProgressFraction } from '../../selectors/messages.ts'
 import type { LogsSceneOptions } from './options.ts'
-import { clamp } from './shapes.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
 /** How many of the latest facts the logs look at, which bounds the work for each frame under heavy load. */
 const MAX_RECENT_FACTS = 300
-/** A message's progress is given in millionths of its link. */
-const FULL_PROGRESS = 1_000_000
+
 /** A message that has come less than this fraction of its way has only just left. */
-const JUST_LEFT = 0.2
+export const JUST_LEFT = 0.2
 
 /** When something happened: the event's index, and the simulated time in µs. */
 export type EventTime = Pick<FactRecord, 'event' | 'at'>
@@ -62,7 +61,7 @@ export class SceneTiming {
 
   /** How far a message has come through one phase of its flight. */
   flightOf(flight: InFlightMessage, phase: Phase): number {
-    return this.isStill ? 1 : this.ease(measureProgress(flight, this.moment.now), phase)
+    return this.isStill ? 1 : this.ease(messageProgressFraction(flight, this.moment.now), phase)
   }
 
   /** Rises from 0 to 1 shortly after an event, or `delayMs` later. */
@@ -117,7 +116,7 @@ export class SceneTiming {
 
   /** Whether playback came to rest before anything of a message was to be seen. It then stays out of the picture. */
   restsBefore(flight: InFlightMessage): boolean {
-    return this.isAtRest && this.ease(measureProgress(flight, this.moment.now), [0, JUST_LEFT]) < 1
+    return this.isAtRest && this.ease(messageProgressFraction(flight, this.moment.now), [0, JUST_LEFT]) < 1
   }
 
   /** Returns when the message that a server sent in an event arrives, or the event's own time if none does. */
@@ -142,10 +141,4 @@ export class SceneTiming {
     if (value < to) this.steadyMs = 0
     return smoothstep((value - from) / (to - from))
   }
-}
-
-/** Returns the fraction of its link that a message has crossed at a simulated time in µs. */
-function measureProgress({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
-  const start = legFrom / FULL_PROGRESS
-  return now >= arrivesAt ? 1 : clamp(start + ((1 - start) * (now - legAt)) / (arrivesAt - legAt), 0, 1)
 }

@@ -1,9 +1,9 @@
 // Checks that any picture of the logs must pass. Each returns a description of every problem that it finds.
 
-import { type Box, boxesOverlap } from '../../scene/geometry.ts'
+import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
 import type { Subject } from '../../scene/subject.ts'
 import { type LogsScene, listShapeGroups } from '../scene/logs-scene.ts'
-import { inflate, type Shape } from '../scene/shapes.ts'
+import type { Shape } from '../scene/shapes.ts'
 
 /** Runs every check on the picture of a step that has come to rest. */
 export const findProblemsAtRest = (scene: LogsScene, subject: Subject): string[] => [

@@ -3,8 +3,8 @@ import type { MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
+import { distanceBetween, inflate, lerpPoint } from '../../scene/geometry.ts'
 import { isSameMessageId } from '../../selectors/messages.ts'
-import { growBox } from '../layout/glyph-metrics.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 
@@ -20,9 +20,8 @@ export function LinkHighlight({ layout, link, kind }: Props) {
   const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
   const [a, b] = link.map((id) => layout.servers[id - 1])
   if (a === undefined || b === undefined) return null
-  const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
-  const along = (fraction: number) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
-  const [start, end, mark] = [along(trim), along(1 - trim), along(0.5)]
+  const trim = (layout.radius + 4) / (distanceBetween(a, b) || 1)
+  const [start, end, mark] = [lerpPoint(a, b, trim), lerpPoint(a, b, 1 - trim), lerpPoint(a, b, 0.5)]
   const Icon = isCut ? Link2 : Scissors
   return (
     <>
@@ -54,7 +53,7 @@ export function MessageOutlines({ messages, names, className }: OutlinesProps) {
   return messages
     .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
     .map(({ flight, box, isShape }) => {
-      const outline = growBox(box, isShape ? 5 : 3)
+      const outline = inflate(box, isShape ? 5 : 3)
       const rx = Math.min(14, outline.height / 2)
       return <rect key={flight.serial} className={className} {...outline} rx={rx} />
     })

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { RingPoint } from '../layout/glyph-metrics.ts'
+import type { Point } from '../../scene/geometry.ts'
 import { formatPath, slicePath } from '../layout/message-paths.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { findWallCrossing, type Wall } from '../layout/wall.ts'
@@ -63,8 +63,8 @@ export const PartitionWall = ({ wall, progress }: { readonly wall: Wall; readonl
 )
 
 interface CutMarkProps {
-  readonly from: RingPoint
-  readonly to: RingPoint
+  readonly from: Point
+  readonly to: Point
   readonly isOneWay: boolean
   readonly scale: number
 }

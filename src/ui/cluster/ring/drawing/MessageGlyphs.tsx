@@ -1,6 +1,12 @@
-import { centerOfBox } from '../layout/glyph-metrics.ts'
+import {
+  centerOf,
+  crossPath,
+  directionTo,
+  distanceBetween,
+  formatPoint,
+  moveBy,
+} from '../../scene/geometry.ts'
 import { formatPath, type MessagePath } from '../layout/message-paths.ts'
-import { directionTo, moveBy } from '../layout/polygon.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { Label } from '../scene/label.ts'
 import type { SceneLoss } from '../scene/losses.ts'
@@ -21,8 +27,7 @@ export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: P
       {[true, false].map((isRoutine) => {
         const d = dots
           .filter((dot) => dot.isRoutine === isRoutine)
-          .map(({ box }) => centerOfBox(box))
-          .map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h.01`)
+          .map(({ box }) => `M${formatPoint(centerOf(box))}h.01`)
           .join('')
         const className = isRoutine ? 'ring-dots routine' : 'ring-dots'
         return d !== '' && <path key={className} className={className} d={d} strokeWidth={0.6 * fontSize} />
@@ -79,24 +84,18 @@ function getTrailColor(label: Label): string {
 }
 
 function formatArrowhead({ start, control, end }: MessagePath, size: number): string {
-  if (Math.hypot(end.x - start.x, end.y - start.y) < 3 * size) return ''
+  if (distanceBetween(start, end) < 3 * size) return ''
   const along = directionTo(control, end)
-  const [left, right] = [-0.7, 0.7].map((side) => {
-    const { x, y } = moveBy(moveBy(end, along, -size), { x: along.y, y: -along.x }, side * size)
-    return `${x.toFixed(1)} ${y.toFixed(1)}`
-  })
-  return `M${left}L${end.x.toFixed(1)} ${end.y.toFixed(1)}L${right}`
+  const corner = (side: number) => moveBy(moveBy(end, along, -size), { x: along.y, y: -along.x }, side * size)
+  return `M${[corner(-0.7), end, corner(0.7)].map(formatPoint).join('L')}`
 }
 
 /** Draws a cross where each lost message ended, and the way that it had come. */
 export function LossMarks({ losses, fontSize }: { losses: readonly SceneLoss[]; fontSize: number }) {
-  return losses.map(({ record, at, trail, opacity }) => {
-    const arm = (record.routine ? 0.25 : 0.42) * fontSize
-    return (
-      <g key={record.serial} className="ring-loss" opacity={opacity}>
-        {!record.routine && <path className="ring-loss-trail" d={formatPath(trail)} />}
-        <path d={`M${at.x - arm} ${at.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`} />
-      </g>
-    )
-  })
+  return losses.map(({ record, at, trail, opacity }) => (
+    <g key={record.serial} className="ring-loss" opacity={opacity}>
+      {!record.routine && <path className="ring-loss-trail" d={formatPath(trail)} />}
+      <path d={crossPath(at, (record.routine ? 0.25 : 0.42) * fontSize)} />
+    </g>
+  ))
 }

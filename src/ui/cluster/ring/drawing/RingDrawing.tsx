@@ -1,9 +1,9 @@
 import { memo, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Box } from '../../scene/geometry.ts'
+import { clamp, directionTo, moveBy } from '../../scene/geometry.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { formatPath } from '../layout/message-paths.ts'
-import { directionTo, moveBy } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { layOutLabel } from '../scene/label.ts'
 import { listFrontMessages } from '../scene/messages.ts'
@@ -158,8 +158,8 @@ const DecisionPointer = memo(function DecisionPointer({ layout, server, color, .
   const center = getNodePosition(layout, server)
   const inset = Math.min(0.8 * layout.fontSize, box.height / 2)
   const base = {
-    x: Math.max(box.x + inset, Math.min(box.x + box.width - inset, center.x)),
-    y: Math.max(box.y + inset, Math.min(box.y + box.height - inset, center.y)),
+    x: clamp(center.x, box.x + inset, box.x + box.width - inset),
+    y: clamp(center.y, box.y + inset, box.y + box.height - inset),
   }
   const along = directionTo(center, base)
   const corners = [

@@ -1,8 +1,9 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
+import type { Point } from '../../scene/geometry.ts'
 import { CROWN_SVG_PATH } from '../../scene/geometry.ts'
-import { type RingPoint, SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
+import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../scene/servers.ts'
 import { buttonProps } from './button-props.ts'
@@ -18,7 +19,7 @@ export interface ServerEmphasis {
 
 interface Props {
   readonly layout: Pick<RingLayout, 'radius' | 'scale' | 'minFontSize'>
-  readonly center: RingPoint
+  readonly center: Point
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null

@@ -2,9 +2,9 @@ import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../../hooks/use-lesson-state.ts'
-import { estimateLabelWidth } from '../../scene/geometry.ts'
-import type { RingPoint } from '../layout/glyph-metrics.ts'
-import { cornerAt, directionTo, moveBy } from '../layout/polygon.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { directionTo, estimateLabelWidth, moveBy } from '../../scene/geometry.ts'
+import { cornerAt } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { DECORATIVE } from './button-props.ts'
 import './step-marks.css'
@@ -33,13 +33,13 @@ export function StepMarks({ layout }: { readonly layout: RingLayout }) {
 function outlineServers(layout: RingLayout, servers: readonly number[], margin: number): string {
   const radius = margin * layout.radius
   const centers = layout.ring.filter((id) => servers.includes(id)).map((id) => getNodePosition(layout, id))
-  const arcTo = ({ x, y }: RingPoint) => `A${radius} ${radius} 0 0 1 ${x} ${y}`
+  const arcTo = ({ x, y }: Point) => `A${radius} ${radius} 0 0 1 ${x} ${y}`
   const [only] = centers
   if (only === undefined) return ''
   if (centers.length === 1) {
-    const [left, right] = [-radius, radius].map((dx) => ({ x: only.x + dx, y: only.y })) as [
-      RingPoint,
-      RingPoint,
+    const [left, right] = [
+      { ...only, x: only.x - radius },
+      { ...only, x: only.x + radius },
     ]
     return `M${left.x} ${left.y}${arcTo(right)}${arcTo(left)}`
   }

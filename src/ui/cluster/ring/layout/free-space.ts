@@ -1,4 +1,5 @@
-import type { CenteredBox, RingPoint } from './glyph-metrics.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
+import type { CenteredBox } from './glyph-metrics.ts'
 import { isInsidePolygon } from './polygon.ts'
 
 /** A rectangle given by its edges, in CSS pixels. */
@@ -19,7 +20,7 @@ const OUTSIDE_COST = 600
 /** Finds room on the ring for labels and clients, one after another. */
 export class FreeSpace {
   /** Evenly spaced points that cover the bounds. */
-  readonly grid: RingPoint[] = []
+  readonly grid: Point[] = []
   private readonly bounds: Bounds
   private readonly taken: CenteredBox[]
 
@@ -37,10 +38,10 @@ export class FreeSpace {
    * @param outline A polygon that the box should stay inside.
    */
   take(
-    { width, height }: { readonly width: number; readonly height: number },
-    spots: readonly RingPoint[],
-    costOf: (spot: RingPoint) => number,
-    outline?: readonly RingPoint[],
+    { width, height }: Size,
+    spots: readonly Point[],
+    costOf: (spot: Point) => number,
+    outline?: readonly Point[],
   ): CenteredBox {
     let best = { x: this.bounds.left, y: this.bounds.top, width, height }
     let lowestCost = Infinity
@@ -59,7 +60,7 @@ export class FreeSpace {
     return best
   }
 
-  private countCornersOutside({ x, y, width, height }: CenteredBox, outline?: readonly RingPoint[]): number {
+  private countCornersOutside({ x, y, width, height }: CenteredBox, outline?: readonly Point[]): number {
     const { left, right, top, bottom } = this.bounds
     let count = 0
     for (const dx of [-width / 2 - 2, width / 2 + 2])

@@ -1,20 +1,30 @@
-import { boxesOverlap, lerp } from '../../scene/geometry.ts'
-import { boxAround, getCrownBox, type RingPoint, type Size } from './glyph-metrics.ts'
-import { distanceBetween } from './polygon.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
+import {
+  boxAround,
+  boxesOverlap,
+  clamp,
+  distanceBetween,
+  formatPoint,
+  lerp,
+  lerpPoint,
+  moveBy,
+} from '../../scene/geometry.ts'
+import { memoizeByObject } from '../../scene/memoize.ts'
+import { getCrownBox } from './glyph-metrics.ts'
 import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
 import { distanceToNode } from './spots.ts'
 
 /** A quadratic Bézier curve between the centers of two nodes. It is straight between servers. */
 export interface MessagePath {
-  readonly start: RingPoint
-  readonly control: RingPoint
-  readonly end: RingPoint
+  readonly start: Point
+  readonly control: Point
+  readonly end: Point
 }
 
 /** Returns the path between two nodes. A client's path bends into the ring to get around other servers. */
 function getMessagePath(layout: RingLayout, from: number, to: number): MessagePath {
   const [start, end] = [getNodePosition(layout, from), getNodePosition(layout, to)]
-  const middle = mixPoints(start, end, 0.5)
+  const middle = lerpPoint(start, end, 0.5)
   if (getClientBox(layout, Math.max(from, to)) === undefined) return { start, control: middle, end }
   const others = layout.servers.filter((_, i) => i + 1 !== Math.min(from, to))
   const room = layout.radius + 3 * layout.fontSize
@@ -23,7 +33,7 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
   const side = from < to ? 1 : -1
   const normal = { x: (side * (start.y - end.y)) / length, y: (side * (end.x - start.x)) / length }
   const paths = BENDS.map((bend) => {
-    const control = { x: middle.x + bend * length * normal.x, y: middle.y + bend * length * normal.y }
+    const control = moveBy(middle, normal, bend * length)
     const path = { start, control, end }
     const points = SAMPLES.map((fraction) => pointOnPath(path, fraction))
     const gaps = points.flatMap((point) => [
@@ -39,28 +49,20 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
 const BENDS = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6, 0.8, -0.8]
 const SAMPLES = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
 
-/** Returns the point that lies `fraction` of the way from `a` to `b`. */
-export const mixPoints = (a: RingPoint, b: RingPoint, fraction: number): RingPoint => ({
-  x: lerp(a.x, b.x, fraction),
-  y: lerp(a.y, b.y, fraction),
-})
-
 /** Returns the point at a fraction (0 to 1) of a path. */
-export const pointOnPath = ({ start, control, end }: MessagePath, fraction: number): RingPoint =>
-  mixPoints(mixPoints(start, control, fraction), mixPoints(control, end, fraction), fraction)
+export const pointOnPath = ({ start, control, end }: MessagePath, fraction: number): Point =>
+  lerpPoint(lerpPoint(start, control, fraction), lerpPoint(control, end, fraction), fraction)
 
 /** Returns the part of a path between two fractions. */
 export const slicePath = (path: MessagePath, from: number, to: number): MessagePath => ({
   start: pointOnPath(path, from),
-  control: mixPoints(mixPoints(path.start, path.control, from), mixPoints(path.control, path.end, from), to),
+  control: lerpPoint(lerpPoint(path.start, path.control, from), lerpPoint(path.control, path.end, from), to),
   end: pointOnPath(path, to),
 })
 
 /** Returns a path as SVG path data. */
-export function formatPath({ start, control, end }: MessagePath): string {
-  const format = ({ x, y }: RingPoint) => `${x.toFixed(1)} ${y.toFixed(1)}`
-  return `M${format(start)}Q${format(control)} ${format(end)}`
-}
+export const formatPath = ({ start, control, end }: MessagePath): string =>
+  `M${formatPoint(start)}Q${formatPoint(control)} ${formatPoint(end)}`
 
 /** The part of a path along which a box can move without covering either end. */
 export interface Track {
@@ -78,13 +80,12 @@ export interface Route {
   readonly crowned: readonly number[]
 }
 
-const trackCache = new WeakMap<RingLayout, Map<string, Track>>()
+const getTrackCache = memoizeByObject((_: RingLayout) => new Map<string, Track>())
 const TRACK_STEP = 0.005
 
 /** Returns the track of a message of the given size. */
 export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size: Size): Track {
-  const cache = trackCache.get(layout) ?? new Map<string, Track>()
-  trackCache.set(layout, cache)
+  const cache = getTrackCache(layout)
   const key = [from, to, size.width, size.height, crowned.includes(from), crowned.includes(to)].join()
   const cached = cache.get(key)
   if (cached !== undefined) return cached
@@ -98,7 +99,7 @@ export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size:
     let fraction = start
     for (const stride of [8 * step, step])
       while (Math.abs(fraction - start) < 1 && covers(fraction + stride)) fraction += stride
-    return Math.max(0, Math.min(1, fraction + step))
+    return clamp(fraction + step, 0, 1)
   }
   const track = { path, first: findExit(from, 0, TRACK_STEP), last: findExit(to, 1, -TRACK_STEP) }
   cache.set(key, track)

@@ -1,9 +1,10 @@
 // Geometry of the outlines of sites. Polygons list their corners clockwise, as seen on the screen.
 
-import type { RingPoint } from './glyph-metrics.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { directionTo, distanceBetween, formatPoint, moveBy } from '../../scene/geometry.ts'
 
 /** Whether a point is inside a polygon, which need not be convex. */
-export function isInsidePolygon({ x, y }: RingPoint, polygon: readonly RingPoint[]): boolean {
+export function isInsidePolygon({ x, y }: Point, polygon: readonly Point[]): boolean {
   let isInside = false
   for (const [i, a] of polygon.entries()) {
     const b = cornerAt(polygon, i + 1)
@@ -13,7 +14,7 @@ export function isInsidePolygon({ x, y }: RingPoint, polygon: readonly RingPoint
 }
 
 /** Moves every edge of a polygon inward by `distance`. Drops corners that are too close together for that. */
-export function insetPolygon(polygon: readonly RingPoint[], distance: number): RingPoint[] {
+export function insetPolygon(polygon: readonly Point[], distance: number): Point[] {
   const corners = polygon.filter(
     (corner, i) => distanceBetween(corner, cornerAt(polygon, i + 1)) > 2 * distance,
   )
@@ -29,31 +30,17 @@ export function insetPolygon(polygon: readonly RingPoint[], distance: number): R
 }
 
 /** Returns the SVG path of a polygon whose corners are rounded off within `radius`. */
-export function formatRoundedPolygon(polygon: readonly RingPoint[], radius: number): string {
-  const format = ({ x, y }: RingPoint) => `${x.toFixed(1)} ${y.toFixed(1)}`
+export function formatRoundedPolygon(polygon: readonly Point[], radius: number): string {
   const corners = polygon.map((corner, i) => {
-    const toward = (other: RingPoint) =>
-      format(moveBy(corner, directionTo(corner, other), Math.min(radius, distanceBetween(corner, other) / 2)))
-    return `${toward(cornerAt(polygon, i - 1))}Q${format(corner)} ${toward(cornerAt(polygon, i + 1))}`
+    const toward = (other: Point) =>
+      formatPoint(
+        moveBy(corner, directionTo(corner, other), Math.min(radius, distanceBetween(corner, other) / 2)),
+      )
+    return `${toward(cornerAt(polygon, i - 1))}Q${formatPoint(corner)} ${toward(cornerAt(polygon, i + 1))}`
   })
   return `M${corners.join('L')}Z`
 }
 
-/** Returns the distance between two points. */
-export const distanceBetween = (a: RingPoint, b: RingPoint): number => Math.hypot(b.x - a.x, b.y - a.y)
-
-/** Returns the unit vector from one point to another. */
-export function directionTo(from: RingPoint, to: RingPoint): RingPoint {
-  const length = distanceBetween(from, to) || 1
-  return { x: (to.x - from.x) / length, y: (to.y - from.y) / length }
-}
-
-/** Returns the point at `distance` from `start` along a unit vector. */
-export const moveBy = (start: RingPoint, direction: RingPoint, distance: number): RingPoint => ({
-  x: start.x + direction.x * distance,
-  y: start.y + direction.y * distance,
-})
-
 /** Returns a corner by an index that wraps around. */
-export const cornerAt = (polygon: readonly RingPoint[], index: number): RingPoint =>
-  polygon.at(index % polygon.length) as RingPoint
+export const cornerAt = (polygon: readonly Point[], index: number): Point =>
+  polygon.at(index % polygon.length) as Point

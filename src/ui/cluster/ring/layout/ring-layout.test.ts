@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { boxesOverlap } from '../../scene/geometry.ts'
-import { boxAround, distanceToBox } from './glyph-metrics.ts'
+import { boxAround, boxesOverlap, distanceToBox } from '../../scene/geometry.ts'
 import { computeRingLayout } from './ring-layout.ts'
 import { getChipCorner } from './spots.ts'
 

@@ -1,17 +1,16 @@
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
-import { lerp } from '../../scene/geometry.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
 import {
   boxAround,
-  type CenteredBox,
+  distanceBetween,
   distanceToBox,
-  getCrownBox,
-  MIN_FONT_SIZE_PX,
-  type RingPoint,
-  SERVER_DISC_RADIUS,
-  type Size,
-} from './glyph-metrics.ts'
-import { cornerAt, distanceBetween } from './polygon.ts'
+  formatPoint,
+  lerp,
+  lerpPoint,
+} from '../../scene/geometry.ts'
+import { type CenteredBox, getCrownBox, MIN_FONT_SIZE_PX, SERVER_DISC_RADIUS } from './glyph-metrics.ts'
+import { cornerAt } from './polygon.ts'
 
 /** The pane that the ring is drawn in, in CSS pixels. */
 export interface PaneSize extends Size {
@@ -22,7 +21,7 @@ export interface PaneSize extends Size {
 /** The positions and sizes of everything that stands still on the ring, in CSS pixels. */
 export interface RingLayout extends PaneSize {
   /** Server centers, indexed by ID − 1. */
-  readonly servers: readonly RingPoint[]
+  readonly servers: readonly Point[]
   /** The boxes of clients C1 and C2. */
   readonly clients: readonly CenteredBox[]
   /** The scale factor at which servers are drawn; 1 is their natural size. */
@@ -49,7 +48,7 @@ export interface LayoutLabel extends CenteredBox {
 /** The area of the ring's pane that shows a site. */
 export interface SiteRegion extends Site {
   readonly isDisconnected: boolean
-  readonly outline: readonly RingPoint[]
+  readonly outline: readonly Point[]
   readonly label: LayoutLabel
 }
 
@@ -57,8 +56,7 @@ export interface SiteRegion extends Site {
 export const MIN_PRESENTATION_FONT_SIZE_PX = 14
 
 /** Returns the smallest font size on a slide of this size, in CSS pixels: 20 at 1280×720. */
-export const getSlideFontSize = ({ width, height }: { width: number; height: number }): number =>
-  Math.min(width, (16 / 9) * height) / 64
+export const getSlideFontSize = ({ width, height }: Size): number => Math.min(width, (16 / 9) * height) / 64
 
 /**
  * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
@@ -134,7 +132,7 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
 }
 
 /** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
-function placeServers(count: number, { width, height }: Size, radius: number, em: number): RingPoint[] {
+function placeServers(count: number, { width, height }: Size, radius: number, em: number): Point[] {
   const top = 1.56 * radius + 6
   const bottom = 1.1 * radius + (height > 30 * em ? 3.5 : 2) * em + 4
   const freeHeight = Math.max(0, height - top - bottom)
@@ -164,10 +162,10 @@ function placeServers(count: number, { width, height }: Size, radius: number, em
 /** A lone server faces its client across the pane. These are their places along it, from 0 to 1. */
 const [LONE_CLIENT_PLACE, LONE_SERVER_PLACE] = [0.22, 0.7]
 
-const placeOnLongAxis = ({ width, height }: Size, place: number): RingPoint =>
+const placeOnLongAxis = ({ width, height }: Size, place: number): Point =>
   width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
 
-const getShortestLink = (servers: readonly RingPoint[]): number =>
+const getShortestLink = (servers: readonly Point[]): number =>
   servers.length < 2
     ? Infinity
     : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
@@ -183,7 +181,7 @@ export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, heig
  * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. A box has
  * room for a status unless a server is in the way.
  */
-function placeClients(servers: readonly RingPoint[], radius: number, em: number, pane: Size): CenteredBox[] {
+function placeClients(servers: readonly Point[], radius: number, em: number, pane: Size): CenteredBox[] {
   const margin = Math.min(12, 0.02 * pane.height)
   const sizes = [...[10, 8].map((width) => ({ width: width * em, height: 3.3 * em })), getSmallClientSize(em)]
   const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
@@ -193,7 +191,7 @@ function placeClients(servers: readonly RingPoint[], radius: number, em: number,
   })
   const hasRoom = (client: CenteredBox) => {
     const box = boxAround(client, client)
-    const clearance = (at: RingPoint) =>
+    const clearance = (at: Point) =>
       Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
     return servers.every((at) => clearance(at) > 0.4 * radius + (client.height > 2 * em ? 2 * em : 0))
   }
@@ -209,26 +207,23 @@ function placeClients(servers: readonly RingPoint[], radius: number, em: number,
  * position.
  */
 export function interpolateRingLayout(a: RingLayout, b: RingLayout, fraction: number): RingLayout {
-  const move = (from: RingPoint | undefined, to: RingPoint) =>
-    from === undefined ? to : { x: lerp(from.x, to.x, fraction), y: lerp(from.y, to.y, fraction) }
   return {
     ...b,
-    servers: b.servers.map((position, i) => move(a.servers[i], position)),
+    servers: b.servers.map((position, i) => lerpPoint(a.servers[i] ?? position, position, fraction)),
     scale: lerp(a.scale, b.scale, fraction),
     radius: lerp(a.radius, b.radius, fraction),
   }
 }
 
 /** Returns an SVG `transform` value that translates to a point and then scales. */
-export const formatSvgTransform = ({ x, y }: RingPoint, scale = 1): string =>
-  `translate(${x.toFixed(1)} ${y.toFixed(1)})${scale === 1 ? '' : ` scale(${scale})`}`
+export const formatSvgTransform = (point: Point, scale = 1): string => `translate(${formatPoint(point)})${scale === 1 ? '' : ` scale(${scale})`}`
 
 /** Returns the box of the client with the given address (11 and up), or `undefined` for a server's address. */
 export const getClientBox = (layout: RingLayout, address: number): CenteredBox | undefined =>
   layout.clients[address - 11]
 
 /** Returns the center of a server or client, or the ring's center for an unknown address. */
-export const getNodePosition = (layout: RingLayout, address: number): RingPoint =>
+export const getNodePosition = (layout: RingLayout, address: number): Point =>
   layout.servers[address - 1] ??
   getClientBox(layout, address) ?? { x: layout.width / 2, y: layout.height / 2 }
 
@@ -238,7 +233,7 @@ export const getNodePosition = (layout: RingLayout, address: number): RingPoint 
  */
 export function findLinkAtPoint(
   { servers }: RingLayout,
-  { x, y }: RingPoint,
+  { x, y }: Point,
   hitRadius: number,
 ): readonly [ServerId, ServerId] | null {
   let minDistance = hitRadius
@@ -246,7 +241,7 @@ export function findLinkAtPoint(
   for (const [i, a] of servers.entries()) {
     for (const [j, b] of servers.entries()) {
       if (j <= i) continue
-      const length = Math.hypot(b.x - a.x, b.y - a.y)
+      const length = distanceBetween(a, b)
       const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
       const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
       if (along < 0 || along > 1 || distance >= minDistance) continue

@@ -1,19 +1,20 @@
 // Where a label can go beside a server or client. The answers depend only on the layout, so a label stays put.
 
-import { type Box, boxesOverlap } from '../../scene/geometry.ts'
-import { overlapArea } from './free-space.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
 import {
+  type Box,
   boxAround,
-  type CenteredBox,
-  centerOfBox,
+  boxesOverlap,
+  centerOf,
+  clamp,
+  distanceBetween,
   distanceToBox,
-  getCrownBox,
-  getOuterRadius,
-  growBox,
-  type RingPoint,
-  type Size,
-} from './glyph-metrics.ts'
-import { distanceBetween, moveBy } from './polygon.ts'
+  inflate,
+  moveBy,
+} from '../../scene/geometry.ts'
+import { memoizeByObject } from '../../scene/memoize.ts'
+import { overlapArea } from './free-space.ts'
+import { getCrownBox, getOuterRadius } from './glyph-metrics.ts'
 import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
 
 /** A free box beside a node. A lower cost means a better place. */
@@ -30,7 +31,7 @@ export interface Spot {
  */
 export type SpotPurpose = 'status' | 'tally' | 'note'
 
-const spotCache = new WeakMap<RingLayout, Map<string, readonly Spot[]>>()
+const getSpotCache = memoizeByObject((_: RingLayout) => new Map<string, readonly Spot[]>())
 
 /** Lists the boxes of a given size beside a node that are on the ring and cover no server or site name, best first. */
 export function listSpots(
@@ -39,8 +40,7 @@ export function listSpots(
   size: Size,
   purpose: SpotPurpose,
 ): readonly Spot[] {
-  const cache = spotCache.get(layout) ?? new Map<string, readonly Spot[]>()
-  spotCache.set(layout, cache)
+  const cache = getSpotCache(layout)
   const key = [node, size.width, size.height, purpose].join()
   const spots = cache.get(key) ?? rankSpots(layout, node, size, purpose)
   cache.set(key, spots)
@@ -65,17 +65,13 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
         TALLY_CROSSING_COST * countCrossings(ownLinks, box) +
         (home === undefined
           ? cost
-          : (3 * distanceBetween(centerOfBox(box), centerOfBox(home)) + 5 * gap) / layout.radius),
+          : (3 * distanceBetween(centerOf(box), centerOf(home)) + 5 * gap) / layout.radius),
     }))
     .sort((a, b) => a.cost - b.cost)
 }
 
-const homeCache = new WeakMap<RingLayout, readonly Box[]>()
-
 /** Returns the box that each server's status normally takes: below it, unless messages pass there. */
-export function getStatusHomes(layout: RingLayout): readonly Box[] {
-  const cached = homeCache.get(layout)
-  if (cached !== undefined) return cached
+export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box[] => {
   const { servers, fontSize, radius } = layout
   const size = { width: 6.4 * fontSize, height: 1.6 * fontSize }
   const homes: Box[] = []
@@ -85,16 +81,15 @@ export function getStatusHomes(layout: RingLayout): readonly Box[] {
     let lowestCost = Infinity
     for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
       const total =
-        cost + (0.5 * distanceBetween(centerOfBox(box), below)) / radius + 9 * sumCoveredShares(box, homes)
+        cost + (0.5 * distanceBetween(centerOf(box), below)) / radius + 9 * sumCoveredShares(box, homes)
       if (total >= lowestCost) continue
       best = box
       lowestCost = total
     }
     homes.push(best ?? boxAround(below, size))
   }
-  homeCache.set(layout, homes)
   return homes
-}
+})
 
 /** The status chips appear in the top right corner. */
 export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
@@ -137,14 +132,14 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
       // A label that is nearer to another server would be misread as that server's.
       const isAmbiguous = others.some((at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + 4)
       // A link that only passes close enough for its messages to touch the box counts half.
-      const crossings = countCrossings(links, box) + countCrossings(links, growBox(box, 1.2 * fontSize))
+      const crossings = countCrossings(links, box) + countCrossings(links, inflate(box, 1.2 * fontSize))
       spots.push({ box, gap, cost: (0.5 * gap) / fontSize + (isAmbiguous ? 3 : 0) + 0.8 * crossings })
     }
   return spots
 }
 
 /** Moves a box away from a node's center until it is `gap` CSS pixels from the node, then back onto the ring. */
-function moveOut(layout: RingLayout, node: number, size: Size, direction: RingPoint, gap: number): Box {
+function moveOut(layout: RingLayout, node: number, size: Size, direction: Point, gap: number): Box {
   const center = getNodePosition(layout, node)
   const { width, height } = size
   let distance = Math.min(width, height) / 2
@@ -154,10 +149,9 @@ function moveOut(layout: RingLayout, node: number, size: Size, direction: RingPo
   const { x, y } = boxAround(moveBy(center, direction, distance), size)
   // The outline of a site runs just inside the edge.
   const margin = layout.sites.length > 0 ? 9 : Math.max(3, 0.3 * layout.fontSize)
-  const clamp = (value: number, max: number) => Math.max(margin, Math.min(max - margin, value))
   return {
-    x: clamp(x, layout.width - width),
-    y: clamp(y, layout.height - height),
+    x: clamp(x, margin, layout.width - width - margin),
+    y: clamp(y, margin, layout.height - height - margin),
     width,
     height,
   }
@@ -169,7 +163,7 @@ export function distanceToNode(layout: RingLayout, node: number, box: Box): numb
   if (client === undefined)
     return distanceToBox(getNodePosition(layout, node), box) - getOuterRadius(layout.radius)
   const grown = { width: box.width + client.width, height: box.height + client.height }
-  return distanceToBox(client, boxAround(centerOfBox(box), grown))
+  return distanceToBox(client, boxAround(centerOf(box), grown))
 }
 
 /** Whether a box is on the ring, and covers no server and no label of a site. */
@@ -188,9 +182,9 @@ export function isClearOfLayout(layout: RingLayout, box: Box): boolean {
 }
 
 /** Counts the line segments that cross a box. */
-export function countCrossings(segments: readonly { a: RingPoint; b: RingPoint }[], box: Box): number {
+export function countCrossings(segments: readonly { a: Point; b: Point }[], box: Box): number {
   const { width, height } = box
-  const { x, y } = centerOfBox(box)
+  const { x, y } = centerOf(box)
   let count = 0
   for (const { a, b } of segments) {
     const dx = b.x - a.x
@@ -211,15 +205,8 @@ function sumCoveredShares(box: Box, others: readonly Box[]): number {
   let sum = 0
   for (const other of others) {
     if (!boxesOverlap(box, other)) continue
-    const area = overlapArea(toCenteredBox(box), toCenteredBox(other))
+    const area = overlapArea({ ...box, ...centerOf(box) }, { ...other, ...centerOf(other) })
     sum += 0.3 + (0.7 * area) / Math.min(box.width * box.height, other.width * other.height)
   }
   return sum
 }
-
-const toCenteredBox = ({ x, y, width, height }: Box): CenteredBox => ({
-  x: x + width / 2,
-  y: y + height / 2,
-  width,
-  height,
-})

@@ -7,16 +7,11 @@ import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/model/topology.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { centerOf, directionTo, distanceBetween, moveBy } from '../../scene/geometry.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
-import {
-  type CenteredBox,
-  centerOfBox,
-  getCrownBox,
-  getOuterRadius,
-  MIN_FONT_SIZE_PX,
-  type RingPoint,
-} from './glyph-metrics.ts'
-import { cornerAt, directionTo, distanceBetween, insetPolygon, moveBy } from './polygon.ts'
+import { type CenteredBox, getCrownBox, getOuterRadius, MIN_FONT_SIZE_PX } from './glyph-metrics.ts'
+import { cornerAt, insetPolygon } from './polygon.ts'
 import {
   computeRingLayout,
   getSmallClientSize,
@@ -51,11 +46,11 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
     if (place === undefined) return layout.clients[i] as CenteredBox
     const site = sites[findSiteIndex(topology, id)]
     const neighbor = place.kind === 'server' ? layout.servers[place.server - 1] : undefined
-    const anchor = neighbor ?? site?.label ?? centerOf(slots)
+    const anchor = neighbor ?? site?.label ?? centroidOf(slots)
     // Leave room for messages between the client and its server, and stay out of the links inside the ring.
     const gap = neighbor === undefined ? 0 : layout.radius + 7 * layout.fontSize
-    const cost = (at: RingPoint) =>
-      Math.abs(distanceBetween(at, anchor) - gap) - 0.4 * distanceBetween(at, centerOf(slots))
+    const cost = (at: Point) =>
+      Math.abs(distanceBetween(at, anchor) - gap) - 0.4 * distanceBetween(at, centroidOf(slots))
     return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, site?.outline)
   })
   const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
@@ -103,7 +98,7 @@ function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
   ]
   return [
     ...servers.map((at) => ({ ...at, width: diameter, height: diameter })),
-    ...boxes.map((box) => ({ ...box, ...centerOfBox(box) })),
+    ...boxes.map((box) => ({ ...box, ...centerOf(box) })),
   ]
 }
 
@@ -113,7 +108,7 @@ const LABEL_FONT_SIZE_PX = 12
 
 function layOutSites(
   { sites, latencies, disconnected }: Topology,
-  slots: readonly RingPoint[],
+  slots: readonly Point[],
   bounds: Bounds,
   space: FreeSpace,
   minFontSize: number,
@@ -123,7 +118,7 @@ function layOutSites(
     width: (estimateTextWidthEm(text, 0.58) + 1.2) * fontSize,
     height: Math.max(24, 1.5 * fontSize),
   })
-  const center = centerOf(slots)
+  const center = centroidOf(slots)
   const sizes = sites.map(({ servers }) => Math.max(1, servers.length))
   const firstSlots = sizes.map((_, i) => sizes.slice(0, i).reduce((sum, size) => sum + size, 0))
   // Each site's border with the site before it.
@@ -151,7 +146,7 @@ function layOutSites(
     const text =
       hasRoom && servers.length > 1 ? `${title} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : title
     // Prefer the outer corners, where a label covers no links.
-    const cost = (at: RingPoint) => distanceBetween(at, centerOf(own)) - 1.6 * distanceBetween(at, center)
+    const cost = (at: Point) => distanceBetween(at, centroidOf(own)) - 1.6 * distanceBetween(at, center)
     const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
     return { name, servers, isDisconnected: disconnected.includes(name), outline, label }
   })
@@ -164,8 +159,8 @@ function layOutSites(
       ...listPointsAlong(center, inner),
       ...listPointsAlong(inner, outer),
     ])
-    const cost = (at: RingPoint) =>
-      Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centerOf([inner, outer]))))
+    const cost = (at: Point) =>
+      Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centroidOf([inner, outer]))))
     const description = t('Latency between {site} and {other}: {latency}', {
       site: translateStoredName(sites[i]?.name ?? ''),
       other: translateStoredName(sites[before]?.name ?? ''),
@@ -178,13 +173,13 @@ function layOutSites(
 
 /** The line between two sites. It runs from the ring's center through `inner` to `outer`, on the bounds. */
 interface Border {
-  readonly inner: RingPoint
-  readonly outer: RingPoint
+  readonly inner: Point
+  readonly outer: Point
 }
 
 /** Returns the border that passes halfway between two neighbors on the ring, the second clockwise from the first. */
-function findBorder(a: RingPoint, b: RingPoint, { left, right, top, bottom }: Bounds): Border {
-  const inner = centerOf([a, b])
+function findBorder(a: Point, b: Point, { left, right, top, bottom }: Bounds): Border {
+  const inner = centroidOf([a, b])
   const along = directionTo(a, b)
   const outward = { x: along.y, y: -along.x }
   const reach = Math.min(
@@ -194,7 +189,7 @@ function findBorder(a: RingPoint, b: RingPoint, { left, right, top, bottom }: Bo
   return { inner, outer: moveBy(inner, outward, reach) }
 }
 
-const listCorners = ({ left, right, top, bottom }: Bounds): RingPoint[] => [
+const listCorners = ({ left, right, top, bottom }: Bounds): Point[] => [
   { x: left, y: top },
   { x: right, y: top },
   { x: right, y: bottom },
@@ -202,20 +197,20 @@ const listCorners = ({ left, right, top, bottom }: Bounds): RingPoint[] => [
 ]
 
 /** Lists the corners that lie clockwise between two points on the bounds. */
-function listCornersBetween(from: RingPoint, to: RingPoint, bounds: Bounds): RingPoint[] {
+function listCornersBetween(from: Point, to: Point, bounds: Bounds): Point[] {
   const corners = listCorners(bounds)
-  const center = centerOf(corners)
-  const angleOf = ({ x, y }: RingPoint) => Math.atan2(y - center.y, x - center.x)
-  const turnTo = (point: RingPoint) => (angleOf(point) - angleOf(from) + 2 * Math.PI) % (2 * Math.PI)
+  const center = centroidOf(corners)
+  const angleOf = ({ x, y }: Point) => Math.atan2(y - center.y, x - center.x)
+  const turnTo = (point: Point) => (angleOf(point) - angleOf(from) + 2 * Math.PI) % (2 * Math.PI)
   return corners.filter((corner) => turnTo(corner) < turnTo(to)).sort((a, b) => turnTo(a) - turnTo(b))
 }
 
-const listPointsAlong = (from: RingPoint, to: RingPoint): RingPoint[] =>
+const listPointsAlong = (from: Point, to: Point): Point[] =>
   Array.from({ length: 1 + distanceBetween(from, to) / 4 }, (_, i) =>
     moveBy(from, directionTo(from, to), 4 * i),
   )
 
-const centerOf = (points: readonly RingPoint[]): RingPoint => ({
+const centroidOf = (points: readonly Point[]): Point => ({
   x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
   y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
 })

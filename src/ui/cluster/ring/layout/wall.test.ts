@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { mixPoints, pointOnPath } from './message-paths.ts'
-import { distanceBetween } from './polygon.ts'
+import { distanceBetween, lerpPoint } from '../../scene/geometry.ts'
+import { pointOnPath } from './message-paths.ts'
 import { computeRingLayout, getNodePosition } from './ring-layout.ts'
 import { findWallCrossing, layOutWall } from './wall.ts'
 
@@ -49,7 +49,7 @@ test.for([3, 5])('a wall through %i servers leaves room for messages within the 
     const [from, to] = [getNodePosition(layout, large[0] ?? 0), getNodePosition(layout, large.at(-1) ?? 0)]
     const steps = Array.from({ length: 41 }, (_, i) => i / 40)
     const gaps = steps.flatMap((i) =>
-      steps.map((j) => distanceBetween(pointOnPath(wall, i), mixPoints(from, to, j))),
+      steps.map((j) => distanceBetween(pointOnPath(wall, i), lerpPoint(from, to, j))),
     )
     expect(Math.min(...gaps), `${small} apart`).toBeGreaterThan(layout.radius)
   }

@@ -1,8 +1,8 @@
 // The one line that stands for all the cut links of a partition.
 
-import type { RingPoint } from './glyph-metrics.ts'
-import { type MessagePath, mixPoints, pointOnPath, slicePath } from './message-paths.ts'
-import { distanceBetween } from './polygon.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { distanceBetween, lerpPoint } from '../../scene/geometry.ts'
+import { type MessagePath, pointOnPath, slicePath } from './message-paths.ts'
 import { getNodePosition, type RingLayout } from './ring-layout.ts'
 
 /** A curve that crosses every link between the two sides of a partition, and no other link. */
@@ -22,14 +22,14 @@ export function layOutWall(layout: RingLayout, a: readonly number[], b: readonly
   const [small, large] = a.length <= b.length ? [a, b] : [b, a]
   if (large.length < 2) return null
   const between = (one = 0, other = 0) =>
-    mixPoints(getNodePosition(layout, one), getNodePosition(layout, other), 0.5)
+    lerpPoint(getNodePosition(layout, one), getNodePosition(layout, other), 0.5)
   const [start, end] = [between(small.at(-1), large[0]), between(large.at(-1), small[0])]
   const bulges =
     small.length === large.length ? [0] : small.length === 1 ? BULGES.aroundOne : BULGES.aroundSeveral
   const overhang = (0.5 * layout.radius) / distanceBetween(start, end)
   const room = layout.radius + CLEARANCE_EM * layout.fontSize
   for (const bulge of bulges) {
-    const control = mixPoints(mixPoints(start, end, 0.5), between(large[0], large.at(-1)), 2 * bulge)
+    const control = lerpPoint(lerpPoint(start, end, 0.5), between(large[0], large.at(-1)), 2 * bulge)
     const path = slicePath({ start, control, end }, -overhang, 1 + overhang)
     const points = listPoints(path)
     if (layout.servers.every((at) => points.every((point) => distanceBetween(at, point) > room))) return path
@@ -52,9 +52,9 @@ export function findWallCrossing(
   return null
 }
 
-const listPoints = (path: MessagePath): RingPoint[] =>
+const listPoints = (path: MessagePath): Point[] =>
   Array.from({ length: SEGMENTS + 1 }, (_, i) => pointOnPath(path, i / SEGMENTS))
 
 /** Returns a number whose sign tells on which side of the line from `a` to `b` a point is, and whose size how far. */
-const getSide = (a: RingPoint, b: RingPoint, { x, y }: RingPoint): number =>
+const getSide = (a: Point, b: Point, { x, y }: Point): number =>
   (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

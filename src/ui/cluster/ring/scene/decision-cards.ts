@@ -4,8 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { formatServerName } from '../../../components/format.ts'
+import { memoizeByObject } from '../../scene/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
-import { memoizeByObject } from './memoize.ts'
 import type { VoteRefusal } from './recent-facts.ts'
 
 /** Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no decision. */

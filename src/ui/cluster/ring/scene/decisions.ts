@@ -7,8 +7,8 @@ import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { boxAround } from '../../scene/geometry.ts'
 import type { Subject } from '../../scene/subject.ts'
-import { boxAround } from '../layout/glyph-metrics.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
 import { isBehind, listCards } from './decision-cards.ts'
@@ -52,7 +52,7 @@ export function placeDecisions(
     if (placed.length === (isRoomy(space.layout) ? 3 : 2)) break
     // One grant stands for all.
     if (placed.some((other) => other.server === server) || (hasGrant && isGrant(fact))) continue
-    const variants = listCards(fact, null)
+    const variants = listCards(fact)
     const offers = keepReplyClear(withoutCards, fact).find([server], variants, 'note')
     // The subject gets its longest form, even if that lies across links.
     if (focus.subject.isExclusive)
@@ -126,7 +126,7 @@ function listLatestDecisions(frame: Frame, recent: readonly RecentFact[], subjec
   return decisions
 }
 
-const hasCard = (fact: Fact): fact is Fact & ServerFact => 'rule' in fact && listCards(fact, null).length > 0
+const hasCard = (fact: Fact): fact is Fact & ServerFact => 'rule' in fact && listCards(fact).length > 0
 
 /** Returns the server whose request a decision answers, if it answers one. */
 const getRequester = (fact: ServerFact): ServerId | null =>
@@ -168,11 +168,11 @@ const isOver = (fact: Fact, { servers }: Frame): boolean =>
 
 /** Whether another server showed the same card shortly before. The answer holds for as long as the card would last. */
 function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
-  const [card] = listCards(item.fact, null)
+  const [card] = listCards(item.fact)
   const maxAgeMs = item.ageMs + MARK_DURATION_MS.crown - MARK_DURATION_MS.decision
   for (const { fact, ageMs } of recent.slice(recent.indexOf(item) + 1)) {
     if (ageMs > maxAgeMs || startsNewStory(fact) || item.fact.kind === 'TermAdopted') return false
-    if (dequal(listCards(fact, null)[0], card)) return getServer(fact) !== getServer(item.fact)
+    if (dequal(listCards(fact)[0], card)) return getServer(fact) !== getServer(item.fact)
   }
   return false
 }

@@ -1,5 +1,4 @@
-import { type Box, boxesOverlap } from '../../scene/geometry.ts'
-import { growBox } from '../layout/glyph-metrics.ts'
+import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { isClearOfLayout, listSpots, type SpotPurpose } from '../layout/spots.ts'
 import { type Label, layOutLabel } from './label.ts'
@@ -30,7 +29,7 @@ export class LabelSpace {
   }
 
   take(box: Box): void {
-    this.taken.push(growBox(box, LABEL_GAP_PX))
+    this.taken.push(inflate(box, LABEL_GAP_PX))
   }
 
   /** Returns the boxes taken so far, each with its margin. */

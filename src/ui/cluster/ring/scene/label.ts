@@ -2,11 +2,11 @@
 
 import { displayTerm } from '#core/base/numbering.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
+import type { Size } from '../../scene/geometry.ts'
 import { estimateLabelWidth } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
+import { memoizeByObject } from '../../scene/memoize.ts'
 import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
-import type { Size } from '../layout/glyph-metrics.ts'
-import { memoizeByObject } from './memoize.ts'
 
 /** One item in a row of a label. */
 export type LabelPart =

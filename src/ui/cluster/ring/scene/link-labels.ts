@@ -1,9 +1,8 @@
 // Labels for the links that have a latency of their own. They take no room from other labels, but fade as one nears.
 
 import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
-import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import { type Box, boxAround, boxesOverlap, inflate, lerpPoint, smoothstep } from '../../scene/geometry.ts'
 import { findOwnLatency, formatLatencyRange, type LinkSource } from '../../selectors/link-latencies.ts'
-import { boxAround, growBox, type RingPoint } from '../layout/glyph-metrics.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { countCrossings } from '../layout/spots.ts'
 import { type Label, layOutLabel, words } from './label.ts'
@@ -43,14 +42,14 @@ export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): Sc
   const cutMarks = links
     .filter(({ cutCount }) => cutCount > 0)
     .map(({ a, b, cutCount }) =>
-      growBox({ ...pointAlong(a, b, 0.5), width: 0, height: 0 }, CUT_MARK_REACH_PX / cutCount),
+      inflate({ ...lerpPoint(a, b, 0.5), width: 0, height: 0 }, CUT_MARK_REACH_PX / cutCount),
     )
   const space = new LabelSpace(layout, cutMarks)
   return links.flatMap(({ ends, a, b, cutCount }) => {
     const label = cutCount === 2 ? null : describeLatency(source, ...ends)
     if (label === null) return []
     const { width, height } = layOutLabel(label, layout.fontSize)
-    const [best] = FRACTIONS.map((fraction) => boxAround(pointAlong(a, b, fraction), { width, height }))
+    const [best] = FRACTIONS.map((fraction) => boxAround(lerpPoint(a, b, fraction), { width, height }))
       .filter((box) => space.isFree(box))
       .map((box) => ({ box, crossings: countCrossings(links, box) }))
       .sort((first, second) => first.crossings - second.crossings)
@@ -59,11 +58,6 @@ export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): Sc
     return { ends, label, box: best.box, opacity: 1 }
   })
 }
-
-const pointAlong = (a: RingPoint, b: RingPoint, fraction: number): RingPoint => ({
-  x: lerp(a.x, b.x, fraction),
-  y: lerp(a.y, b.y, fraction),
-})
 
 function describeLatency(source: LinkSource, a: ServerId, b: ServerId): Label | null {
   const directions = [[a, b] as const, [b, a] as const].flatMap(([from, to]) => {

@@ -1,7 +1,8 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import type { RingPoint } from '../layout/glyph-metrics.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { distanceBetween } from '../../scene/geometry.ts'
 import {
   fractionOnTrack,
   getTrack,
@@ -9,7 +10,6 @@ import {
   pointOnPath,
   slicePath,
 } from '../layout/message-paths.ts'
-import { distanceBetween } from '../layout/polygon.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { findWallCrossing, type Wall } from '../layout/wall.ts'
 import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
@@ -17,7 +17,7 @@ import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
 /** A cross where a message was lost. */
 export interface SceneLoss {
   readonly record: MessageRecord
-  readonly at: RingPoint
+  readonly at: Point
   /** The way that the message had come. */
   readonly trail: MessagePath
   readonly opacity: number

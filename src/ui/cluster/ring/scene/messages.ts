@@ -6,17 +6,22 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
-import { type Box, boxesOverlap, lerp, smoothstep } from '../../scene/geometry.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  centerOf,
+  clamp,
+  distanceBetween,
+  distanceToBox,
+  inflate,
+  lerp,
+  smoothstep,
+} from '../../scene/geometry.ts'
+import { memoizeByObject } from '../../scene/memoize.ts'
 import type { Subject } from '../../scene/subject.ts'
 import { isSameMessageId, messageProgressFraction } from '../../selectors/messages.ts'
-import {
-  boxAround,
-  centerOfBox,
-  distanceToBox,
-  growBox,
-  type RingPoint,
-  type Size,
-} from '../layout/glyph-metrics.ts'
 import {
   fractionOnTrack,
   getTrack,
@@ -25,12 +30,10 @@ import {
   slicePath,
   type Track,
 } from '../layout/message-paths.ts'
-import { distanceBetween } from '../layout/polygon.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
 import { findWallCrossing, type Wall } from '../layout/wall.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
-import { memoizeByObject } from './memoize.ts'
 import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
 
 /** A message on the ring. */
@@ -179,8 +182,8 @@ function getProminence(box: Box, covering: readonly Box[]): number {
 
 const getLabels = memoizeByObject<
   InFlightMessage,
-  MessageContext & { events: number; factCount: number },
-  Label[]
+  Label[],
+  MessageContext & { events: number; factCount: number }
 >(listMessageLabels)
 
 /** A message with the label that it is drawn with, or `null` for a dot. */
@@ -246,7 +249,7 @@ class Traffic {
   private fits(mover: Mover, time: number): boolean {
     if (mover.track.first > mover.track.last) return false
     const box = this.boxAt(mover, time)
-    const padded = growBox(box, LABEL_GAP_PX)
+    const padded = inflate(box, LABEL_GAP_PX)
     const isInTheWay = (other: Mover) =>
       (time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)) &&
       boxesOverlap(padded, this.boxAt(other, time))
@@ -266,7 +269,7 @@ class Traffic {
   private fractionAt({ flight, label, size, track, shift }: Mover, time: number): number {
     const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
-    const progress = Math.max(0, Math.min(1, messageProgressFraction(flight, time) + shift))
+    const progress = clamp(messageProgressFraction(flight, time) + shift, 0, 1)
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
     const shown = this.options.reducedMotion
       ? STILL_PROGRESS
@@ -337,11 +340,11 @@ export const listFrontMessages = (messages: readonly SceneMessage[]): SceneMessa
 /** Returns the message drawn at a point, or the nearest one within `hitRadius` CSS pixels of its center. */
 export function findMessageAtPoint(
   messages: readonly SceneMessage[],
-  point: RingPoint,
+  point: Point,
   hitRadius: number,
 ): InFlightMessage | null {
   const covering = listFrontMessages(messages).find(({ box }) => distanceToBox(point, box) === 0)
-  const distanceOf = ({ box }: SceneMessage) => distanceBetween(point, centerOfBox(box))
+  const distanceOf = ({ box }: SceneMessage) => distanceBetween(point, centerOf(box))
   const near = messages.filter((message) => distanceOf(message) < hitRadius)
   return (covering ?? near.sort((a, b) => distanceOf(a) - distanceOf(b))[0])?.flight ?? null
 }

@@ -5,9 +5,16 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { cutLink, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
-import { type Box, boxesOverlap, lerp } from '../../scene/geometry.ts'
-import { boxAround, centerOfBox, distanceToBox, getCrownBox } from '../layout/glyph-metrics.ts'
-import { distanceBetween } from '../layout/polygon.ts'
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  centerOf,
+  distanceBetween,
+  distanceToBox,
+  lerp,
+} from '../../scene/geometry.ts'
+import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import { getChipsBox } from '../layout/spots.ts'
 import { findWallCrossing } from '../layout/wall.ts'
@@ -110,7 +117,7 @@ test.for([3, 5, 9])('the latencies of %i servers stand on their links and overla
       for (const { ends, label, box } of scene.linkLabels) {
         const [a, b] = ends
         const [from, to] = [getNodePosition(scene.layout, a), getNodePosition(scene.layout, b)]
-        const center = centerOfBox(box)
+        const center = centerOf(box)
         expect(distanceBetween(from, center) + distanceBetween(center, to)).toBeCloseTo(
           distanceBetween(from, to),
         )
@@ -187,8 +194,7 @@ test('a click on a label picks its message', () => {
     messages
       .filter(({ isShape }) => !isShape)
       .map(
-        ({ flight, box }) =>
-          findMessageAtPoint(messages, { ...centerOfBox(box), x: box.x + 1 }, 16) === flight,
+        ({ flight, box }) => findMessageAtPoint(messages, { ...centerOf(box), x: box.x + 1 }, 16) === flight,
       ),
   )
   expect(new Set(clicks)).toEqual(new Set([true]))
@@ -227,7 +233,7 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
   ).flatMap((messages) =>
     messages.flatMap((a) =>
       messages
-        .filter((b) => b !== a && distanceToBox(centerOfBox(a.box), b.box) === 0)
+        .filter((b) => b !== a && distanceToBox(centerOf(a.box), b.box) === 0)
         .filter((b) => !(a.isRaised && !b.isShape) && !(b.isRaised && !a.isShape))
         .map((b) => Math.min(a.prominence, b.prominence)),
     ),
@@ -243,7 +249,7 @@ test('the label of another message does not hide a vote', () => {
       const { messages } = buildRingScene(moment, pane)
       const front = listFrontMessages(messages)
       for (const vote of messages.filter(({ flight }) => flight.message.kind === 'RequestVoteReply')) {
-        const center = centerOfBox(vote.box)
+        const center = centerOf(vote.box)
         const card = messages.find(
           (one) => one !== vote && !one.isShape && distanceToBox(center, one.box) === 0,
         )

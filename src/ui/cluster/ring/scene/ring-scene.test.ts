@@ -306,7 +306,7 @@ test('a leader that refuses a pre-vote does not claim to hear itself', () => {
   const cards = Array.from(stepThrough(getLibraryScenario('replace-two-joint'), 250)).flatMap(({ frame }) =>
     (frame.lastEvent?.facts ?? [])
       .filter((fact) => fact.kind === 'PreVoteRefused' && frame.servers[fact.server - 1]?.role === 'leader')
-      .map((fact) => read(listCards(fact, null)[0])),
+      .map((fact) => read(listCards(fact)[0])),
   )
   expect(new Set(cards)).toEqual(new Set(['I am the leader refused']))
 })

@@ -5,9 +5,11 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Size } from '../../scene/geometry.ts'
 import { smoothstep } from '../../scene/geometry.ts'
+import { memoizeByObject } from '../../scene/memoize.ts'
 import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
-import { getCrownBox, MIN_FONT_SIZE_PX, type Size } from '../layout/glyph-metrics.ts'
+import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
   getNodePosition,
   interpolateRingLayout,
@@ -23,7 +25,6 @@ import { findEvidence, placeDecisions, type SceneDecision } from './decisions.ts
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
 import { fadeCoveredLinkLabels, placeLinkLabels, type SceneLinkLabel } from './link-labels.ts'
 import { listLosses, type SceneLoss } from './losses.ts'
-import { memoizeByObject } from './memoize.ts'
 import { placeMessages, type SceneMessage } from './messages.ts'
 import { findWall, orderServers, placePartitionSides, type SceneSide } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
@@ -39,9 +40,7 @@ import {
 import { findOpenVote, listStatusLabels } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
-export interface RingOptions {
-  readonly width: number
-  readonly height: number
+export interface RingOptions extends Size {
   /** No text is smaller than this. */
   readonly minFontSize?: number
   /** Draws each message as a still arrow, and each change at once. */

@@ -1,6 +1,7 @@
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
+import { clamp } from '../../scene/geometry.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 
@@ -147,6 +148,6 @@ export function distanceToMessageLine(
   const px = (time - line.t1) / microsPerPixel
   const py = y - line.y1
   const length = dx * dx + dy * dy
-  const along = length === 0 ? 0 : Math.max(0, Math.min(1, (px * dx + py * dy) / length))
+  const along = length === 0 ? 0 : clamp((px * dx + py * dy) / length, 0, 1)
   return Math.hypot(px - along * dx, py - along * dy)
 }
