@@ -5,17 +5,18 @@ import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
-import type { ClusterDiagramTool, ServerPair } from '#engine/client/run/state.ts'
+import type { ClusterDiagramTool, RunState, ServerPair } from '#engine/client/run/state.ts'
 import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
-export function getSelectedServerId(run: Run): ServerId | null {
-  const { selection } = run.state.getState()
-  return selection?.kind === 'server' ? selection.server : null
-}
+export const getSelectedServerId = (run: Run): ServerId | null => findSelectedServer(run.state.getState())
+
+/** Like `getSelectedServerId`, as a selector of a run's state. */
+export const findSelectedServer = ({ selection }: RunState): ServerId | null =>
+  selection?.kind === 'server' ? selection.server : null
 
 /** Selects a server or message without opening its side panel; `null` clears the selection. */
 export function setSelection(run: Run, selection: SelectedServerOrMessage | null): void {

@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { FigureId } from '#core/scenario/step.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import { findSelectedServer } from '#services/selection/selection.ts'
 import type { RingInteraction } from '../cluster/ring/drawing/RingDrawing.tsx'
 import { useRingInteraction } from '../cluster/ring/LiveRing.tsx'
 import { MIN_FONT_SIZE_PX } from '../cluster/ring/layout/glyph-metrics.ts'
@@ -30,7 +31,7 @@ export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
   const step = useCurrentStep()
   const targets = useShowsStep() ? step?.targets : undefined
   const highlighted = useMemo(() => (targets === undefined ? NO_SUBJECT : toSubject(targets)), [targets])
-  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const selected = useRunState(findSelectedServer)
   const isPaused = useRunState(({ playing }) => !playing)
   const interaction = useRingInteraction(highlighted, false, false)
   const options = {

@@ -9,6 +9,7 @@ import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
+import { isSameMessageId } from '../cluster/selectors/messages.ts'
 
 /** The state of a run at a step. */
 export interface StepReplay {
@@ -44,9 +45,7 @@ export function replayToStep(scenario: Scenario, step: Step): StepReplay | null 
 
 function matchSubject({ targets }: Step): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message
-  if (id !== undefined)
-    return ({ name }) =>
-      name.from === id.from && name.to === id.to && name.n === id.n && name.copy === id.copy
+  if (id !== undefined) return ({ name }) => isSameMessageId(name, id)
   const link = targets.find((target) => target.kind === 'link')
   return link === undefined ? null : ({ name }) => name.from === link.from && name.to === link.to
 }

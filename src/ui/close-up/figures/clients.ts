@@ -1,12 +1,11 @@
 // The clients of Figure 1, with their requests and the replies.
 
-import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
-import { labelShape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { fitText, labelShape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
 import {
   describeOperation,

@@ -1,6 +1,5 @@
 // Figure 11: the configurations of a membership change over time, and the majorities that a decision needs (§6).
 
-import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -10,9 +9,9 @@ import { t } from '#core/i18n/translate.ts'
 import { isSameConfiguration, isSameServerSet } from '#core/raft/model/configuration.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { textShape } from '../../cluster/logs/scene/shapes.ts'
+import { fitText, tallyShape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
-import { type Box, boxAround, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
 import { measureTally } from '../../cluster/scene/TallyGlyph.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { combineScenes, fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
@@ -267,13 +266,8 @@ function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: 
   ]
   if (next !== null) {
     const box = { ...half, x: rightOf(half) + gap }
-    const set = buildSet(options, change, {
-      name: NAMES.new,
-      ids: next,
-      isNeeded: isJoint || isNew,
-      box,
-      fontSize,
-    })
+    const isNeeded = isJoint || isNew
+    const set = buildSet(options, change, { name: NAMES.new, ids: next, isNeeded, box, fontSize })
     parts.push({ ...set, shapes: fade(set.shapes, 2 * arrival - 1) })
   }
   return combineScenes(...parts)
@@ -353,13 +347,7 @@ function buildSet(
     { fontSize: small, minFontSize, maxWidth: area.width - size.width - small, style: 'note' },
   )
   const left = x - (size.width + (words === undefined ? 0 : words.box.width + small / 2)) / 2
-  shapes.push({
-    kind: 'tally',
-    tally,
-    pitch: fontSize,
-    box: boxAround({ x: left + size.width / 2, y }, size),
-    opacity: 1,
-  })
+  shapes.push(tallyShape(tally, { x: left, y, align: 'left' }, fontSize))
   if (words !== undefined) shapes.push({ ...words, box: { ...words.box, x: left + size.width + small / 2 } })
   return { shapes, description: [joinPhrases(title, names, count)] }
 }

@@ -1,10 +1,9 @@
 // Figure 4: the three roles, and the transitions between them.
 
-import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { type Anchor, textShape } from '../../cluster/logs/scene/shapes.ts'
+import { type Anchor, fitText, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { Point } from '../../cluster/scene/geometry.ts'
 import {
   type Box,

@@ -1,6 +1,5 @@
 // Figure 1: clients send commands, the servers copy them into their logs, and each state machine applies its own log.
 
-import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -9,7 +8,14 @@ import type { AppendEntries } from '#core/raft/model/messages.ts'
 import { applyKeyValueCommand } from '#core/raft/model/state-machine.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
-import { entryShape, formatEntryLabel, rectShape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import {
+  entryShape,
+  fitText,
+  formatEntryLabel,
+  rectShape,
+  snapshotShape,
+  textShape,
+} from '../../cluster/logs/scene/shapes.ts'
 import { listStoreAbbreviations } from '../../cluster/logs/scene/state-machines.ts'
 import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
 import type { EntryLook } from '../../cluster/scene/EntryGlyph.tsx'
@@ -192,7 +198,7 @@ function buildEntry(
   look: EntryLook,
 ): FigureShape[] {
   const hasLook = look === 'erased' || !options.omitted.includes('commitment')
-  const shape = entryShape(entry, { box, look: hasLook ? look : 'committed', opacity: 1, hasLabel: true })
+  const shape = entryShape(entry, { box, look: hasLook ? look : 'committed' })
   const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLines(options)
   return fade(
     [{ ...shape, term: colorTermOf(options, entry.term), hasTerm }],
@@ -234,12 +240,8 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     { x: end + 0.4 * fontSize, y },
     { x: machine.x - 0.4 * fontSize, y },
   ]
-  const note = {
-    fontSize,
-    minFontSize,
-    maxWidth: (layout.columns.arrow - 0.4) * fontSize,
-    style: 'loss',
-  } as const
+  const gap = layout.columns.arrow * fontSize
+  const note = { fontSize, minFontSize, maxWidth: gap - 0.4 * fontSize, style: 'loss' } as const
   const crownRoom = ((rows[1]?.y ?? Infinity) - (rows[0] as Box).y) / (2.1 + CROWN_HEIGHT)
   const radius = Math.max(
     MIN_RADIUS_EM * minFontSize,
@@ -251,7 +253,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
     ...(isCutOff(moment.frame, server) ? [panelShape('wall', row)] : []),
     ...(fault === null
       ? [lineShape(arrow, 0.1 * fontSize)]
-      : fitText([fault], { x: machine.x - (layout.columns.arrow * fontSize) / 2, y }, note)),
+      : fitText([fault], { x: machine.x - gap / 2, y }, note)),
     ...(isDown ? [panelShape('absent', machine)] : buildMachine(layout, server, machine)),
     { ...disc, isCutOff: false },
   ]
@@ -339,13 +341,9 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
     const isNamed = options.subject.entries.some(
       (one) => (one.server ?? id) === id && one.index === entry.index,
     )
+    const look = isSkipped(server, entry) ? 'skipped' : getEntryLook(server, entry.index)
     return [
-      ...buildEntry(
-        layout,
-        entry,
-        box,
-        isSkipped(server, entry) ? 'skipped' : getEntryLook(server, entry.index),
-      ),
+      ...buildEntry(layout, entry, box, look),
       ...(isNamed && entry.index > scrolled ? [rectShape('focus', inflate(box, 3))] : []),
     ]
   })
@@ -364,19 +362,9 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
   })
   const shapes = [...stored, ...erased, ...applied]
   if (snapshot !== null && snapshot.lastCompactedIndex > scrolled) {
-    const { lastIncludedIndex, lastIncludedTerm, lastCompactedIndex, store } = snapshot
-    const box = boxInRow(layout, id, {
-      x: log.x,
-      width: rightOf(cellBox(layout, id, lastCompactedIndex)) - log.x,
-    })
-    shapes.unshift({
-      kind: 'snapshot',
-      lastIncludedIndex,
-      term: colorTermOf(options, lastIncludedTerm),
-      store,
-      box,
-      opacity: 1,
-    })
+    const width = rightOf(cellBox(layout, id, snapshot.lastCompactedIndex)) - log.x
+    const shape = snapshotShape(snapshot, boxInRow(layout, id, { x: log.x, width }))
+    shapes.unshift({ ...shape, term: colorTermOf(options, shape.term) })
   }
   if (server.lastIndex === 0) return shapes
   const start = { x: log.x - 0.1 * fontSize, y: centerOf(rows[id - 1] as Box).y, align: 'right' } as const
@@ -401,11 +389,8 @@ function buildReplication(layout: Layout): FigureShape[] {
     )
     for (const { index } of entries) drawn.add(`${message.to} ${index}`)
     return entries.flatMap((entry) => {
-      const [from, to] = [
-        cellBox(layout, message.from, entry.index),
-        cellBox(layout, message.to, entry.index),
-      ]
-      const [start, end] = [centerOf(from), centerOf(to)]
+      const from = cellBox(layout, message.from, entry.index)
+      const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
       // It swings out, so that it does not seem to be stored in the logs that it passes.
       const swing = Math.min(1.8 * pitch, 1.2 * pitch + 0.2 * Math.abs(end.y - start.y))
       const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)

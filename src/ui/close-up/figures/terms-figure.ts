@@ -1,11 +1,11 @@
 // Figure 5: time is divided into terms, each of which begins with an election and may go on with a leader.
 
-import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import { sum } from 'd3'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
+import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import { listTermStarts } from '../../cluster/playback/seek-bar-layout.ts'
 import type { Band } from '../../cluster/scene/geometry.ts'

@@ -176,7 +176,7 @@ function buildEntries(entries: readonly LogEntry[], area: Box, fontSize: number)
   const left = centerOf(area).x - (shown.length * pitch + (more > 0 ? 2 * fontSize : 0)) / 2
   const shapes: Shape[] = shown.map((entry, i) => {
     const box = { ...area, x: left + i * pitch + 2, width: pitch - 4 }
-    return entryShape(entry, { box, look: 'stored', opacity: 1, hasLabel: true })
+    return entryShape(entry, { box, look: 'stored' })
   })
   const anchor = { x: left + shown.length * pitch + fontSize, y: centerOf(area).y }
   return more > 0 ? [...shapes, textShape(`+${more}`, anchor, { fontSize, style: 'note' })] : shapes

@@ -13,6 +13,7 @@ import {
   type NameShape,
   rectShape,
   type Shape,
+  snapshotShape,
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
 import type { Band } from '../../cluster/scene/geometry.ts'
@@ -82,27 +83,17 @@ export function buildIndexLabels(grid: LogGrid, y: number, named: readonly numbe
   })
 }
 
+interface LogOptions extends Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> {
+  readonly hasLabels?: boolean
+  readonly minFontSize?: number
+}
+
 /** Builds a server's snapshot and entries, and outlines the entries among `targets`. An ellipsis stands for those outside the grid. */
-export function buildLog(
-  server: ServerViewModel,
-  grid: LogGrid,
-  band: Band,
-  {
-    targets,
-    isSkipped,
-    hasOpenQuestion,
-    hasLabels = true,
-    minFontSize = 0,
-  }: Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> & {
-    hasLabels?: boolean
-    minFontSize?: number
-  },
-): Shape[] {
+export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, options: LogOptions): Shape[] {
+  const { targets, isSkipped, hasLabels = true, minFontSize = 0 } = options
   const { id, snapshot } = server
   // Solid entries would give away a commitIndex that the step asks for.
-  const known = isBlank({ targets, hasOpenQuestion }, 'commitIndex')
-    ? { ...server, commitIndex: logIndex(0) }
-    : server
+  const known = isBlank(options, 'commitIndex') ? { ...server, commitIndex: logIndex(0) } : server
   /** The text in a cell is nearly as large as that around it, if two lines of it fit. */
   const fitCellText = ({ width, height }: Box, label: string) =>
     Math.floor(
@@ -114,17 +105,8 @@ export function buildLog(
     )
   const shapes: Shape[] = []
   if (snapshot !== null && snapshot.lastCompactedIndex >= grid.first) {
-    const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
     const box = spanBox(grid, band, grid.first, snapshot.lastCompactedIndex)
-    shapes.push({
-      kind: 'snapshot',
-      lastIncludedIndex,
-      term,
-      store,
-      box,
-      opacity: 1,
-      minFontSize: fitCellText(box, ''),
-    })
+    shapes.push({ ...snapshotShape(snapshot, box), minFontSize: fitCellText(box, '') })
   }
   for (const entry of server.entries) {
     const { index } = entry
@@ -136,16 +118,14 @@ export function buildLog(
     const needed = Math.min(MIN_COMMAND_EM, estimateLabelWidth(label, 1))
     const hasLabel = hasLabels && needed * minFontSize <= box.width - CELL_PADDING_PX
     shapes.push({
-      ...entryShape(entry, { box, look, opacity: 1, hasLabel }),
+      ...entryShape(entry, { box, look, hasLabel }),
       minFontSize: fitCellText(box, label),
     })
     if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
       shapes.push(rectShape('focus', inflate(box, 3.5)))
   }
-  const ellipsisAt = (index: number) => {
-    const anchor = centerOf(indexBox(grid, band, index))
-    return textShape('…', anchor, { fontSize: grid.fontSize, style: 'note' })
-  }
+  const ellipsisAt = (index: number) =>
+    textShape('…', centerOf(indexBox(grid, band, index)), { fontSize: grid.fontSize, style: 'note' })
   if (grid.first > 1 && server.lastIndex > 0) shapes.push(ellipsisAt(grid.first - 1))
   if (server.lastIndex > grid.last) shapes.push(ellipsisAt(grid.last + 1))
   return shapes
@@ -184,7 +164,7 @@ export function buildName(server: ServerViewModel, x: number, band: Band, fontSi
 /** Describes a server's log, with the term and command of its last few entries. */
 export const describeRow = (server: ServerViewModel): string =>
   joinPhrases(
-    describeLog({ server, isLeader: isLeading(server), peer: null }),
+    describeLog({ server, isLeader: isLeading(server) }),
     ...server.entries
       .slice(-MAX_DESCRIBED_ENTRIES)
       .map(({ index, term, command }) =>

@@ -10,6 +10,7 @@ import { pathShape, type Shape, textShape } from '../../cluster/logs/scene/shape
 import type { Band, Box } from '../../cluster/scene/geometry.ts'
 import { clamp } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
+import { formatStore } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
 import { buildIndexLabels, buildLog, buildName, DISC_WIDTH_EM, spanBox } from './log-row.ts'
@@ -19,7 +20,6 @@ import {
   buildBoxes,
   buildHeadings,
   buildPointers,
-  formatStore,
   layOutRowColumns,
   listNamedVariables,
   measureRows,

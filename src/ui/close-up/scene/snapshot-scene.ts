@@ -1,12 +1,13 @@
 import { t } from '#core/i18n/translate.ts'
 import { textShape } from '../../cluster/logs/scene/shapes.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
+import { formatStore } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
 import { buildIndexLabels, buildLog, buildName, spanBox } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, combineScenes, fitFontSize, isNamed, listNamedServers } from './scene.ts'
-import { formatStore, layOutRowColumns, listNamedVariables, measureRows } from './variables.ts'
+import { layOutRowColumns, listNamedVariables, measureRows } from './variables.ts'
 
 const ROW_EM = 3.2
 const GAP_EM = 2.4

@@ -16,15 +16,12 @@ import {
 import type { Band } from '../../cluster/scene/geometry.ts'
 import { type Box, centerOf, clamp, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
+import { formatStore } from '../../cluster/selectors/storage.ts'
 import { NO_VALUE } from '../../cluster/variables/table-model.ts'
 import { formatServerName } from '../../components/format.ts'
 import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isNamed, MARGIN_EM } from './scene.ts'
-
-/** Formats a key-value store on one line. */
-export const formatStore = (store: Iterable<readonly [string, string]>): string =>
-  [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')
 
 type Servers = readonly ServerViewModel[]
 

@@ -4,7 +4,12 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
-import { applyDraftPartition, resetRingTool, toPartitionGroups } from '#services/selection/selection.ts'
+import {
+  applyDraftPartition,
+  findSelectedServer,
+  resetRingTool,
+  toPartitionGroups,
+} from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -57,7 +62,7 @@ function CrashControls() {
 /** An input that sends a client command to the selected server, or else to the leader if there is one. */
 function ClientCommand() {
   const run = useRun()
-  const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const server = useRunState(findSelectedServer)
   const leader = useRunState(({ frame }) => (frame && currentLeader(frame.servers)?.id) ?? null)
   const submitLabel =
     server !== null

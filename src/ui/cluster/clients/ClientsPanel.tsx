@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { unreachable } from '#core/base/assert.ts'
 import { type ClientId, formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
@@ -14,6 +15,7 @@ import { formatDurationMs } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { PanelSection } from '../panels/panel-parts.tsx'
 import { isStaleRead } from '../selectors/messages.ts'
 import { ClientPlaceSelect } from './ClientPlaceSelect.tsx'
 import { CommandBox } from './CommandBox.tsx'
@@ -41,10 +43,7 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
   const [to, setTo] = useState<ServerId | null>(null)
   const server = frame.servers.some(({ id }) => id === to) ? to : null
   return (
-    <section>
-      <h3>
-        {t('C1, your commands')} <KnownLeader client={client} />
-      </h3>
+    <PanelSection title={t('C1, your commands')} note={describeKnownLeader(client)}>
       <div className="clients-route">
         <label className="clients-to">
           {t('Send to')}{' '}
@@ -69,7 +68,7 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel
       </div>
       <CommandBox name={t('Command for the cluster')} server={server} />
       <OperationList client={client} emptyText={t('No commands sent yet. Try put x 3.')} />
-    </section>
+    </PanelSection>
   )
 }
 
@@ -78,14 +77,11 @@ function SteadyClient({ frame, client }: { frame: Frame; client: ClientViewModel
   const emptyText =
     rate === 0 ? t('This client is off. Set a rate to start it.') : t('Its first command is due soon.')
   return (
-    <section>
-      <h3>
-        {t('C2, a steady stream of commands')} <KnownLeader client={client} />
-      </h3>
+    <PanelSection title={t('C2, a steady stream of commands')} note={describeKnownLeader(client)}>
       <RateSlider rate={rate} />
       <Location frame={frame} client={client} />
       <OperationList client={client} emptyText={emptyText} />
-    </section>
+    </PanelSection>
   )
 }
 
@@ -98,15 +94,10 @@ function Location({ frame, client }: { frame: Frame; client: ClientViewModel }) 
   )
 }
 
-function KnownLeader({ client: { leader } }: { client: ClientViewModel }) {
-  return (
-    <small>
-      {leader === null
-        ? t('no known leader')
-        : t('thinks {leader} is the leader', { leader: formatNodeName(leader) })}
-    </small>
-  )
-}
+const describeKnownLeader = ({ leader }: ClientViewModel): string =>
+  leader === null
+    ? t('no known leader')
+    : t('thinks {leader} is the leader', { leader: formatNodeName(leader) })
 
 function OperationList({ client, emptyText }: { client: ClientViewModel; emptyText: string }) {
   const { open, done } = client
@@ -116,15 +107,9 @@ function OperationList({ client, emptyText }: { client: ClientViewModel; emptyTe
       className="clients-operations"
       aria-label={t('Commands from {client}', { client: formatNodeName(client.id) })}
     >
-      {open.map((operation) => (
+      {[...open, ...done.slice(-MAX_FINISHED_SHOWN).reverse()].map((operation) => (
         <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}
-      {done
-        .slice(-MAX_FINISHED_SHOWN)
-        .reverse()
-        .map((operation) => (
-          <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
-        ))}
     </ol>
   )
 }
@@ -167,19 +152,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
       )}
     </li>
   )
-}, arePropsEqual)
-
-/** Whether two client operation rows render the same. Compares by value, as each frame has new objects. */
-function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
-  const [old, now] = [a.operation, b.operation]
-  return (
-    old.serial === now.serial &&
-    old.state === now.state &&
-    old.attempt === now.attempt &&
-    old.lostIn === now.lostIn &&
-    old.cause === now.cause
-  )
-}
+}, dequal)
 
 const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
   waiting: '…',

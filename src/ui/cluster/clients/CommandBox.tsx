@@ -1,4 +1,5 @@
 import { CornerDownLeft } from 'lucide-react'
+import type { FormEvent } from 'react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -41,7 +42,8 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
   useEffect(() => {
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
-  const send = () => {
+  const send = (event: FormEvent) => {
+    event.preventDefault()
     const line = text.trim() || suggestion
     const parsed = parseClientCommand(line)
     if (!parsed.ok) return setError(parsed.sentence)
@@ -53,26 +55,20 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     if (commandHistory.at(-1) !== line) commandHistory.push(line)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
     historyOffset.current = 0
-    setText('')
+    edit('')
+  }
+  const edit = (line: string) => {
+    setText(line)
     setError(null)
   }
-  const recall = (by: 1 | -1) => {
-    historyOffset.current = clamp(historyOffset.current + by, 0, commandHistory.length)
-    setText(
-      historyOffset.current === 0
-        ? ''
-        : (commandHistory[commandHistory.length - historyOffset.current] ?? ''),
-    )
-    setError(null)
+  const recall = (event: KeyboardEvent) => {
+    event.preventDefault()
+    const offset = historyOffset.current + (event.key === 'ArrowUp' ? 1 : -1)
+    historyOffset.current = clamp(offset, 0, commandHistory.length)
+    edit(commandHistory[commandHistory.length - historyOffset.current] ?? '')
   }
   return (
-    <form
-      className="clients-command"
-      onSubmit={(event) => {
-        event.preventDefault()
-        send()
-      }}
-    >
+    <form className="clients-command" onSubmit={send}>
       <input
         ref={input}
         className="field mono"
@@ -85,12 +81,9 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
         value={text}
         aria-invalid={error !== null}
         aria-describedby={helpId}
-        onChange={(event) => {
-          setText(event.target.value)
-          setError(null)
-        }}
+        onChange={(event) => edit(event.target.value)}
         onKeyDown={(event) => {
-          onArrow(event, recall)
+          if (event.key === 'ArrowUp' || event.key === 'ArrowDown') recall(event)
           // Enter also opens the box, so holding it down must not send the suggested command.
           if (event.key === 'Enter' && event.repeat) event.preventDefault()
           if (event.key === 'Escape') onEscape?.()
@@ -109,10 +102,4 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
       </p>
     </form>
   )
-}
-
-function onArrow(event: KeyboardEvent, recall: (by: 1 | -1) => void): void {
-  if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
-  event.preventDefault()
-  recall(event.key === 'ArrowUp' ? 1 : -1)
 }

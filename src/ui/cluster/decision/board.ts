@@ -1,3 +1,4 @@
+import { range } from 'd3'
 import {
   APPEND_ANSWERS,
   acceptAndErase,
@@ -121,7 +122,9 @@ export function listOptions(
   const { kind, server, message } = decision
   const { commitIndex, log } = server
   if (kind === 'commit') {
-    const later = hasAudience ? range(commitIndex + 1, countColumns(decision)).slice(-MAX_COMMIT_OPTIONS) : []
+    const later = hasAudience
+      ? range(commitIndex + 1, countColumns(decision) + 1).slice(-MAX_COMMIT_OPTIONS)
+      : []
     return [...new Set([commitIndex, ...later, chosen ?? commitIndex])]
   }
   if (kind !== 'append' || message.kind !== 'AppendEntries') return DECISION_OPTIONS[kind]
@@ -142,11 +145,8 @@ const changesLog = ({ kind, server, after, answer }: Decision): boolean =>
   kind === 'snapshot' ||
   (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(answer) !== null))
 
-const range = (first: number, last: number): number[] =>
-  Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i)
-
 const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
-  range(Math.max(1, log.base), log.length).map((index) => ({
+  range(Math.max(1, log.base), log.length + 1).map((index) => ({
     index,
     term: termAt(log, logIndex(index)),
     look: index <= Math.max(commitIndex, log.base) ? 'committed' : 'stored',
@@ -248,7 +248,10 @@ function listCandidateEntries(
   const entries = log === undefined ? [] : listEntries(log, 0).filter(({ index }) => index <= lastLogIndex)
   const last = entries.at(-1)
   if (last?.index === lastLogIndex && last.term === lastLogTerm) return entries
-  return range(1, lastLogIndex).map((index) => ({ index, term: index === lastLogIndex ? lastLogTerm : 0 }))
+  return range(1, lastLogIndex + 1).map((index) => ({
+    index,
+    term: index === lastLogIndex ? lastLogTerm : 0,
+  }))
 }
 
 /** The user's log, as the selected answer or the revealed one would leave it. */

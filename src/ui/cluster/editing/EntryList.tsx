@@ -3,14 +3,14 @@ import type { CSSProperties, ReactNode } from 'react'
 import { type LogIndex, logIndex, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { formatClientCommand, formatEntryPayload } from '#core/raft/model/format-command.ts'
+import { formatClientCommand } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { EditedEntry } from '#core/simulation/model/edit.ts'
 import type { RequestableField } from '#services/ui-state/field-request.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { termColor } from '../../components/format.ts'
 import { type EditableValue, InlineEdit } from '../../components/InlineEdit.tsx'
-import { formatCompactConfiguration } from '../selectors/members.ts'
+import { formatEntryInFull } from '../selectors/members.ts'
 import { applyParsed } from './apply-edit.ts'
 import { parseCommand, parseEntries, parseWholeNumber } from './edit-text.ts'
 import './entry-list.css'
@@ -94,10 +94,7 @@ interface EntryProps {
 function Entry({ entry, isCommitted, onChange, onTruncate }: EntryProps) {
   const { index, command } = entry
   const shownTerm = <b>{entry.term}</b>
-  const shownCommand =
-    command.kind === 'Configuration'
-      ? formatCompactConfiguration(command.configuration)
-      : formatEntryPayload(command)
+  const shownCommand = formatEntryInFull(command)
   const truncate = () => {
     const error = onTruncate?.()
     if (error != null) showToast(error, 'bad')

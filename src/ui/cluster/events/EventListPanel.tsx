@@ -15,12 +15,13 @@ import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { openCauseList } from '#services/actions/causes.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
+import type { ButtonProps } from '../../components/Button.tsx'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
-import { tRich } from '../../components/rich-message.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { Countdown } from '../panels/Countdown.tsx'
+import { DueIn } from '../panels/Countdown.tsx'
+import { PanelNotice } from '../panels/panel-parts.tsx'
 import { ServerFilterButton, useServerFilter } from '../panels/ServerFilter.tsx'
 import { getUpcomingEventInfo } from '../upcoming/upcoming-events.ts'
 import {
@@ -47,57 +48,33 @@ export function EventListPanel() {
   const [importance, setImportance] = useState<Importance>('all')
   const server = useServerFilter()
   if (frame === null) return <p className="panel events-loading">{t('Starting the cluster…')}</p>
+  const filterProps = (choice: Importance): Partial<ButtonProps> => ({
+    small: true,
+    variant: 'quiet',
+    'aria-pressed': choice === importance,
+    onClick: () => setImportance(choice),
+  })
   return (
     <div className="events">
       <EventList frame={frame} filter={{ importance, server }} />
       <fieldset className="events-filter">
         <legend className="visually-hidden">{t('Event filter')}</legend>
         <ServerFilterButton />
-        <FilterButton
-          filter="notable"
-          label={tInContext('event filter', 'Key')}
-          title={t('Show only key events')}
-          current={importance}
-          onSelect={setImportance}
-        />
-        <FilterButton
-          filter="all"
-          label={t('All')}
-          title={t('Show all events, including minor ones')}
-          current={importance}
-          onSelect={setImportance}
-        />
+        <Button {...filterProps('notable')} title={t('Show only key events')}>
+          {tInContext('event filter', 'Key')}
+        </Button>
+        <Button {...filterProps('all')} title={t('Show all events, including minor ones')}>
+          {t('All')}
+        </Button>
       </fieldset>
     </div>
-  )
-}
-
-interface FilterButtonProps {
-  readonly filter: Importance
-  readonly label: string
-  readonly title: string
-  readonly current: Importance
-  readonly onSelect: (filter: Importance) => void
-}
-
-function FilterButton({ filter, label, title, current, onSelect }: FilterButtonProps) {
-  return (
-    <Button
-      small
-      variant="quiet"
-      title={title}
-      aria-pressed={filter === current}
-      onClick={() => onSelect(filter)}
-    >
-      {label}
-    </Button>
   )
 }
 
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useThrottledRunState((state) => state.playing)
-  const expandCurrent = !playing
+
   /**
    * The index of the first item in the event list, fixed while the user has scrolled away from the current
    * event.
@@ -112,7 +89,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     upTo,
     frame,
     filter,
-    expandCurrent,
+    !playing,
     from,
     isLoading,
     pastRows,
@@ -163,13 +140,9 @@ function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: Scroll
   const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
   const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
     <EventRow
+      {...row}
       key={recyclesRows ? `place ${i}` : row.key}
-      event={row.event}
-      at={row.at}
-      cause={row.cause}
-      sentence={row.sentence}
       color={leaderColor(run, row)}
-      tense={row.tense}
       latest={row === last}
       showCauseLink={row.event === last?.event && lines[i - 1]?.event !== row.event}
     />
@@ -240,15 +213,14 @@ function EmptyState({ frame }: { frame: Frame }) {
   const run = useRun()
   return (
     <div className="panel">
-      <div className="panel-empty">
-        <p>
-          <b>{t('No events yet.')}</b>
-          {t('Each server waits a random amount of time. The first one to time out starts an election.')}
-        </p>
+      <PanelNotice
+        title={t('No events yet.')}
+        note={t('Each server waits a random amount of time. The first one to time out starts an election.')}
+      >
         <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
           {t('Go to the first event')}
         </Button>
-      </div>
+      </PanelNotice>
     </div>
   )
 }
@@ -259,14 +231,10 @@ function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   return term === null ? null : termColor(term)
 }
 
-interface EventRowProps {
-  readonly event: number
-  readonly at: number
-  readonly cause: number
-  readonly sentence: EventSentence
+interface EventRowProps extends Omit<EventListRow, 'key' | 'server'> {
   /** The color of the term in which this row's server was leader, or `null` if it was not leading then. */
   readonly color: string | null
-  readonly tense: EventListRow['tense']
+
   /** Whether this is the last row at or before the playhead. */
   readonly latest: boolean
   /** Shows the "why?" button, which lists the event's causes. */
@@ -325,10 +293,7 @@ const PreviewRow = memo(function PreviewRow({ at, sentence }: { at: number; sent
   return (
     <li className="events-row" data-tense="ahead">
       <time>
-        {tRich('<affix>in </affix>{countdown}', {
-          affix: (text) => <span className="events-delay">{text}</span>,
-          countdown: <Countdown at={at} />,
-        })}
+        <DueIn at={at} />
       </time>
       <span className="events-actor">{name}</span>
       <span className="events-text">

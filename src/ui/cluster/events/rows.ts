@@ -106,13 +106,8 @@ export function buildEventListSlice(
   if (end < upTo || (isLoading && !hasGap))
     return { rows: past, first, hasEarlier, hasGap, isTruncated: true }
   if (expandCurrent) past.push(...currentEventRows(frame))
-  return {
-    rows: [...past, ...futureRows(facts, upTo, passesFilter)],
-    first,
-    hasEarlier,
-    hasGap,
-    isTruncated: false,
-  }
+  const rows = [...past, ...futureRows(facts, upTo, passesFilter)]
+  return { rows, first, hasEarlier, hasGap, isTruncated: false }
 }
 
 function futureRows(
@@ -121,11 +116,8 @@ function futureRows(
   passesFilter: (record: FactRecord) => boolean,
 ): readonly EventListRow[] {
   const ahead: EventListRow[] = []
-  for (
-    let i = upTo;
-    i < Math.min(facts.length, upTo + MAX_FACTS_SCANNED) && ahead.length < FUTURE_ROWS;
-    i++
-  ) {
+  const end = Math.min(facts.length, upTo + MAX_FACTS_SCANNED)
+  for (let i = upTo; i < end && ahead.length < FUTURE_ROWS; i++) {
     const record = facts[i]
     if (record !== undefined && passesFilter(record)) ahead.push(rowOf(record, i, 'ahead'))
   }

@@ -53,14 +53,14 @@ export function useAutoScroll(
   const pastHeight = useRef<number | null>(null)
   const inputAt = useRef(-USER_SCROLL_WINDOW_MS)
   useLayoutEffect(() => {
-    const element = scroller.current
+    const listeners = new AbortController()
+    const { signal } = listeners
     const onInput = () => {
       inputAt.current = performance.now()
     }
-    for (const name of INPUT_EVENTS) element?.addEventListener(name, onInput, { passive: true })
-    return () => {
-      for (const name of INPUT_EVENTS) element?.removeEventListener(name, onInput)
-    }
+    for (const name of INPUT_EVENTS)
+      scroller.current?.addEventListener(name, onInput, { passive: true, signal })
+    return () => listeners.abort()
   }, [scroller])
   const onScroll = useCallback(() => {
     const element = scroller.current

@@ -4,6 +4,7 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { applyEdit, useCanEditState } from '../editing/apply-edit.ts'
 import { EntryList, type ReplaceEntries } from '../editing/EntryList.tsx'
+import { PanelSection } from '../panels/panel-parts.tsx'
 
 /** How many entries are listed at first, counting from the end. */
 const RECENT_ENTRY_COUNT = 12
@@ -17,10 +18,10 @@ export function LogSection({ server: { id, entries, lastIndex, commitIndex } }: 
   const replace: ReplaceEntries = (from, typed) =>
     applyEdit(run, { kind: 'SetLog', server: id, from, entries: typed })
   return (
-    <section>
-      <h3>
-        <span translate="no">log[]</span> <small>{t('the index, term and command of each entry')}</small>
-      </h3>
+    <PanelSection
+      title={<span translate="no">log[]</span>}
+      note={t('the index, term and command of each entry')}
+    >
       <EntryList
         entries={shown}
         lastIndex={lastIndex}
@@ -36,6 +37,6 @@ export function LogSection({ server: { id, entries, lastIndex, commitIndex } }: 
           shown[0]?.index !== 1 && <span>{lastIndex === 0 ? t('empty') : '…'}</span>
         )}
       </EntryList>
-    </section>
+    </PanelSection>
   )
 }

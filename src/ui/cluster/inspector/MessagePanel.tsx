@@ -1,4 +1,4 @@
-import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
@@ -17,8 +17,9 @@ import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { EditableArrival } from '../editing/EditableArrival.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
+import { PanelNotice } from '../panels/panel-parts.tsx'
 import { findVoteRefusal } from '../ring/scene/recent-facts.ts'
-import { isSameMessageId, messageProgressFraction } from '../selectors/messages.ts'
+import { isSameMessageId, listUndelivered, messageProgressFraction } from '../selectors/messages.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
 import { UpcomingEventRow } from '../upcoming/UpcomingEventsPanel.tsx'
 import { MessageContents } from './MessageContents.tsx'
@@ -35,10 +36,13 @@ export function MessagePanel() {
   const name = useThrottledRunState((state) =>
     state.selection?.kind === 'message' ? state.selection.message : null,
   )
-  const lastKnown = useLastKnown(frame, name)
+  // A message is still shown after its delivery.
+  const [lastSeen, setLastSeen] = useState<InFlightMessage | null>(null)
   if (frame === null) return null
   if (name === null) return <MessagePicker frame={frame} />
-  const flight = findMessage(frame, name)
+  const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, name)) ?? null
+  if (flight !== null && flight !== lastSeen) setLastSeen(flight)
+  const lastKnown = lastSeen !== null && isSameMessageId(lastSeen.name, name) ? lastSeen : null
   return (
     <div className="panel">
       {flight === null ? (
@@ -60,34 +64,7 @@ export function MessagePanel() {
   )
 }
 
-function findMessage({ inFlightMessages, servers }: Frame, name: MessageId): InFlightMessage | null {
-  const waiting = servers.flatMap((server) => server.waiting)
-  return [...inFlightMessages, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
-}
-
-/**
- * Remembers an in-flight message so that it can still be shown after delivery. Returns `null` if it was never
- * seen.
- */
-function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
-  const last = useRef<InFlightMessage | null>(null)
-  const [lastKnown, setKnown] = useState<InFlightMessage | null>(null)
-  useEffect(() => {
-    const flight = frame === null || name === null ? null : findMessage(frame, name)
-    if (flight !== null) last.current = flight
-    const isStillSelected = last.current !== null && name !== null && isSameMessageId(last.current.name, name)
-    setKnown(isStillSelected ? last.current : null)
-  }, [frame, name])
-  return lastKnown
-}
-
-const InFlightDetails = memo(function InFlightDetails({
-  flight,
-  frame,
-}: {
-  flight: InFlightMessage
-  frame: Frame
-}) {
+function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
   const { message } = flight
   const isQueued = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
@@ -111,7 +88,7 @@ const InFlightDetails = memo(function InFlightDetails({
       <MessageContents flight={flight} isEditable={!isQueued} />
     </>
   )
-})
+}
 
 /** Says why a vote was refused. The reply itself does not carry the reason. */
 function RefusalReason({ flight }: { flight: InFlightMessage }) {
@@ -145,13 +122,14 @@ function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: I
       ) : (
         <Title flight={lastKnown} />
       )}
-      <div className="panel-empty">
-        <p>
-          <b>{t('This message is not in flight.')}</b>
-          {record === undefined ? t('It has not been sent in this run yet.') : describeDelivery(record, now)}
-        </p>
+      <PanelNotice
+        title={t('This message is not in flight.')}
+        note={
+          record === undefined ? t('It has not been sent in this run yet.') : describeDelivery(record, now)
+        }
+      >
         {record !== undefined && <SeekButtons record={record} />}
-      </div>
+      </PanelNotice>
       {lastKnown !== null && <MessageContents flight={lastKnown} isEditable={false} />}
     </>
   )

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatNodeName, type Micros } from '#core/base/ids.ts'
+import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isVoter, majoritySize } from '#core/raft/model/configuration.ts'
@@ -7,6 +7,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { EditableVariable } from '../editing/EditableState.tsx'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { PanelSection } from '../panels/panel-parts.tsx'
 
 interface Props {
   readonly server: ServerViewModel
@@ -26,13 +27,15 @@ export function PeersTable({ server, settings }: Props) {
   const { role, peers } = server
   if (role === 'follower' || peers.length === 0) return null
   const isLeader = role === 'leader'
-  const columns = isLeader ? leaderColumns(server, settings) : candidateColumns(server)
+  const columns = [
+    ...(isLeader ? leaderColumns(server, settings) : [REPLY_COLUMN]),
+    timerColumn(server, t('retry in'), 'retryDue'),
+  ]
   return (
-    <section>
-      <h3>
-        {isLeader ? t('Followers') : role === 'candidate' ? t('Votes') : t('Pre-votes')}{' '}
-        <small>{isLeader ? t('in memory, reset after each election') : formatVoteTally(server)}</small>
-      </h3>
+    <PanelSection
+      title={isLeader ? t('Followers') : role === 'candidate' ? t('Votes') : t('Pre-votes')}
+      note={isLeader ? t('in memory, reset after each election') : formatVoteTally(server)}
+    >
       <table className={columns.length > 5 ? 'inspector-peers many' : 'inspector-peers'}>
         <thead>
           <tr>
@@ -55,14 +58,13 @@ export function PeersTable({ server, settings }: Props) {
           ))}
         </tbody>
       </table>
-    </section>
+    </PanelSection>
   )
 }
 
 /** Returns the columns of a leader's peer table, omitting those of disabled features. */
 function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
-  const { lastIndex, peers, state } = server
-  const isRunning = state === 'up'
+  const { lastIndex, peers } = server
   const columns: Column[] = [
     {
       name: 'nextIndex',
@@ -91,23 +93,13 @@ function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
       name: t('since reply'),
       render: ({ heardAt }) => (heardAt < 0 ? <None>{t('never')}</None> : <ElapsedTime at={heardAt} />),
     })
-  return [
-    ...columns,
-    {
-      name: t('heartbeat in'),
-      render: ({ heartbeatDue }) => <TimerCountdown at={heartbeatDue} isRunning={isRunning} />,
-    },
-    { name: t('retry in'), render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={isRunning} /> },
-  ]
+  return [...columns, timerColumn(server, t('heartbeat in'), 'heartbeatDue')]
 }
 
-const candidateColumns = ({ state }: ServerViewModel): Column[] => [
-  { name: t('reply'), render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
-  {
-    name: t('retry in'),
-    render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={state === 'up'} />,
-  },
-]
+const REPLY_COLUMN: Column = {
+  name: t('reply'),
+  render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span>,
+}
 
 const VOTE_LABELS = { awaited: t('… pending'), granted: t('✓ granted'), refused: t('✗ refused') } as const
 
@@ -144,7 +136,10 @@ export function formatVoteTally({
 
 const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>
 
-function TimerCountdown({ at, isRunning }: { at: Micros; isRunning: boolean }) {
-  if (at === Infinity) return <None>–</None>
-  return isRunning ? <Countdown at={at} /> : <None>{t('stopped')}</None>
-}
+const timerColumn = ({ state }: ServerViewModel, name: string, due: 'heartbeatDue' | 'retryDue'): Column => ({
+  name,
+  render(peer) {
+    if (peer[due] === Infinity) return <None>–</None>
+    return state === 'up' ? <Countdown at={peer[due]} /> : <None>{t('stopped')}</None>
+  },
+})

@@ -1,5 +1,5 @@
 import { SlidersHorizontal } from 'lucide-react'
-import { type FormEvent, useId, useState } from 'react'
+import { type FormEvent, useState } from 'react'
 import { describeLinkSettings } from '#content/narration/settings.ts'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -31,19 +31,32 @@ export function ServerLinksSection({ frame, server }: Props) {
       </summary>
       <ul>
         {links.map(({ from, to, isCut }) => {
-          const key = `${formatNodeName(from)} → ${formatNodeName(to)}`
+          const name = `${formatNodeName(from)} → ${formatNodeName(to)}`
+          const overrides = findLinkOverride(frame, from, to)
+          const toggle = () => setOpen(open === name ? null : name)
           return (
-            <LinkRow
-              key={key}
-              name={key}
-              from={from}
-              to={to}
-              cut={isCut}
-              overrides={findLinkOverride(frame, from, to)}
-              cluster={getInheritedLinkSettings(frame, from, to)}
-              open={open === key}
-              onOpen={() => setOpen(open === key ? null : key)}
-            />
+            <li key={name}>
+              <span className="mono inspector-link-name">{name}</span>
+              <span className="inspector-link-state" data-cut={isCut ? '' : undefined}>
+                {isCut ? t('cut') : overrides === null ? t('connected') : describeLinkSettings(overrides)}
+              </span>
+              <Button
+                small
+                variant="quiet"
+                label={t('Settings for {link}', { link: name })}
+                aria-expanded={open === name}
+                onClick={toggle}
+              >
+                <SlidersHorizontal />
+              </Button>
+              {open === name && (
+                <LinkForm
+                  {...{ from, to, overrides }}
+                  cluster={getInheritedLinkSettings(frame, from, to)}
+                  onDone={toggle}
+                />
+              )}
+            </li>
           )
         })}
       </ul>
@@ -51,93 +64,48 @@ export function ServerLinksSection({ frame, server }: Props) {
   )
 }
 
-interface LinkRowProps {
-  readonly name: string
-  readonly from: ServerId
-  readonly to: ServerId
-  readonly cut: boolean
-  /** This link's own latency and fault settings, or `null` if it uses the cluster's. */
-  readonly overrides: NetworkLinkSettings | null
-  readonly cluster: NetworkLinkSettings
-  readonly open: boolean
-  readonly onOpen: () => void
-}
-
-function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: LinkRowProps) {
-  return (
-    <li>
-      <span className="mono inspector-link-name">{name}</span>
-      <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
-        {cut ? t('cut') : overrides === null ? t('connected') : describeLinkSettings(overrides)}
-      </span>
-      <Button
-        small
-        variant="quiet"
-        label={t('Settings for {link}', { link: name })}
-        aria-expanded={open}
-        onClick={onOpen}
-      >
-        <SlidersHorizontal />
-      </Button>
-      {open && <LinkForm from={from} to={to} overrides={overrides} cluster={cluster} onDone={onOpen} />}
-    </li>
-  )
-}
-
 interface LinkFormProps {
   readonly from: ServerId
   readonly to: ServerId
+  /** This link's own latency and fault settings, or `null` if it uses the cluster's. */
   readonly overrides: NetworkLinkSettings | null
   readonly cluster: NetworkLinkSettings
   readonly onDone: () => void
 }
 
-type Key = keyof NetworkLinkSettings
+/** The units of the link form. `scale` converts them to stored units (µs, parts per million). */
+const MILLISECONDS = { unit: 'ms', scale: 1000, min: 0.1, max: 60_000 }
+const PERCENT = { unit: '%', scale: 10_000, min: 0, max: 100 }
 
-/**
- * The link form's inputs. `scale` converts display units (ms, percent) to stored units (µs, parts per
- * million).
- */
-const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; min: number; max: number }[] =
-  [
-    { key: 'latencyMin', label: t('Minimum latency'), unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
-    { key: 'latencyMax', label: t('Maximum latency'), unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
-    { key: 'loss', label: tInContext('rate', 'Dropped'), unit: '%', scale: 10_000, min: 0, max: 100 },
-    { key: 'duplicate', label: tInContext('rate', 'Duplicated'), unit: '%', scale: 10_000, min: 0, max: 100 },
-    {
-      key: 'reorder',
-      label: t('Reordered'),
-      unit: '%',
-      scale: 10_000,
-      min: 0,
-      max: 100,
-    },
-  ]
+const FIELDS = [
+  { key: 'latencyMin', label: t('Minimum latency'), ...MILLISECONDS },
+  { key: 'latencyMax', label: t('Maximum latency'), ...MILLISECONDS },
+  { key: 'loss', label: tInContext('rate', 'Dropped'), ...PERCENT },
+  { key: 'duplicate', label: tInContext('rate', 'Duplicated'), ...PERCENT },
+  { key: 'reorder', label: t('Reordered'), ...PERCENT },
+] as const
 
 /** Edits the settings for one direction of a link and applies them as one intervention. */
 export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
   const run = useRun()
-  const id = useId()
-  const settings = overrides ?? cluster
+
   const [isRangeReversed, setRangeReversed] = useState(false)
-  const onSubmit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault()
-    const typed = parseLinkSettings(new FormData(event.currentTarget), settings)
-    if (typed.latencyMin > typed.latencyMax) return setRangeReversed(true)
-    addIntervention(run, { kind: 'SetLink', from, to, settings: typed })
+  const apply = (settings: NetworkLinkSettings | null) => {
+    addIntervention(run, { kind: 'SetLink', from, to, settings })
     onDone()
   }
-  const reset = () => {
-    addIntervention(run, { kind: 'SetLink', from, to, settings: null })
-    onDone()
+  const onSubmit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    const typed = parseLinkSettings(new FormData(event.currentTarget))
+    if (typed.latencyMin > typed.latencyMax) setRangeReversed(true)
+    else apply(typed)
   }
   return (
     <form className="inspector-link-form" onSubmit={onSubmit} onChange={() => setRangeReversed(false)}>
       {FIELDS.map(({ key, label, unit, scale, min, max }) => (
-        <label key={key} htmlFor={`${id}${key}`}>
+        <label key={key}>
           <span>{label}</span>
           <input
-            id={`${id}${key}`}
             className="field small mono"
             name={key}
             type="number"
@@ -146,7 +114,7 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
             max={max}
             step="any"
             required
-            defaultValue={settings[key] / scale}
+            defaultValue={(overrides ?? cluster)[key] / scale}
           />
           <span>{unit}</span>
         </label>
@@ -161,7 +129,7 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
           {t('Apply')}
         </button>
         {overrides !== null && (
-          <Button small onClick={reset}>
+          <Button small onClick={() => apply(null)}>
             {t('Use the cluster’s settings')}
           </Button>
         )}
@@ -170,17 +138,15 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
   )
 }
 
-function parseLinkSettings(data: FormData, old: NetworkLinkSettings): NetworkLinkSettings {
-  const value = (key: Key): number => {
-    const field = FIELDS.find((candidate) => candidate.key === key)
-    const number = Number(data.get(key))
-    return field === undefined || Number.isNaN(number) ? old[key] : Math.round(number * field.scale)
-  }
+/** Reads the form. The browser submits it only if each input holds a number in its range. */
+function parseLinkSettings(data: FormData): NetworkLinkSettings {
+  const read = (key: keyof NetworkLinkSettings, { scale }: typeof PERCENT) =>
+    Math.round(Number(data.get(key)) * scale)
   return {
-    latencyMin: micros(value('latencyMin')),
-    latencyMax: micros(value('latencyMax')),
-    loss: value('loss'),
-    duplicate: value('duplicate'),
-    reorder: value('reorder'),
+    latencyMin: micros(read('latencyMin', MILLISECONDS)),
+    latencyMax: micros(read('latencyMax', MILLISECONDS)),
+    loss: read('loss', PERCENT),
+    duplicate: read('duplicate', PERCENT),
+    reorder: read('reorder', PERCENT),
   }
 }

@@ -3,6 +3,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { findSelectedServer } from '#services/selection/selection.ts'
 import { selectSidePanelTab } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
@@ -32,24 +33,17 @@ import './inspector.css'
 /** Side panel with the selected server's full state. */
 export function ServerPanel() {
   const frame = useThrottledRunState((state) => state.frame)
-  const selection = useThrottledRunState((state) => state.selection)
-  if (frame === null) return null
-  const id = selection?.kind === 'server' ? selection.server : null
-  const server = frame.servers.find((candidate) => candidate.id === id)
-  return server === undefined ? null : <Inspector frame={frame} server={server} />
-}
-
-function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel }) {
-  const { id } = server
-  const isSingleServer = frame.servers.length === 1
+  const id = useThrottledRunState(findSelectedServer)
+  const server = frame?.servers.find((candidate) => candidate.id === id)
+  if (frame === null || server === undefined) return null
   return (
     <div className="panel">
       <header className="panel-title">
-        <b>{formatNodeName(id)}</b>
+        <b>{formatNodeName(server.id)}</b>
         <ServerStatusLine frame={frame} server={server} />
         <EditHint />
       </header>
-      <ViolationNote violation={frame.violation} server={id} />
+      <ViolationNote violation={frame.violation} server={server.id} />
       <PersistentStateSection frame={frame} server={server} />
       <SnapshotSection server={server} />
       <PendingDiskWriteSection server={server} />
@@ -61,7 +55,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel })
       <LogSection server={server} />
       <KeyValueStoreSection server={server} />
       <ClientSessionsSection server={server} />
-      {!isSingleServer && <ServerLinksSection key={id} frame={frame} server={id} />}
+      {frame.servers.length > 1 && <ServerLinksSection key={id} frame={frame} server={server.id} />}
     </div>
   )
 }
@@ -78,11 +72,7 @@ function ViolationNote({ violation, server }: { violation: Frame['violation']; s
         ? tRich('<b>{property}</b> is violated here.', { property })
         : tRich(
             '<b>{property}</b> is violated here, at {count, plural, one {index} other {indexes}} {indexes}.',
-            {
-              property,
-              count: indexes.length,
-              indexes: formatList(indexes.map(String)),
-            },
+            { property, count: indexes.length, indexes: formatList(indexes.map(String)) },
           )}{' '}
       {hasSafetyPanel && (
         <Button small onClick={() => selectSidePanelTab('safety')}>

@@ -6,6 +6,7 @@ import { findCatchUpLeaderFor } from './ServerStateSections.tsx'
 const leader = (id: number, leaderTerm: number, learner: number, state: ServerViewModel['state'] = 'up') =>
   ({
     id: serverId(id),
+    role: 'leader',
     state,
     currentTerm: term(leaderTerm),
     leaderState: { change: { learners: [serverId(learner)], round: leaderTerm, upTo: logIndex(7) } },

@@ -1,77 +1,77 @@
 import { HardDrive, MemoryStick } from 'lucide-react'
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
+import { listLeaders } from '#analysis/queries/cluster.ts'
 import { formatEntryRange } from '#content/narration/sentence.ts'
-import { formatNodeName, type LogIndex, logIndex, type Micros, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName, logIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isLearner, isVoter, majoritySize } from '#core/raft/model/configuration.ts'
-import type { Frame, LeaderViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatDurationMs, termColor } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { EditableTimer, EditableVariable } from '../editing/EditableState.tsx'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { PanelSection } from '../panels/panel-parts.tsx'
 import { formatServerIdRanges } from '../selectors/members.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
-import { getLastIndexOnDisk } from '../selectors/storage.ts'
+import { formatStore, getLastIndexOnDisk } from '../selectors/storage.ts'
+
+type SectionProps = { readonly frame: Frame; readonly server: ServerViewModel }
 
 /** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
-export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
+export function PersistentStateSection({ frame, server }: SectionProps) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing, cache, stalledUntil } = server
   const isAllOnDisk = writing === null && cache === null
   const latency = diskLatency ?? frame.settings.diskLatency
+  const pending = cache === null ? t('On disk, or being written') : t('On disk, or in the page cache')
+  const [title, note] = isAllOnDisk
+    ? [t('On disk'), t('currentTerm, votedFor and log[] survive a crash')]
+    : [pending, t('only what is on disk survives a crash')]
   return (
-    <section>
-      <h3>
-        <HardDrive aria-hidden="true" />{' '}
-        {isAllOnDisk
-          ? t('On disk')
-          : cache === null
-            ? t('On disk, or being written')
-            : t('On disk, or in the page cache')}{' '}
-        <small>
-          {isAllOnDisk
-            ? t('currentTerm, votedFor and log[] survive a crash')
-            : t('only what is on disk survives a crash')}
-        </small>
-      </h3>
-      <dl className="inspector-fields">
-        <Field name="currentTerm">
-          <EditableVariable variable={{ server, name: 'currentTerm' }} field="variables">
-            <TermValue term={currentTerm} />
-          </EditableVariable>
+    <FieldSection
+      title={
+        <>
+          <HardDrive aria-hidden="true" /> {title}
+        </>
+      }
+      note={note}
+    >
+      <Field name="currentTerm">
+        <EditableVariable variable={{ server, name: 'currentTerm' }} field="variables">
+          <TermValue term={currentTerm} />
+        </EditableVariable>
+      </Field>
+      <Field name="votedFor">
+        <EditableVariable variable={{ server, name: 'votedFor' }}>{nameOrNone(votedFor)}</EditableVariable>
+      </Field>
+      <Field name="lastLogIndex">{lastIndex}</Field>
+      <Field name="lastLogTerm">
+        <TermValue term={lastTerm} />
+      </Field>
+      {latency > 0 && (
+        <Field name={t('disk latency')}>
+          {formatDurationMs(latency)}
+          {diskLatency !== null && <small>{t('this disk only')}</small>}
         </Field>
-        <Field name="votedFor">
-          <EditableVariable variable={{ server, name: 'votedFor' }}>{nameOrNone(votedFor)}</EditableVariable>
+      )}
+      {stalledUntil !== null && (
+        <Field name={t('disk stall')}>
+          <Countdown at={stalledUntil} />
+          <small>{t('remaining')}</small>
         </Field>
-        <Field name="lastLogIndex">{lastIndex}</Field>
-        <Field name="lastLogTerm">
-          <TermValue term={lastTerm} />
-        </Field>
-        {latency > 0 && (
-          <Field name={t('disk latency')}>
-            {formatDurationMs(latency)}
-            {diskLatency !== null && <small>{t('this disk only')}</small>}
+      )}
+      {cache !== null && (
+        <>
+          <Field name={t('synced')}>
+            {t('up to {index}', { index: cache.syncedIndex })}
+            <small>{t('of {total}', { total: lastIndex })}</small>
           </Field>
-        )}
-        {stalledUntil !== null && (
-          <Field name={t('disk stall')}>
-            <Countdown at={stalledUntil} />
-            <small>{t('remaining')}</small>
+          <Field name={t('flush in')}>
+            {stalledUntil === null ? <Countdown at={cache.flushAt} /> : t('stalled')}
           </Field>
-        )}
-        {cache !== null && (
-          <>
-            <Field name={t('synced')}>
-              {t('up to {index}', { index: cache.syncedIndex })}
-              <small>{t('of {total}', { total: lastIndex })}</small>
-            </Field>
-            <Field name={t('flush in')}>
-              {stalledUntil === null ? <Countdown at={cache.flushAt} /> : t('stalled')}
-            </Field>
-          </>
-        )}
-      </dl>
-    </section>
+        </>
+      )}
+    </FieldSection>
   )
 }
 
@@ -79,31 +79,33 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
  * Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock
  * rate.
  */
-export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
+export function VolatileStateSection({ frame, server }: SectionProps) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const lost =
     state === 'down' ? t('lost in the crash; shown with the values used on restart') : t('lost in a crash')
   return (
-    <section>
-      <h3>
-        <MemoryStick aria-hidden="true" /> {t('In memory')} <small>{lost}</small>
-      </h3>
-      <dl className="inspector-fields">
-        <Field name={t('role')}>{ROLE_NAMES[role]}</Field>
-        <Field name="leaderId">{nameOrNone(leaderId)}</Field>
-        <Field name="commitIndex">
-          <EditableVariable variable={{ server, name: 'commitIndex' }}>{commitIndex}</EditableVariable>
-        </Field>
-        <Field name="lastApplied">
-          <EditableVariable variable={{ server, name: 'lastApplied' }}>{lastApplied}</EditableVariable>
-        </Field>
-        <Field name={t('election timer')}>
-          <ElectionTimer server={server} />
-        </Field>
-        <Field name={t('clock')}>{clockRate / 10}%</Field>
-        <LeaderHeardField frame={frame} server={server} />
-      </dl>
-    </section>
+    <FieldSection
+      title={
+        <>
+          <MemoryStick aria-hidden="true" /> {t('In memory')}
+        </>
+      }
+      note={lost}
+    >
+      <Field name={t('role')}>{ROLE_NAMES[role]}</Field>
+      <Field name="leaderId">{nameOrNone(leaderId)}</Field>
+      <Field name="commitIndex">
+        <EditableVariable variable={{ server, name: 'commitIndex' }}>{commitIndex}</EditableVariable>
+      </Field>
+      <Field name="lastApplied">
+        <EditableVariable variable={{ server, name: 'lastApplied' }}>{lastApplied}</EditableVariable>
+      </Field>
+      <Field name={t('election timer')}>
+        <ElectionTimer server={server} />
+      </Field>
+      <Field name={t('clock')}>{clockRate / 10}%</Field>
+      <LeaderHeardField frame={frame} server={server} />
+    </FieldSection>
   )
 }
 
@@ -125,10 +127,7 @@ function ElectionTimer({ server }: { server: ServerViewModel }) {
 /** Shows the contents of the server's state machine. */
 export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerViewModel }) {
   return (
-    <section>
-      <h3>
-        {t('Key-value store')} <small>{t('the result of applying entries 1 to lastApplied')}</small>
-      </h3>
+    <PanelSection title={t('Key-value store')} note={t('the result of applying entries 1 to lastApplied')}>
       {store.length === 0 ? (
         <p className="inspector-empty">
           {lastApplied === 0 ? t('Empty: no entries have been applied yet.') : t('Empty.')}
@@ -142,7 +141,7 @@ export function KeyValueStoreSection({ server: { store, lastApplied } }: { serve
           ))}
         </ul>
       )}
-    </section>
+    </PanelSection>
   )
 }
 
@@ -156,85 +155,73 @@ const nameOrNone = (id: ServerId | null): string => (id === null ? t('none') : f
 export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerViewModel }) {
   if (snapshot === null && incoming === null) return null
   return (
-    <section>
-      <h3>
-        {t('Snapshot')}{' '}
-        <small>
-          {snapshot === null
-            ? t('incomplete, so still in memory')
-            : t('on disk, covers the entries up to lastIncludedIndex')}
-        </small>
-      </h3>
-      <dl className="inspector-fields">
-        {snapshot !== null && (
-          <>
-            <Field name="lastIncludedIndex">{snapshot.lastIncludedIndex}</Field>
-            <Field name="lastIncludedTerm">
-              <b style={{ color: termColor(snapshot.lastIncludedTerm) }}>{snapshot.lastIncludedTerm}</b>
-            </Field>
-            {snapshot.lastCompactedIndex < snapshot.lastIncludedIndex && (
-              <Field name={t('retained')}>
-                {formatEntryRange(logIndex(snapshot.lastCompactedIndex + 1), snapshot.lastIncludedIndex)}
-                <small>{t('still in the log')}</small>
-              </Field>
-            )}
-            <Field name={t('size')}>{snapshot.bytes} B</Field>
-            <Field name={t('store')}>
-              {snapshot.store.length === 0
-                ? t('empty')
-                : snapshot.store.map(([key, value]) => `${key} = ${value}`).join(', ')}
-            </Field>
-            <Field name={t('sessions')}>{snapshot.sessions}</Field>
-            <Field name={t('voters')}>{formatServerIdRanges(snapshot.voters)}</Field>
-          </>
-        )}
-        {incoming !== null && (
-          <Field name={t('received')}>
-            {t('{received} of {bytes} B', { received: incoming.received, bytes: incoming.bytes })}
-            <small>
-              {t('of the leader’s snapshot, up to entry {index}', { index: incoming.lastIncludedIndex })}
-            </small>
+    <FieldSection
+      title={t('Snapshot')}
+      note={
+        snapshot === null
+          ? t('incomplete, so still in memory')
+          : t('on disk, covers the entries up to lastIncludedIndex')
+      }
+    >
+      {snapshot !== null && (
+        <>
+          <Field name="lastIncludedIndex">{snapshot.lastIncludedIndex}</Field>
+          <Field name="lastIncludedTerm">
+            <b style={{ color: termColor(snapshot.lastIncludedTerm) }}>{snapshot.lastIncludedTerm}</b>
           </Field>
-        )}
-      </dl>
-    </section>
+          {snapshot.lastCompactedIndex < snapshot.lastIncludedIndex && (
+            <Field name={t('retained')}>
+              {formatEntryRange(logIndex(snapshot.lastCompactedIndex + 1), snapshot.lastIncludedIndex)}
+              <small>{t('still in the log')}</small>
+            </Field>
+          )}
+          <Field name={t('size')}>{snapshot.bytes} B</Field>
+          <Field name={t('store')}>{formatStore(snapshot.store)}</Field>
+          <Field name={t('sessions')}>{snapshot.sessions}</Field>
+          <Field name={t('voters')}>{formatServerIdRanges(snapshot.voters)}</Field>
+        </>
+      )}
+      {incoming !== null && (
+        <Field name={t('received')}>
+          {t('{received} of {bytes} B', { received: incoming.received, bytes: incoming.bytes })}
+          <small>
+            {t('of the leader’s snapshot, up to entry {index}', { index: incoming.lastIncludedIndex })}
+          </small>
+        </Field>
+      )}
+    </FieldSection>
   )
 }
 
 /** Shows the disk write in progress, if any (Thesis §10.2.1). */
 export function PendingDiskWriteSection({ server }: { server: ServerViewModel }) {
-  const { writing, state, lastIndex, stalledUntil } = server
+  const { writing, lastIndex, stalledUntil } = server
   if (writing === null) return null
   const { until, durableTerm, held } = writing
   return (
-    <section>
-      <h3>
-        {t('Being written to disk')} <small>{t('a crash now would lose it')}</small>
-      </h3>
-      <dl className="inspector-fields">
-        <Field name={t('done in')}>
-          {stalledUntil !== null ? t('stalled') : state === 'up' ? <Countdown at={until} /> : t('stopped')}
-        </Field>
-        <Field name={t('log on disk')}>
-          {t('up to {index}', { index: getLastIndexOnDisk(server) })}
-          <small>{t('of {total}', { total: lastIndex })}</small>
-        </Field>
-        <Field name={t('term on disk')}>{durableTerm}</Field>
-        <Field name={t('held')}>
-          {held}
-          <small>
-            {t('{count, plural, one {message is} other {messages are}} waiting for this write', {
-              count: held,
-            })}
-          </small>
-        </Field>
-      </dl>
-    </section>
+    <FieldSection title={t('Being written to disk')} note={t('a crash now would lose it')}>
+      <Field name={t('done in')}>
+        {stalledUntil === null ? <Deadline at={until} server={server} /> : t('stalled')}
+      </Field>
+      <Field name={t('log on disk')}>
+        {t('up to {index}', { index: getLastIndexOnDisk(server) })}
+        <small>{t('of {total}', { total: lastIndex })}</small>
+      </Field>
+      <Field name={t('term on disk')}>{durableTerm}</Field>
+      <Field name={t('held')}>
+        {held}
+        <small>
+          {t('{count, plural, one {message is} other {messages are}} waiting for this write', {
+            count: held,
+          })}
+        </small>
+      </Field>
+    </FieldSection>
   )
 }
 
 /** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
-export function MembershipSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
+export function MembershipSection({ frame, server }: SectionProps) {
   const { members, leaderState, id } = server
   const { index, voters, next, learners } = members
   const catchUpLeader = findCatchUpLeaderFor(frame, id)
@@ -243,55 +230,50 @@ export function MembershipSection({ frame, server }: { frame: Frame; server: Ser
   const source = describeConfigurationSource(members)
   const change = leaderState?.change ?? null
   return (
-    <section>
-      <h3>
-        {t('Members')}{' '}
-        <small>
-          {next === null
-            ? source
-            : joinPhrases(source, t('decisions need majorities of both C-old and C-new'))}
-        </small>
-      </h3>
-      <dl className="inspector-fields">
-        {voters.length === 0 ? (
-          <Field name={t('voters')}>{t('none known')}</Field>
-        ) : (
-          <VoterSetField name={next === null ? t('voters') : 'C-old'} set={voters} />
-        )}
-        {next !== null && <VoterSetField name="C-new" set={next} />}
-        {learners !== undefined && (
-          <Field name={t('learners')}>
-            {formatServerIdRanges(learners)}
-            <small>{t('not counted toward a majority')}</small>
+    <FieldSection
+      title={t('Members')}
+      note={
+        next === null ? source : joinPhrases(source, t('decisions need majorities of both C-old and C-new'))
+      }
+    >
+      {voters.length === 0 ? (
+        <Field name={t('voters')}>{t('none known')}</Field>
+      ) : (
+        <VoterSetField name={next === null ? t('voters') : 'C-old'} set={voters} />
+      )}
+      {next !== null && <VoterSetField name="C-new" set={next} />}
+      {learners !== undefined && (
+        <Field name={t('learners')}>
+          {formatServerIdRanges(learners)}
+          <small>{t('not counted toward a majority')}</small>
+        </Field>
+      )}
+      <Field name={t('its own vote')}>{describeOwnVote(server, catchUpLeader !== null)}</Field>
+      {catchUpLeader !== null && (
+        <Field name={t('catching up from')}>
+          {formatNodeName(catchUpLeader.id)}
+          <small>
+            {t('round {round}, up to entry {index}', {
+              round: catchUpLeader.round,
+              index: catchUpLeader.upTo,
+            })}
+          </small>
+        </Field>
+      )}
+      {change !== null && (
+        <>
+          <Field name={t('catching up')}>
+            {formatServerIdRanges(change.learners)}
+            <small>{t('round {round}', { round: change.round })}</small>
           </Field>
-        )}
-        <Field name={t('its own vote')}>{describeOwnVote(server, catchUpLeader !== null)}</Field>
-        {catchUpLeader !== null && (
-          <Field name={t('catching up from')}>
-            {formatNodeName(catchUpLeader.id)}
-            <small>
-              {t('round {round}, up to entry {index}', {
-                round: catchUpLeader.round,
-                index: catchUpLeader.upTo,
-              })}
-            </small>
+          <Field name={t('round ends at')}>{t('entry {index}', { index: change.upTo })}</Field>
+          <Field name={t('target')}>{formatServerIdRanges(change.target)}</Field>
+          <Field name={t('gives up in')}>
+            <Deadline at={change.due} server={server} />
           </Field>
-        )}
-        {change !== null && (
-          <>
-            <Field name={t('catching up')}>
-              {formatServerIdRanges(change.learners)}
-              <small>{t('round {round}', { round: change.round })}</small>
-            </Field>
-            <Field name={t('round ends at')}>{t('entry {index}', { index: change.upTo })}</Field>
-            <Field name={t('target')}>{formatServerIdRanges(change.target)}</Field>
-            <Field name={t('gives up in')}>
-              <Deadline at={change.due} server={server} />
-            </Field>
-          </>
-        )}
-      </dl>
-    </section>
+        </>
+      )}
+    </FieldSection>
   )
 }
 
@@ -319,31 +301,50 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
 export function LeaderStateSection({ server }: { server: ServerViewModel }) {
   const { leaderState } = server
   if (leaderState === null || server.state === 'down') return null
-  const fields = leaderFields(leaderState, server)
-  if (fields.length === 0 && leaderState.reads.length === 0) return null
+  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom, reads } = leaderState
+  const hasTimer = leaseUntil !== null || quorumDue !== Infinity || batchDue !== Infinity
+  if (!hasTimer && transfer === null && reads.length === 0) return null
+  const until = (at: Micros) => <Deadline at={at} server={server} />
+  const collected = server.lastIndex - batchFrom + 1
   return (
-    <section>
-      <h3>
-        {t('Leader state')} <small>{t('in memory, leaders only')}</small>
-      </h3>
-      <dl className="inspector-fields">
-        {fields.map(([name, value]) => (
-          <Field key={name} name={name}>
-            {value}
-          </Field>
-        ))}
-        {leaderState.reads.map(({ client, serial, key, index, follower }) => (
-          <Field key={`${client} ${serial} ${follower}`} name={`get ${key}`}>
-            {index === null ? t('held') : `readIndex ${index}`}
+    <FieldSection title={t('Leader state')} note={t('in memory, leaders only')}>
+      {leaseUntil !== null && <Field name={t('lease left')}>{until(leaseUntil)}</Field>}
+      {quorumDue !== Infinity && <Field name={t('CheckQuorum in')}>{until(quorumDue)}</Field>}
+      {batchDue !== Infinity && (
+        <Field name={t('batch')}>
+          {collected}
+          <small>
+            {tRich('{count, plural, one {entry} other {entries}}, sent in {duration}', {
+              count: collected,
+              duration: until(batchDue),
+            })}
+          </small>
+        </Field>
+      )}
+      {transfer !== null && (
+        <>
+          <Field name={t('transferring to')}>
+            {formatNodeName(transfer.to)}
             <small>
-              {index === null
-                ? t('until an entry from its current term is committed')
-                : describeReadQuorum(server, formatNodeName(follower ?? client))}
+              {transfer.told
+                ? t('TimeoutNow was sent; new commands are held')
+                : t('the target’s log must catch up first; new commands are held')}
             </small>
           </Field>
-        ))}
-      </dl>
-    </section>
+          <Field name={t('gives up in')}>{until(transfer.due)}</Field>
+        </>
+      )}
+      {reads.map(({ client, serial, key, index, follower }) => (
+        <Field key={`${client} ${serial} ${follower}`} name={`get ${key}`}>
+          {index === null ? t('held') : `readIndex ${index}`}
+          <small>
+            {index === null
+              ? t('until an entry from its current term is committed')
+              : describeReadQuorum(server, formatNodeName(follower ?? client))}
+          </small>
+        </Field>
+      ))}
+    </FieldSection>
   )
 }
 
@@ -351,26 +352,21 @@ export function LeaderStateSection({ server }: { server: ServerViewModel }) {
 export function FollowerReadsSection({ server: { followerReads = [] } }: { server: ServerViewModel }) {
   if (followerReads.length === 0) return null
   return (
-    <section>
-      <h3>
-        {t('Follower reads')} <small>{t('not answered yet')}</small>
-      </h3>
-      <dl className="inspector-fields">
-        {followerReads.map(({ client, serial, key, leader, index }) => (
-          <Field key={`${client} ${serial}`} name={`get ${key}`}>
-            {index === null ? t('no readIndex yet') : `readIndex ${index}`}
-            <small>
-              {index === null
-                ? t('for {client}, until {leader} replies', {
-                    client: formatNodeName(client),
-                    leader: formatNodeName(leader),
-                  })
-                : t('for {client}, until that entry is applied', { client: formatNodeName(client) })}
-            </small>
-          </Field>
-        ))}
-      </dl>
-    </section>
+    <FieldSection title={t('Follower reads')} note={t('not answered yet')}>
+      {followerReads.map(({ client, serial, key, leader, index }) => (
+        <Field key={`${client} ${serial}`} name={`get ${key}`}>
+          {index === null ? t('no readIndex yet') : `readIndex ${index}`}
+          <small>
+            {index === null
+              ? t('for {client}, until {leader} replies', {
+                  client: formatNodeName(client),
+                  leader: formatNodeName(leader),
+                })
+              : t('for {client}, until that entry is applied', { client: formatNodeName(client) })}
+          </small>
+        </Field>
+      ))}
+    </FieldSection>
   )
 }
 
@@ -380,50 +376,13 @@ const describeReadQuorum = ({ members }: ServerViewModel, reader: string): strin
     ? t('for {reader}, until a majority replies', { reader })
     : t('for {reader}, until majorities of both C-old and C-new reply', { reader })
 
-function leaderFields(leaderState: LeaderViewModel, server: ServerViewModel): [string, ReactNode][] {
-  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = leaderState
-  const fields: [string, ReactNode][] = []
-  const until = (at: Micros) => <Deadline at={at} server={server} />
-  if (leaseUntil !== null) fields.push([t('lease left'), until(leaseUntil)])
-  if (quorumDue !== Infinity) fields.push([t('CheckQuorum in'), until(quorumDue)])
-  if (batchDue !== Infinity) {
-    const collected = server.lastIndex - batchFrom + 1
-    fields.push([
-      t('batch'),
-      <>
-        {collected}
-        <small>
-          {tRich('{count, plural, one {entry} other {entries}}, sent in {duration}', {
-            count: collected,
-            duration: until(batchDue),
-          })}
-        </small>
-      </>,
-    ])
-  }
-  if (transfer !== null) {
-    const progress = transfer.told
-      ? t('TimeoutNow was sent; new commands are held')
-      : t('the target’s log must catch up first; new commands are held')
-    fields.push([
-      t('transferring to'),
-      <>
-        {formatNodeName(transfer.to)}
-        <small>{progress}</small>
-      </>,
-    ])
-    fields.push([t('gives up in'), until(transfer.due)])
-  }
-  return fields
-}
-
 const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewModel }) =>
   state === 'up' ? <Countdown at={at} /> : t('stopped')
 
 /**
  * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
  */
-function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerViewModel }) {
+function LeaderHeardField({ frame, server }: SectionProps) {
   const { preVote, checkQuorum, reads, voteDespiteLeader } = frame.settings
   const { heardAt, role, state } = server
   const isRelevant = (preVote || checkQuorum || reads === 'lease') && !voteDespiteLeader
@@ -444,53 +403,40 @@ function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerViewM
 export function ClientSessionsSection({ server: { sessions } }: { server: ServerViewModel }) {
   if (sessions.length === 0) return null
   return (
-    <section>
-      <h3>
-        {t('Sessions')} <small>{t('the same on all servers that applied the same entries')}</small>
-      </h3>
-      <dl className="inspector-fields">
-        {sessions.map(({ session, client, usedAt, answers }) => (
-          <Field key={session} name={t('session {session}', { session })}>
-            {formatNodeName(client)}
-            <small>
-              {t('last used by entry {index}; cached replies: {serials}', {
-                index: usedAt,
-                serials: answers.length === 0 ? t('none') : answers.map((serial) => `#${serial}`).join(' '),
-              })}
-            </small>
-          </Field>
-        ))}
-      </dl>
-    </section>
+    <FieldSection title={t('Sessions')} note={t('the same on all servers that applied the same entries')}>
+      {sessions.map(({ session, client, usedAt, answers }) => (
+        <Field key={session} name={t('session {session}', { session })}>
+          {formatNodeName(client)}
+          <small>
+            {t('last used by entry {index}; cached replies: {serials}', {
+              index: usedAt,
+              serials: answers.length === 0 ? t('none') : answers.map((serial) => `#${serial}`).join(' '),
+            })}
+          </small>
+        </Field>
+      ))}
+    </FieldSection>
   )
-}
-
-interface CatchUpLeader {
-  readonly id: ServerId
-  readonly round: number
-  readonly upTo: LogIndex
 }
 
 /**
  * Finds the leader that is bringing a learner's log up to date (Thesis §4.2.1), or `null`. If there are
  * several, picks the one with the highest term.
  */
-export function findCatchUpLeaderFor(
-  { servers }: Pick<Frame, 'servers'>,
-  learner: ServerId,
-): CatchUpLeader | null {
-  const leaders = servers
-    .filter(
-      ({ state, leaderState }) =>
-        state !== 'down' && leaderState?.change?.learners.includes(learner) === true,
-    )
-    .sort((a, b) => b.currentTerm - a.currentTerm)
-  const [first] = leaders
-  const change = first?.leaderState?.change
-  return first === undefined || change == null
-    ? null
-    : { id: first.id, round: change.round, upTo: change.upTo }
+export function findCatchUpLeaderFor({ servers }: Pick<Frame, 'servers'>, learner: ServerId) {
+  for (const { id, leaderState } of listLeaders(servers)) {
+    const change = leaderState?.change
+    if (change?.learners.includes(learner)) return { id, round: change.round, upTo: change.upTo }
+  }
+  return null
 }
+
+/** A section that consists of fields. */
+const FieldSection = ({ children, ...heading }: ComponentProps<typeof PanelSection>) => (
+  <PanelSection {...heading}>
+    <dl className="inspector-fields">{children}</dl>
+  </PanelSection>
+)
 
 const Field = ({ name, children }: { name: string; children: ReactNode }) => (
   <div>

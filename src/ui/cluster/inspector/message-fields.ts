@@ -5,6 +5,7 @@ import { describeMembershipRefusal, formatCommandAsInLog } from '#core/raft/mode
 import type { ClientReply, Message } from '#core/raft/model/messages.ts'
 import type { Snapshot } from '#core/raft/model/state-machine.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
+import { formatStore } from '../selectors/storage.ts'
 
 /** A message field formatted for display. `note` explains fields that are not in the paper. */
 export interface MessageField {
@@ -146,15 +147,12 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
     conflictTerm === null
       ? t('the sender’s last index plus 1')
       : t('the index of the sender’s first entry from that term')
-  fields.push(
-    field(
-      'conflictTerm',
-      conflictTerm ?? t('none'),
-      t('the term of the sender’s entry at prevLogIndex (end of §5.3)'),
-    ),
-  )
-  fields.push(field('conflictIndex', conflictIndex, note))
-  return fields
+  const termNote = t('the term of the sender’s entry at prevLogIndex (end of §5.3)')
+  return [
+    ...fields,
+    field('conflictTerm', conflictTerm ?? t('none'), termNote),
+    field('conflictIndex', conflictIndex, note),
+  ]
 }
 
 function field(name: string, value: string | number | boolean, note?: string): MessageField {
@@ -164,10 +162,7 @@ function field(name: string, value: string | number | boolean, note?: string): M
 const formatLeader = (id: ServerId | null): string => (id === null ? t('none known') : formatNodeName(id))
 
 const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageField[] => [
-  field(
-    'store',
-    store.size === 0 ? t('empty') : [...store].map(([key, value]) => `${key} = ${value}`).join(', '),
-  ),
+  field('store', formatStore(store)),
   field('sessions', sessions.size),
   field('members', formatCompactConfiguration(configuration.configuration)),
 ]

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { findSelectedServer } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
@@ -58,7 +59,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     plannedLength: usePlannedLength(),
     minFontSize,
     comparison,
-    selected: useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null)),
+    selected: useRunState(findSelectedServer),
     subject: useSubject(),
     isAtRest: useIsAtRest(),
     hasOpenQuestion: useLessonState(hasUnrevealedAnswer),

@@ -1,11 +1,20 @@
 // @vitest-environment jsdom
+
 import { cleanup, render, screen } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { afterEach, expect, test, vi } from 'vitest'
 import { stubBrowserApis } from '#app/testing/browser-stubs.ts'
 import { boxesOverlap } from '../scene/geometry.ts'
 import { StaticLogs, StaticLogsDrawing } from './StaticLogs.tsx'
-import { buildStaticLogsScene, entriesOfTerms, type StaticLog } from './static-scene.ts'
+import type { StaticEntry } from './static-scene.ts'
+import { buildStaticLogsScene, type StaticLog } from './static-scene.ts'
+
+/** Returns the entries with the given terms. They start after `offset`, and are solid up to `commitIndex`. */
+const entriesOfTerms = (terms: readonly number[], { offset = 0, commitIndex = 0 } = {}): StaticEntry[] =>
+  terms.map((term, i) => {
+    const index = offset + i + 1
+    return { index, term, look: index <= commitIndex ? 'committed' : 'stored' }
+  })
 
 stubBrowserApis()
 afterEach(cleanup)

@@ -5,10 +5,10 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { EntryGlyph, type EntryLook } from '../scene/EntryGlyph.tsx'
 import { Outline } from './RowDrawing.tsx'
 import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
+import type { StaticEntry } from './static-scene.ts'
 import {
   buildStaticLogsScene,
   getLabel,
-  type StaticEntry,
   type StaticLog,
   type StaticLogsOptions,
   type StaticLogsScene,
@@ -22,8 +22,7 @@ export type LogButtonProps = ComponentProps<'button'>
 
 interface Props extends Omit<StaticLogsOptions, 'width'> {
   readonly logs: readonly StaticLog[]
-  /** The accessible name. The default is "Logs". */
-  readonly label?: string
+
   /** Whether logs that are too long to fit open at their last entries. */
   readonly startsAtEnd?: boolean
   /** Makes an entry a button, unless it returns `null`. `row` is the position in `logs`. */
@@ -38,7 +37,7 @@ interface Props extends Omit<StaticLogsOptions, 'width'> {
  */
 export function StaticLogs({
   logs,
-  label = t('Logs'),
+
   startsAtEnd,
   getEntryButton,
   getNameButton,
@@ -70,7 +69,7 @@ export function StaticLogs({
           <Names scene={scene} />
         </svg>
       )}
-      <table aria-label={label} style={{ width: scene.width }}>
+      <table aria-label={t('Logs')} style={{ width: scene.width }}>
         <thead className="visually-hidden">
           <tr>
             <th scope="col">{t('index')}</th>

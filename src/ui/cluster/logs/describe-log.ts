@@ -3,10 +3,9 @@
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
-import { formatCompactConfiguration } from '../selectors/members.ts'
+import { formatEntryInFull } from '../selectors/members.ts'
 import type { LogCell, LogRow } from './scene/rows.ts'
 
 /** Summarizes a server's log. */
@@ -15,13 +14,13 @@ export function describeLog({
   isLeader,
   peer,
   disc,
-}: Pick<LogRow, 'server' | 'isLeader' | 'peer'> & Partial<Pick<LogRow, 'disc'>>): string {
+}: Pick<LogRow, 'server'> & Partial<LogRow>): string {
   const { id, state, lastIndex, commitIndex, snapshot, unknown = [] } = server
   const name = joinPhrases(
     formatServerName(id),
     state === 'down' && t('crashed'),
     state === 'paused' && t('paused'),
-    isLeader && t('leader'),
+    isLeader === true && t('leader'),
     disc?.hasRole === true && state !== 'down' && server.role === 'candidate' && t('candidate'),
     disc?.hasTerm === true && t('term {term}', { term: displayTerm(server.currentTerm) }),
   )
@@ -39,7 +38,7 @@ export function describeLog({
             : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
         )
   const peerIndexes =
-    peer === null
+    peer == null
       ? []
       : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
   const log = unknown.includes('log') ? t('log unknown') : joinPhrases(contents, ...peerIndexes)
@@ -59,10 +58,7 @@ export function describeCell(
   { entry, look, status, isWritten, isRetained, outline }: LogCell,
 ): string {
   const { index, term } = entry
-  const text =
-    entry.command.kind === 'Configuration'
-      ? formatCompactConfiguration(entry.command.configuration)
-      : formatEntryPayload(entry.command)
+  const text = formatEntryInFull(entry.command)
   const command =
     entry.command.kind === 'OpenSession'
       ? t('opens a session')

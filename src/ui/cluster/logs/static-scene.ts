@@ -40,16 +40,6 @@ export interface StaticLog {
   readonly disc?: NameDisc
 }
 
-/** Returns the entries with the given terms. They start after `offset`, and are solid up to `commitIndex`. */
-export const entriesOfTerms = (
-  terms: readonly number[],
-  { offset = 0, commitIndex = 0 } = {},
-): StaticEntry[] =>
-  terms.map((term, i) => {
-    const index = offset + i + 1
-    return { index, term, look: index <= commitIndex ? 'committed' : 'stored' }
-  })
-
 /** Returns the text in an entry's cell. A snapshot of one entry has no other place for its title. */
 export const getLabel = ({ index, isSnapshot, label = '' }: StaticEntry): string =>
   isSnapshot && index === 1 ? t('snapshot') : label

@@ -1,3 +1,4 @@
+import type { RefObject } from 'react'
 import { useCallback, useLayoutEffect, useRef } from 'react'
 import { clamp } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
@@ -26,10 +27,7 @@ export function useLogScroll(columns: LogColumns | undefined, [position, setPosi
   useLayoutEffect(() => {
     latest.current = state
   })
-  const ref = useCallback(
-    (view: SVGSVGElement) => new ScrollGestures(view, () => latest.current).listen(),
-    [],
-  )
+  const ref = useCallback((view: SVGSVGElement) => attachScrollGestures(view, latest), [])
   return { ref, scrollTo }
 }
 
@@ -43,64 +41,47 @@ interface LogScrollState {
   scrollTo(left: number): void
 }
 
-/** Translates wheel and drag input into horizontal scrolling. */
-class ScrollGestures {
-  private readonly view: SVGSVGElement
-  private readonly scroll: () => LogScrollState
-  private drag: { readonly x: number; readonly left: number; moved: boolean } | null = null
-  private justDragged = false
+/** Translates wheel and drag input into horizontal scrolling. Returns a function that removes the listeners. */
+function attachScrollGestures(view: SVGSVGElement, scroll: RefObject<LogScrollState>): () => void {
+  let drag: { readonly x: number; readonly left: number; moved: boolean } | null = null
+  let justDragged = false
 
-  constructor(view: SVGSVGElement, scroll: () => LogScrollState) {
-    this.view = view
-    this.scroll = scroll
-  }
-
-  listen(): () => void {
-    const { view } = this
-    const listeners = new AbortController()
-    const { signal } = listeners
-    const capturing = { capture: true, signal }
-    view.addEventListener('wheel', this.onWheel, { passive: false, signal })
-    view.addEventListener('pointerdown', this.onPointerDown, capturing)
-    view.addEventListener('pointermove', this.onPointerMove, capturing)
-    view.addEventListener('pointerup', this.onPointerUp, capturing)
-    view.addEventListener('pointercancel', this.onPointerUp, capturing)
-    view.addEventListener('click', this.onClick, capturing)
-    return () => listeners.abort()
-  }
-
-  private readonly onWheel = (event: WheelEvent) => {
-    const { left, maxLeft, scrollTo } = this.scroll()
+  const onWheel = (event: WheelEvent) => {
+    const { left, maxLeft, scrollTo } = scroll.current
     if (event.ctrlKey || maxLeft <= 0) return
     const delta = Math.abs(event.deltaX) >= Math.abs(event.deltaY) ? event.deltaX : event.deltaY
     event.preventDefault()
     scrollTo(left + delta)
   }
-
-  private readonly onPointerDown = (event: PointerEvent) => {
-    this.justDragged = false
-    if (event.button !== 0) return
-    this.drag = { x: event.clientX, left: this.scroll().left, moved: false }
+  const onPointerDown = (event: PointerEvent) => {
+    justDragged = false
+    if (event.button === 0) drag = { x: event.clientX, left: scroll.current.left, moved: false }
   }
-
-  private readonly onPointerMove = (event: PointerEvent) => {
-    const { drag, view } = this
+  const onPointerMove = (event: PointerEvent) => {
     if (drag === null) return
     const delta = event.clientX - drag.x
     if (!drag.moved && Math.abs(delta) < DRAG_THRESHOLD_PX) return
     if (!drag.moved) view.setPointerCapture(event.pointerId)
     drag.moved = true
-    this.scroll().scrollTo(drag.left - delta)
+    scroll.current.scrollTo(drag.left - delta)
   }
-
-  private readonly onPointerUp = () => {
-    this.justDragged = this.drag?.moved === true
-    this.drag = null
+  const onPointerUp = () => {
+    justDragged = drag?.moved === true
+    drag = null
   }
-
   /** Suppresses the click that ends a drag. */
-  private readonly onClick = (event: MouseEvent) => {
-    if (this.justDragged) event.stopPropagation()
-    this.justDragged = false
+  const onClick = (event: MouseEvent) => {
+    if (justDragged) event.stopPropagation()
+    justDragged = false
   }
+
+  const listeners = new AbortController()
+  const capturing = { capture: true, signal: listeners.signal }
+  view.addEventListener('wheel', onWheel, { passive: false, signal: listeners.signal })
+  view.addEventListener('pointerdown', onPointerDown, capturing)
+  view.addEventListener('pointermove', onPointerMove, capturing)
+  view.addEventListener('pointerup', onPointerUp, capturing)
+  view.addEventListener('pointercancel', onPointerUp, capturing)
+  view.addEventListener('click', onClick, capturing)
+  return () => listeners.abort()
 }

@@ -1,7 +1,8 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { memoizePerRun } from '#engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -19,6 +20,13 @@ export const ElapsedTime = memo(function ElapsedTime({ at }: Props) {
   return <LiveDuration at={at} sign={-1} />
 })
 
+/** A `Countdown` in a list of events, as in “in 12 ms”. A narrow panel leaves out the word. */
+export const DueIn = ({ at }: Props) =>
+  tRich('<affix>in </affix>{countdown}', {
+    affix: (text) => <span className="due-in">{text}</span>,
+    countdown: <Countdown at={at} />,
+  })
+
 function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()
   const ref = useRef<HTMLSpanElement>(null)
@@ -31,7 +39,10 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
       if (text !== shown) setElementText(digits, text)
       shown = text
     }
-    return subscribeToClock(run, write)
+    write(run.player.now)
+    const writers = writersOf(run)
+    writers.add(write)
+    return () => void writers.delete(write)
   }, [run, at, sign])
   return <span ref={ref} className="tabular" translate="no" />
 }
@@ -57,10 +68,3 @@ const writersOf = memoizePerRun((run) => {
   })
   return writers
 })
-
-function subscribeToClock(run: Run, write: Write): () => void {
-  write(run.player.now)
-  const writers = writersOf(run)
-  writers.add(write)
-  return () => writers.delete(write)
-}

@@ -41,15 +41,15 @@ export interface SideBySideRingOptions {
 interface Props {
   readonly options: RingOptions
   readonly isLesson: boolean
-  readonly sideBySide?: SideBySideRingOptions | null
+  readonly sideBySide: SideBySideRingOptions | null
   /** The link that a click would cut or restore. */
-  readonly hoveredLink?: ServerPair | null
+  readonly hoveredLink: ServerPair | null
   /** Receives the scene on the screen, for finding what is under the pointer. */
-  readonly sceneRef?: RefObject<RingScene | null>
+  readonly sceneRef: RefObject<RingScene | null>
 }
 
 /** Draws the current run's ring in every animation frame, with its selection and highlights. */
-export function LiveRing({ options, isLesson, sideBySide = null, hoveredLink = null, sceneRef }: Props) {
+export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef }: Props) {
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const runSubject = useSubject()
@@ -108,7 +108,7 @@ function AnimatedRing({ options, sceneRef, draw }: AnimatedRingProps) {
   const moment = usePlaybackMoment()
   const scene = moment && buildRingScene(moment, options)
   useLayoutEffect(() => {
-    if (sceneRef !== undefined) sceneRef.current = scene
+    sceneRef.current = scene
   })
   return scene && draw(scene)
 }

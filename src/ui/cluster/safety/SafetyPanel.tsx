@@ -32,6 +32,7 @@ import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-t
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CausalChainList } from '../causes/CausalChainList.tsx'
+import { PanelSection } from '../panels/panel-parts.tsx'
 import './safety.css'
 
 const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
@@ -105,16 +106,13 @@ function PropertyList({ ids, safety, heading, note }: PropertyListProps) {
   const states = ids.map((id) => getSafetyPropertyStatus(id, safety))
   const holding = states.filter(({ kind }) => kind === 'holds').length
   return (
-    <section>
-      <h3>
-        {heading({ holding, total: ids.length })} <small>{note}</small>
-      </h3>
+    <PanelSection title={heading({ holding, total: ids.length })} note={note}>
       <ul className="safety-list">
         {ids.map((id, i) => (
           <PropertyRow key={id} id={id} state={states[i] as SafetyPropertyStatus} />
         ))}
       </ul>
-    </section>
+    </PanelSection>
   )
 }
 
@@ -218,28 +216,16 @@ function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean):
 }
 
 function ViolationText({ frame }: { frame: Frame }) {
-  const run = useRun()
   const { violation, end } = frame
-  const found = findCauseOfFrameViolation(run, frame)
-  const cause = found && <p>{describeViolationCause(found)}</p>
-  if (violation !== null) {
-    const [summary, explanation] = describeSafetyViolation(violation)
-    return (
-      <>
-        <p>{summary}</p>
-        {cause}
-        <p className="safety-explanation">{explanation}</p>
-      </>
-    )
-  }
-  if (end === null || end.fact === null) return null
-  const sentence = describeFact(end.fact)
+  const cause = findCauseOfFrameViolation(useRun(), frame)
+  const [summary, explanation] = violation === null ? [] : describeSafetyViolation(violation)
+  const text = summary ?? (end?.fact && <NarrationSentenceText parts={describeFact(end.fact).parts} />)
+  if (!text) return null
   return (
     <>
-      <p>
-        <NarrationSentenceText parts={sentence.parts} />
-      </p>
-      {cause}
+      <p>{text}</p>
+      {cause && <p>{describeViolationCause(cause)}</p>}
+      {explanation && <p className="safety-explanation">{explanation}</p>}
     </>
   )
 }

@@ -6,8 +6,10 @@ import {
 import type { ServerId } from '#core/base/ids.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { type Configuration, isLearner, majoritySize } from '#core/raft/model/configuration.ts'
-import type { MembershipViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { Frame, MembershipViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
 /**
@@ -114,6 +116,12 @@ export function formatCompactConfiguration({ voters, next, learners }: Configura
 export const formatConfigurationLabel = (configuration: Configuration): string =>
   configuration.next === null ? formatCompactConfiguration(configuration) : t('old+new')
 
+/** Formats a log entry's command, or the servers of its configuration. */
+export const formatEntryInFull = (payload: EntryPayload): string =>
+  payload.kind === 'Configuration'
+    ? formatCompactConfiguration(payload.configuration)
+    : formatEntryPayload(payload)
+
 /** Collapses three or more consecutive IDs into a range. */
 function collapseRanges(set: readonly number[], name: (id: number) => string): string[] {
   const parts: string[] = []
@@ -131,11 +139,7 @@ function collapseRanges(set: readonly number[], name: (id: number) => string): s
  * Returns the voters according to the leader, or else the most up-to-date server. In joint consensus, returns
  * the new set.
  */
-export function getLatestVoterIds({
-  servers,
-}: {
-  readonly servers: readonly ServerViewModel[]
-}): readonly ServerId[] {
+export function getLatestVoterIds({ servers }: Pick<Frame, 'servers'>): readonly ServerId[] {
   const { voters, next } = clusterConfiguration(servers)
   return next ?? voters
 }

@@ -5,6 +5,7 @@ import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { clamp } from '../scene/geometry.ts'
 
 /** Whether `selection` refers to the given message. */
@@ -43,3 +44,9 @@ export function messageProgressFraction({ legAt, legFrom, arrivesAt }: InFlightM
   const ofLeg = (now - legAt) / (arrivesAt - legAt)
   return clamp(legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg, 0, 1)
 }
+
+/** Lists the messages that are in flight or queued at a paused server. */
+export const listUndelivered = ({ inFlightMessages, servers }: Frame): InFlightMessage[] => [
+  ...inFlightMessages,
+  ...servers.flatMap(({ waiting }) => waiting),
+]

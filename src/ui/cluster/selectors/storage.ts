@@ -1,3 +1,4 @@
+import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** Returns the index of a server's last entry that is on its disk, and so would survive a crash. */
@@ -13,3 +14,7 @@ export const isCoveredBySnapshot = (
   { snapshot }: Pick<ServerViewModel, 'snapshot'>,
   index: number,
 ): boolean => index <= (snapshot?.lastIncludedIndex ?? 0)
+
+/** Formats a key-value store on one line. */
+export const formatStore = (store: Iterable<readonly [string, string]>): string =>
+  [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')

@@ -1,3 +1,4 @@
+import type { LucideIcon } from 'lucide-react'
 import {
   HardDrive,
   HeartPulse,
@@ -13,7 +14,6 @@ import { memo, type ReactNode } from 'react'
 import { describeHaltReason } from '#content/narration/safety/status.ts'
 import { emphasizeLeadingName } from '#content/narration/sentence.ts'
 import { describeUpcomingEvent } from '#content/narration/upcoming.ts'
-import { unreachable } from '#core/base/assert.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import type { UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
@@ -21,11 +21,11 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
-import { tRich } from '../../components/rich-message.ts'
 import { NarrationSentenceText } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/MessageActions.tsx'
-import { Countdown } from '../panels/Countdown.tsx'
+import { DueIn } from '../panels/Countdown.tsx'
+import { PanelNotice } from '../panels/panel-parts.tsx'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { MessageIcon } from './MessageIcon.tsx'
 import { getUpcomingEventInfo, isSameUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
@@ -76,24 +76,18 @@ function EmptyState() {
   return (
     <div className="panel">
       {end === null ? (
-        <div className="panel-empty">
-          <p>
-            <b>{t('Nothing is scheduled.')}</b>
-            {t(
-              'No messages are in flight and no timers are running. Restart or resume a server, or send a command.',
-            )}
-          </p>
-        </div>
+        <PanelNotice
+          title={t('Nothing is scheduled.')}
+          note={t(
+            'No messages are in flight and no timers are running. Restart or resume a server, or send a command.',
+          )}
+        />
       ) : (
-        <div className="panel-empty">
-          <p>
-            <b>{t('The run ends here.')}</b>
-            {describeHaltReason(end.fact, broken)}
-          </p>
+        <PanelNotice title={t('The run ends here.')} note={describeHaltReason(end.fact, broken)}>
           <Button small onClick={() => seekToEvent(run, end.event)}>
             {t('Rewind one event')}
           </Button>
-        </div>
+        </PanelNotice>
       )}
     </div>
   )
@@ -115,10 +109,7 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
   return (
     <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
       <span className="upcoming-time">
-        {tRich('<affix>in </affix>{countdown}', {
-          affix: (text) => <span className="upcoming-delay">{text}</span>,
-          countdown: <Countdown at={next.at} />,
-        })}
+        <DueIn at={next.at} />
       </span>
       <span className="upcoming-icon">{iconOf(next)}</span>
       {flight === null ? (
@@ -172,52 +163,31 @@ function triggerIntervention(next: UpcomingSimulationEvent): Intervention | null
       return { kind: 'Retry', server: next.server, peer: next.peer }
     case 'ClientWait':
       return { kind: 'ClientTimeOut', client: next.client, serial: next.operation.serial }
-    case 'Arrival':
-    case 'Loss':
-    case 'Written':
-    case 'DiskRecovery':
-    case 'Snapshot':
-    case 'QuorumCheck':
-    case 'Batch':
-    case 'TransferEnd':
-    case 'CatchUpEnd':
-    case 'ClientCommand':
-    case 'Act':
-      return null
     default:
-      return unreachable(next)
+      return null
   }
 }
 
+const TIMER_ICONS: Readonly<
+  Record<Exclude<UpcomingSimulationEvent['kind'], 'Arrival' | 'Loss'>, LucideIcon>
+> = {
+  Election: Timer,
+  Heartbeat: HeartPulse,
+  Retry: RotateCw,
+  Written: HardDrive,
+  DiskRecovery: HardDrive,
+  Snapshot: Layers,
+  QuorumCheck: Users,
+  Batch: Send,
+  TransferEnd: Hourglass,
+  CatchUpEnd: Hourglass,
+  ClientWait: Hourglass,
+  ClientCommand: Send,
+  Act: ScrollText,
+}
+
 function iconOf(next: UpcomingSimulationEvent): ReactNode {
-  switch (next.kind) {
-    case 'Arrival':
-    case 'Loss':
-      return <MessageIcon flight={next.flight} />
-    case 'Election':
-      return <Timer aria-hidden="true" />
-    case 'Heartbeat':
-      return <HeartPulse aria-hidden="true" />
-    case 'Retry':
-      return <RotateCw aria-hidden="true" />
-    case 'Written':
-    case 'DiskRecovery':
-      return <HardDrive aria-hidden="true" />
-    case 'Snapshot':
-      return <Layers aria-hidden="true" />
-    case 'QuorumCheck':
-      return <Users aria-hidden="true" />
-    case 'Batch':
-      return <Send aria-hidden="true" />
-    case 'TransferEnd':
-    case 'CatchUpEnd':
-    case 'ClientWait':
-      return <Hourglass aria-hidden="true" />
-    case 'ClientCommand':
-      return <Send aria-hidden="true" />
-    case 'Act':
-      return <ScrollText aria-hidden="true" />
-    default:
-      return unreachable(next)
-  }
+  if ('flight' in next) return <MessageIcon flight={next.flight} />
+  const Icon = TIMER_ICONS[next.kind]
+  return <Icon aria-hidden="true" />
 }

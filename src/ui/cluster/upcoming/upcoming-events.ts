@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
 import type { UpcomingEventInfo } from '#content/narration/upcoming.ts'
-import { unreachable } from '#core/base/assert.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
@@ -27,20 +26,12 @@ export function upcomingEventKey(next: UpcomingSimulationEvent): string {
     case 'Arrival':
     case 'Loss':
       return `message ${next.flight.serial}`
-    case 'Election':
-      return `election ${next.server}`
+
     case 'Heartbeat':
       return `heartbeat ${next.server} ${next.to.join()}`
     case 'Retry':
       return `retry ${next.server} ${next.peer}`
-    case 'Written':
-    case 'DiskRecovery':
-    case 'Snapshot':
-    case 'QuorumCheck':
-    case 'Batch':
-    case 'TransferEnd':
-    case 'CatchUpEnd':
-      return `${next.kind} ${next.server}`
+
     case 'ClientWait':
       return `wait ${next.client} ${next.operation.serial}`
     case 'ClientCommand':
@@ -48,7 +39,7 @@ export function upcomingEventKey(next: UpcomingSimulationEvent): string {
     case 'Act':
       return `act ${next.index}`
     default:
-      return unreachable(next)
+      return `${next.kind} ${next.server}`
   }
 }
 

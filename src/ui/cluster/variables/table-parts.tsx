@@ -81,7 +81,7 @@ const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = {
 }
 
 interface ValueCellProps extends StateCell {
-  readonly isUsedByRule?: boolean
+  readonly isUsedByRule: boolean
   /** Set while the value can be edited. */
   readonly editable?: { readonly variable: ServerVariable; readonly isTabStop: boolean } | undefined
 }

@@ -118,7 +118,7 @@ function listLegendGroups(layout: LogsLayout, rows: readonly LogRow[], size: num
   const swatch =
     (style: 'stored' | 'committed' | 'unwritten') =>
     (center: Point): Shape =>
-      rectShape(style, boxAt(center, size, size), { term })
+      rectShape(style, boxAt(center, { width: size, height: size }), { term })
   const markerSize = LEGEND.marker * size
   const groups: LegendItem[][] = []
   if (markedLeader !== undefined && !omits(options, 'names'))

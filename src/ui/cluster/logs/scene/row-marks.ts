@@ -132,7 +132,7 @@ function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): 
   const center = centerOf(cellBox(layout, space, index))
   const opacity = row.emphasis * columnOpacity(columns, index)
   const height = Math.min(MARKER_EM.max * fontSize, space.height)
-  const place = boxAt(center, 0, space.height)
+  const place = boxAt(center, { width: 0, height: space.height })
   return [
     { ...nextIndexMarker(center, leader > server ? -height : height), opacity },
     ...textBeside(['nextIndex'], place, options, { fontSize, style: 'note', opacity }),

@@ -9,6 +9,7 @@ import type { Point, Size } from '../../scene/geometry.ts'
 import { type Box, centerOf, clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
+import { measureTally } from '../../scene/TallyGlyph.tsx'
 import { formatConfigurationLabel } from '../../selectors/members.ts'
 
 interface Placed {
@@ -109,12 +110,10 @@ interface PathShape {
 }
 
 /** A snapshot outside a log. */
-interface SnapshotShape extends Placed {
+export interface SnapshotShape extends Placed, Pick<SnapshotViewModel, 'lastIncludedIndex' | 'store'> {
   readonly kind: 'snapshot'
-  readonly minFontSize?: number
-  readonly lastIncludedIndex: number
-  readonly store: SnapshotViewModel['store']
   readonly term: number
+  readonly minFontSize?: number
 }
 
 /** The dots and the majority line of one quorum. */
@@ -137,9 +136,20 @@ export function formatEntryLabel(payload: EntryPayload, hasRoom = true): string 
 /** Builds the shape of a log entry. */
 export function entryShape(
   { index, term, command }: LogEntry,
-  { hasLabel, ...rest }: Placed & Pick<EntryShape, 'look'> & { readonly hasLabel: boolean },
+  { hasLabel = true, ...rest }: Pick<EntryShape, 'box' | 'look'> & { opacity?: number; hasLabel?: boolean },
 ): EntryShape {
-  return { kind: 'entry', index, term, label: formatEntryLabel(command, hasLabel), ...rest }
+  return { kind: 'entry', index, term, label: formatEntryLabel(command, hasLabel), opacity: 1, ...rest }
+}
+
+/** Builds the shape of a server's snapshot. */
+export function snapshotShape(snapshot: SnapshotViewModel, box: Box): SnapshotShape {
+  const { lastIncludedIndex, lastIncludedTerm: term, store } = snapshot
+  return { kind: 'snapshot', lastIncludedIndex, term, store, box, opacity: 1 }
+}
+
+/** Builds a tally whose dots are `pitch` apart. */
+export function tallyShape(tally: Tally, anchor: Anchor, pitch: number, opacity = 1): TallyShape {
+  return { kind: 'tally', tally, pitch, box: boxAt(anchor, measureTally(tally, pitch)), opacity }
 }
 
 /** Builds the dotted outline of a place in a log that holds no entry. */
@@ -183,7 +193,7 @@ export interface Anchor extends Point {
 export const ALIGNMENTS = { left: 0, center: 0.5, right: 1 } as const
 
 /** Returns the box of the given size at an anchor. */
-export const boxAt = ({ x, y, align }: Anchor, width: number, height: number): Box => ({
+export const boxAt = ({ x, y, align }: Anchor, { width, height }: Size): Box => ({
   x: x - ALIGNMENTS[align ?? 'center'] * width,
   y: y - height / 2,
   width,
@@ -202,7 +212,7 @@ export function textShape(text: string, anchor: Anchor, style: TextStyle): TextS
   return {
     kind: 'text',
     text,
-    box: boxAt(anchor, width, fontSize),
+    box: boxAt(anchor, { width, height: fontSize }),
     align: anchor.align ?? 'center',
     opacity: 1,
     ...style,
@@ -210,14 +220,11 @@ export function textShape(text: string, anchor: Anchor, style: TextStyle): TextS
 }
 
 /** Builds a label. */
-export function labelShape(
-  text: string,
-  anchor: Anchor,
-  options: Pick<LabelShape, 'fontSize' | 'tone'> & { readonly opacity?: number },
-): LabelShape {
-  const { width, height } = measureLabel({ text, tone: options.tone, fontSize: options.fontSize })
-  return { kind: 'label', text, box: boxAt(anchor, width, height), opacity: 1, ...options }
+export function labelShape(text: string, anchor: Anchor, style: LabelStyle): LabelShape {
+  return { kind: 'label', text, box: boxAt(anchor, measureLabel({ text, ...style })), opacity: 1, ...style }
 }
+
+type LabelStyle = Pick<LabelShape, 'fontSize' | 'tone'> & { readonly opacity?: number }
 
 /** Builds the first of `texts` that is at most `maxWidth` wide, at the style's size or as little as `minFontSize`. */
 export function fitText(
@@ -237,7 +244,8 @@ export function fitText(
 type FittedStyle = TextStyle & { readonly minFontSize: number }
 
 /** Like `fitText`, for text that is centered in an area. */
-export const fitTextIn = (texts: readonly string[], area: Box, style: FittedStyle): TextShape[] => fitText(texts, centerOf(area), {
+export const fitTextIn = (texts: readonly string[], area: Box, style: FittedStyle): TextShape[] =>
+  fitText(texts, centerOf(area), {
     ...style,
     fontSize: Math.min(style.fontSize, area.height),
     maxWidth: area.width,

@@ -47,8 +47,7 @@ export function layOutSnapshotFace(
   ]
   const placeTitle = (area: Box, texts: readonly string[]) => {
     const text = texts.find((one) => estimateLabelWidth(one, fontSize) <= area.width)
-    const anchor = centerOf(area)
-    return text === undefined ? null : textShape(text, anchor, { fontSize, style: 'inverse' })
+    return text === undefined ? null : textShape(text, centerOf(area), { fontSize, style: 'inverse' })
   }
   const whole = { x: PADDING, y: 0, width: width - 2 * PADDING, height }
   const titleWidth = Math.max(
@@ -86,7 +85,7 @@ function placeState(store: Contents['store'], area: Box, fontSize: number): Snap
   const anchor = centerOf(area)
   const width = Math.min(area.width, estimateLabelWidth(text, fontSize) + fontSize)
   return {
-    box: boxAt(anchor, width, Math.min(area.height, 2 * fontSize)),
+    box: boxAt(anchor, { width, height: Math.min(area.height, 2 * fontSize) }),
     text: textShape(text, anchor, { fontSize, style: 'strong' }),
   }
 }

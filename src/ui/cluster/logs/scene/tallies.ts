@@ -14,7 +14,7 @@ import { type CopyCount, findCommittedEntry, listCopyCounts } from './copy-count
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
-import { type Anchor, boxAt, formatEntryLabel, rectShape, type Shape, textShape } from './shapes.ts'
+import { type Anchor, formatEntryLabel, rectShape, type Shape, tallyShape, textShape } from './shapes.ts'
 
 /** A count of copies, and the shapes that show it. */
 export interface PlacedCopyCount extends CopyCount {
@@ -214,10 +214,9 @@ function buildGroup(
     const name = names[i]
     const heading = textShape(name ?? '', { x, y, align: 'left' }, { fontSize, style: 'strong', opacity })
     x += measureName(name, fontSize)
-    const { width, height } = measureTally(tally, pitch)
-    const box = boxAt({ x, y, align: 'left' }, width, height)
-    x += width + GAP_EM * fontSize
-    return [...(name === undefined ? [] : [heading]), { kind: 'tally', tally, pitch, box, opacity }]
+    const dots = tallyShape(tally, { x, y, align: 'left' }, pitch, opacity)
+    x += dots.box.width + GAP_EM * fontSize
+    return name === undefined ? [dots] : [heading, dots]
   })
   if (label === '') return tallies
   const style = status === 'waiting' ? 'note' : status === 'held' ? 'warning' : 'strong'

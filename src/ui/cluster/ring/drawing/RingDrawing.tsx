@@ -105,13 +105,7 @@ function Labels({ scene: { layout, servers, clients, sides, decisions } }: { rea
       ))}
       <g className="ring-notes" {...DECORATIVE}>
         {servers.map(({ disc, status, statusOpacity }) => (
-          <ServerStatus
-            key={disc.id}
-            disc={disc}
-            status={status}
-            statusOpacity={statusOpacity}
-            layout={layout}
-          />
+          <ServerStatus key={disc.id} {...{ disc, status, statusOpacity, layout }} />
         ))}
         {clients.map(({ id, status }) => (
           <PlacedLabelGlyph key={id} placed={status} layout={layout} />

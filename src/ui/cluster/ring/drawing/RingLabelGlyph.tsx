@@ -42,14 +42,10 @@ export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
   )
 }, dequal)
 
+type PlacedProps = { readonly placed: PlacedLabel | null; readonly layout: RingLayout }
+
 /** Draws a label in its box, or nothing if it found no room. */
-export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({
-  placed,
-  layout,
-}: {
-  placed: PlacedLabel | null
-  layout: RingLayout
-}) {
+export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({ placed, layout }: PlacedProps) {
   if (placed === null) return null
   return (
     <g transform={formatSvgTransform(placed.box)}>
@@ -60,6 +56,7 @@ export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({
 
 function Part({ placed, label, fontSize, minFontSize }: Props & { placed: MeasuredLabel['parts'][number] }) {
   const { part, width, height } = placed
+  const cell = { look: 'stored', label: '', width, height } as const
   switch (part.kind) {
     case 'text':
       return (
@@ -82,16 +79,7 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       return <EntryGlyph {...part} width={width} height={height} minFontSize={smallest} />
     }
     case 'tile':
-      return (
-        <EntryGlyph
-          look="stored"
-          term={part.term}
-          label=""
-          width={width}
-          height={height}
-          minFontSize={Infinity}
-        />
-      )
+      return <EntryGlyph {...cell} term={part.term} minFontSize={Infinity} />
     case 'tally':
       return (
         <g transform={part.isUpright && `translate(0 ${height}) rotate(-90)`}>
@@ -102,11 +90,10 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       return part.terms.map((term, i) => (
         <g key={i} transform={`translate(${i * LOG_CELL_EM * fontSize} 0)`}>
           <EntryGlyph
+            {...cell}
             look={i < part.committed ? 'committed' : 'stored'}
             term={term}
-            label=""
             width={LOG_CELL_EM * fontSize - 1}
-            height={height}
             minFontSize={minFontSize}
           />
         </g>

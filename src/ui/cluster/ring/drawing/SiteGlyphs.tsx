@@ -2,6 +2,7 @@ import { memo } from 'react'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { boxAround } from '../../scene/geometry.ts'
 import { formatRoundedPolygon } from '../layout/polygon.ts'
 import type { LayoutLabel, RingLayout } from '../layout/ring-layout.ts'
 import { buttonProps } from './button-props.ts'
@@ -60,16 +61,11 @@ export const SiteLabels = memo(function SiteLabels({
   )
 })
 
-function Label({
-  label: { x, y, width, height, text, fontSize },
-  radius,
-}: {
-  label: LayoutLabel
-  radius: number
-}) {
+function Label({ label, radius }: { label: LayoutLabel; radius: number }) {
+  const { x, y, text, fontSize } = label
   return (
     <>
-      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={radius} />
+      <rect {...boxAround(label, label)} rx={radius} />
       <text x={x} y={y + 0.35 * fontSize} style={{ fontSize }}>
         {text}
       </text>

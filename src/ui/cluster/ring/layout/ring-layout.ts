@@ -216,7 +216,8 @@ export function interpolateRingLayout(a: RingLayout, b: RingLayout, fraction: nu
 }
 
 /** Returns an SVG `transform` value that translates to a point and then scales. */
-export const formatSvgTransform = (point: Point, scale = 1): string => `translate(${formatPoint(point)})${scale === 1 ? '' : ` scale(${scale})`}`
+export const formatSvgTransform = (point: Point, scale = 1): string =>
+  `translate(${formatPoint(point)})${scale === 1 ? '' : ` scale(${scale})`}`
 
 /** Returns the box of the client with the given address (11 and up), or `undefined` for a server's address. */
 export const getClientBox = (layout: RingLayout, address: number): CenteredBox | undefined =>

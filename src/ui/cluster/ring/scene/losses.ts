@@ -47,13 +47,8 @@ export function listLosses(moment: PlaybackMoment, layout: RingLayout, wall: Wal
     if (progress === 1 && frame.servers[to - 1]?.state === 'up') continue
     if (losses.some((loss) => loss.record.from === from && loss.record.to === to)) continue
     // A loss may have no fact of its own, so it is dated by the last fact up to its time.
-    const before =
-      facts[
-        Math.min(
-          moment.factCount,
-          countLeadingMatches(facts, ({ at }) => at <= endsAt),
-        ) - 1
-      ]
+    const count = countLeadingMatches(facts, ({ at }) => at <= endsAt)
+    const before = facts[Math.min(moment.factCount, count) - 1]
     const event = before?.at === endsAt ? before.event : Math.max(record.event, before?.event ?? 0) + 1
     const opacity = fadeOut(moment.ageOf({ event, at: endsAt }), MARK_DURATION_MS.loss)
     if (opacity === 0) fadedUpTo = endsAt

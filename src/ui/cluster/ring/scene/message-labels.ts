@@ -20,7 +20,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { formatConfigurationLabel } from '../../selectors/members.ts'
+import { formatEntryLabel } from '../../logs/scene/shapes.ts'
 import { formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
 import { findVoteRefusal } from './recent-facts.ts'
@@ -66,7 +66,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
         : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
     case 'TimeoutNow':
       return [
-        { rows: [[{ kind: 'crown' }, strong(t('Take over'))]], isFramed: true, color: message.term },
+        card(message.term, [{ kind: 'crown' }, strong(t('Take over'))]),
         { rows: [[{ kind: 'crown' }]], color: message.term },
       ]
     case 'ReadIndex':
@@ -95,16 +95,17 @@ export function listRoutineLabels({ message }: InFlightMessage): Label[] {
   return notice(message.kind === 'AppendEntries' ? t('heartbeat') : t('reply'), term)
 }
 
+type Outcome = 'granted' | 'refused'
+
 const DOT: LabelPart = { kind: 'dot' }
 const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
-const reply = (tone: 'granted' | 'refused', text: string): Label[] => [
-  row(pill(text, tone)),
-  row(pill('', tone)),
-]
-const notice = (text: string, color: number): Label[] => [
-  { ...row(pill(text)), color },
-  { ...row(DOT), color },
-]
+const reply = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
+const dot = (color: number): Label => ({ ...row(DOT), color })
+
+/** Rows on a card in a term's color. */
+const card = (color: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color })
+
+const notice = (text: string, color: number): Label[] => [{ ...row(pill(text)), color }, dot(color)]
 
 /** A request shows the last term in its candidate's log, unless the log is empty or rivals would fill the ring with cards. */
 function describeVoteRequest(request: RequestVote | PreVote, { servers }: MessageContext): Label[] {
@@ -122,7 +123,7 @@ function describeVoteRequest(request: RequestVote | PreVote, { servers }: Messag
     ...(index === 0 || hasRival ? [] : [{ ...style, rows: [[strong(question)], log] }]),
     { ...style, rows: [[strong(question)]] },
     { ...style, rows: [[strong(isHypothetical ? t('PreVote?') : t('Vote?'))]] },
-    { ...row(DOT), color: request.term },
+    dot(request.term),
   ]
 }
 
@@ -159,20 +160,13 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
     kind: 'entry',
     term,
     look: 'stored',
-    label: shorten(
-      command.kind === 'Configuration'
-        ? formatConfigurationLabel(command.configuration)
-        : formatEntryPayload(command),
-    ),
+    label: shorten(formatEntryLabel(command)),
   })
-  const tiles = (count: number): Label => ({
-    rows: [
-      [
-        ...entries.slice(0, count).map(({ term }): LabelPart => ({ kind: 'tile', term })),
-        ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
-      ],
-    ],
-  })
+  const tiles = (count: number): Label =>
+    row(
+      ...entries.slice(0, count).map(({ term }): LabelPart => ({ kind: 'tile', term })),
+      ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
+    )
   return [
     ...(entries.length <= 2 ? [row(...entries.map(labeled))] : []),
     ...(entries.length > 1 ? [tiles(entries.length <= 4 ? 4 : 3)] : []),
@@ -189,24 +183,12 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
   if (isConfirmingRead(servers[message.from - 1], message.to, message.rpcId))
     return notice(t('Still leader?'), term)
   if (term !== receiver.currentTerm || receiver.role !== 'follower')
-    return [
-      {
-        rows: [[{ kind: 'crown' }, strong(t('term {term}', { term: displayTerm(term) }))]],
-        isFramed: true,
-        color: term,
-      },
-      { ...row(DOT), color: term },
-    ]
+    return [card(term, [{ kind: 'crown' }, strong(t('term {term}', { term: displayTerm(term) }))]), dot(term)]
   const termThere = receiver.tail.at(prevLogIndex - receiver.lastIndex - 1)
   if (prevLogIndex > receiver.lastIndex || (termThere ?? message.prevLogTerm) !== message.prevLogTerm) {
-    const index = displayIndex(prevLogIndex)
-    const style = { isFramed: true, color: term }
-    const question = strong(t('Have entry {index}?', { index }))
-    return [
-      { ...style, rows: [[question], [words(t('from term')), termChip(message.prevLogTerm)]] },
-      { ...style, rows: [[question]] },
-      { ...row(DOT), color: term },
-    ]
+    const question = [strong(t('Have entry {index}?', { index: displayIndex(prevLogIndex) }))]
+    const expected = [words(t('from term')), termChip(message.prevLogTerm)]
+    return [card(term, question, expected), card(term, question), dot(term)]
   }
   const isNews = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
   return isNews ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
@@ -244,29 +226,23 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
   return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
 }
 
-function describeSnapshot({
-  lastIncludedIndex,
-  lastIncludedTerm,
-  offset,
-  bytes,
-  snapshot,
-}: InstallSnapshot): Label[] {
+function describeSnapshot(message: InstallSnapshot): Label[] {
+  const { lastIncludedIndex, lastIncludedTerm: color, offset, bytes, snapshot } = message
   const icon: LabelPart = { kind: 'snapshot' }
   const range = words(`#${displayIndex(1)}–${displayIndex(lastIncludedIndex)}`)
   const percent = Math.round((100 * (offset + bytes)) / snapshot.bytes)
   const detail = bytes < snapshot.bytes ? [range, words(`${percent}%`)] : [range]
-  const style = { isFramed: true, color: lastIncludedTerm }
   return [
-    { ...style, rows: [[icon, strong(t('Snapshot'))], detail] },
-    { ...style, rows: [[icon, range]] },
-    { ...row(icon), color: lastIncludedTerm },
+    card(color, [icon, strong(t('Snapshot'))], detail),
+    card(color, [icon, range]),
+    { ...row(icon), color },
   ]
 }
 
 /** Says in a word or two what a server replies to a client. */
 export function describeReplyToClient({ result, leader, from }: ClientReply): {
-  readonly tone: 'granted' | 'refused'
-  readonly text: string
+  tone: Outcome
+  text: string
 } {
   if (result !== null) return { tone: isSuccess(result) ? 'granted' : 'refused', text: formatResult(result) }
   if (leader === null) return { tone: 'refused', text: t('no leader') }

@@ -21,7 +21,7 @@ import {
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import type { Subject } from '../../scene/subject.ts'
-import { isSameMessageId, messageProgressFraction } from '../../selectors/messages.ts'
+import { isSameMessageId, listUndelivered, messageProgressFraction } from '../../selectors/messages.ts'
 import {
   fractionOnTrack,
   getTrack,
@@ -90,7 +90,7 @@ const MIN_PROMINENCE = 0.15
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
   const { frame, facts, factCount, transition } = moment
-  const flights = [...frame.inFlightMessages, ...frame.servers.flatMap(({ waiting }) => waiting)]
+  const flights = listUndelivered(frame)
   const context = { events: frame.events, factCount, servers: frame.servers, facts }
   const { subject } = options
   const ranked = flights

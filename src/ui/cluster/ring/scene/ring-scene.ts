@@ -95,14 +95,8 @@ export interface RingScene {
 /** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
-  const {
-    reducedMotion = false,
-    showsLogs = false,
-    showsClient = false,
-    selected = null,
-    chips = null,
-  } = options
-  const { subject: given = NO_SUBJECT, isAtRest = false } = options
+  const { subject: given = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
+  const { showsLogs = false, showsClient = false, chips = null } = options
   const hasEvidence = findEvidence(playing, given).length > 0
   const subject = hasEvidence ? { ...given, isExclusive: true } : given
   const isAboutMessage = given.isExclusive && given.messages.length > 0
