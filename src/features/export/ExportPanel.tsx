@@ -1,5 +1,5 @@
 import { Copy, Download } from 'lucide-react'
-import { useCallback, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -239,29 +239,26 @@ function useVideoExport(run: Run) {
   const [progress, setProgress] = useState<VideoExportProgress | null>(null)
   const activeController = useRef<AbortController | null>(null)
   useEffect(() => () => activeController.current?.abort(), [])
-  const exportVideo = useCallback(
-    async (options: VideoExportOptions, name: string) => {
-      const controller = new AbortController()
-      const { signal } = controller
-      activeController.current = controller
-      const cancel = () => controller.abort()
-      const canvas = document.createElement('canvas')
-      const onProgress = (done: number) => !signal.aborted && setProgress({ done, canvas, cancel })
-      onProgress(0)
-      try {
-        const file = await renderVideo(run, options, { canvas, signal, onProgress })
-        if (file === null) return
-        downloadFile(name + file.extension, file.blob, file.blob.type)
-        showToast(t('Saved as {name}', { name: name + file.extension }))
-      } catch {
-        if (!signal.aborted)
-          showToast(t('The video could not be created. Try a GIF or a shorter time range.'), 'bad')
-      } finally {
-        setProgress(null)
-      }
-    },
-    [run],
-  )
+  const exportVideo = async (options: VideoExportOptions, name: string) => {
+    const controller = new AbortController()
+    const { signal } = controller
+    activeController.current = controller
+    const cancel = () => controller.abort()
+    const canvas = document.createElement('canvas')
+    const onProgress = (done: number) => !signal.aborted && setProgress({ done, canvas, cancel })
+    onProgress(0)
+    try {
+      const file = await renderVideo(run, options, { canvas, signal, onProgress })
+      if (file === null) return
+      downloadFile(name + file.extension, file.blob, file.blob.type)
+      showToast(t('Saved as {name}', { name: name + file.extension }))
+    } catch {
+      if (!signal.aborted)
+        showToast(t('The video could not be created. Try a GIF or a shorter time range.'), 'bad')
+    } finally {
+      setProgress(null)
+    }
+  }
   return { progress, exportVideo }
 }
 

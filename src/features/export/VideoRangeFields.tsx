@@ -1,4 +1,4 @@
-import { useEffect, useId, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatEpisodeLabel } from '#content/narration/episodes.ts'
 import { micros } from '#core/base/ids.ts'
@@ -25,7 +25,7 @@ const MAX_LISTED_EPISODES = 40
 /** Form fields for a video's episode or times and its speed, with the resulting duration or a validation error. */
 export function VideoRangeFields({ range, onChange }: Props) {
   const run = useRun()
-  const id = useId()
+
   const { schedule } = run.player
   const [episodes] = useState(() => listEpisodes(run).slice(-MAX_LISTED_EPISODES))
   const [chosen, setChosen] = useState(-1)
@@ -60,10 +60,9 @@ export function VideoRangeFields({ range, onChange }: Props) {
     <div className="export-option">
       <div className="export-range">
         {episodes.length > 0 && (
-          <label className="export-episode" htmlFor={id}>
+          <label className="export-episode">
             {t('Episode')}
             <select
-              id={id}
               className="field"
               value={chosen}
               onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
@@ -99,12 +98,10 @@ const formatEpisodeOption = (episode: Episode): string =>
 
 /** Offers the speeds of the playback bar. */
 function SpeedField({ range, onChange }: Props) {
-  const id = useId()
   return (
-    <label htmlFor={id}>
+    <label>
       {t('Speed')}
       <select
-        id={id}
         className="field"
         value={range.autoRate}
         onChange={({ currentTarget }) => onChange({ ...range, autoRate: Number(currentTarget.value) })}

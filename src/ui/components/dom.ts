@@ -12,3 +12,10 @@ export function setElementText(element: Element, text: string): void {
   if (node instanceof Text && node === element.lastChild) node.data = text
   else element.textContent = text
 }
+
+/** Creates a canvas context for measuring text. @throws if the browser has none. */
+export function createMeasureContext(): CanvasRenderingContext2D {
+  const context = document.createElement('canvas').getContext('2d')
+  if (context === null) throw new Error('the browser measures no text')
+  return context
+}

@@ -1,8 +1,15 @@
-import { escapeXml, formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
+import {
+  escapeXml,
+  formatSvgAttributes,
+  formatSvgColorAttributes,
+  formatSvgNumber,
+  formatSvgStroke,
+  rounded,
+} from './svg-attributes.ts'
 import { renderTextAsSvg } from './svg-text.ts'
 
 /** The SVG position and shape attributes that are copied when an element is serialized. */
-const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2', 'd']
+const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2']
 
 /**
  * Serializes a mounted SVG element as standalone markup, with computed styles inlined and text converted to
@@ -18,11 +25,7 @@ export function serializeSvgElement(element: Element): string {
       return ''
     case 'svg':
     case 'g':
-      return serializeGroup(
-        element,
-        style,
-        [...element.children].map((child) => serializeSvgElement(child)).join(''),
-      )
+      return serializeGroup(element, style)
     case 'text':
       return serializeText(element, style)
     default:
@@ -30,16 +33,14 @@ export function serializeSvgElement(element: Element): string {
   }
 }
 
-function serializeGroup(element: Element, { opacity }: CSSStyleDeclaration, children: string): string {
+function serializeGroup(element: Element, { opacity }: CSSStyleDeclaration): string {
+  const children = [...element.children].map(serializeSvgElement).join('')
   if (children === '') return ''
-  const x = Number(element.getAttribute('x') ?? 0)
-  const y = Number(element.getAttribute('y') ?? 0)
-  const transform = element.getAttribute('transform') ?? (x === 0 && y === 0 ? null : `translate(${x} ${y})`)
+  const { x, y } = readPosition(element)
+  const transform =
+    readRounded(element, 'transform') ?? (x === 0 && y === 0 ? null : rounded`translate(${x} ${y})`)
   const name = element.getAttribute('aria-label')
-  const attributes = [
-    transform === null ? '' : ` transform="${roundNumbers(transform)}"`,
-    opacity === '1' ? '' : ` opacity="${opacity}"`,
-  ].join('')
+  const attributes = formatSvgAttributes({ transform, opacity: opacity !== '1' && opacity })
   const title = name === null ? '' : `<title>${escapeXml(name)}</title>`
   return attributes === '' && title === '' ? children : `<g${attributes}>${title}${children}</g>`
 }
@@ -51,8 +52,7 @@ function serializeText(element: Element, style: CSSStyleDeclaration): string {
   if (content === '') return ''
   const markup = renderTextAsSvg({
     text: content,
-    x: Number(element.getAttribute('x') ?? 0),
-    y: Number(element.getAttribute('y') ?? 0),
+    ...readPosition(element),
     family: fontFamily,
     weight: Number(fontWeight),
     size: Number.parseFloat(fontSize),
@@ -61,8 +61,8 @@ function serializeText(element: Element, style: CSSStyleDeclaration): string {
     alpha: Number(opacity) * Number(fillOpacity),
     halo: stroke === 'none' ? undefined : { color: stroke, width: Number.parseFloat(strokeWidth) },
   })
-  const transform = element.getAttribute('transform')
-  return transform === null ? markup : `<g transform="${roundNumbers(transform)}">${markup}</g>`
+  const transform = readRounded(element, 'transform')
+  return transform === null ? markup : `<g transform="${transform}">${markup}</g>`
 }
 
 function serializeShape(element: Element, style: CSSStyleDeclaration): string {
@@ -72,36 +72,27 @@ function serializeShape(element: Element, style: CSSStyleDeclaration): string {
       ? ''
       : formatSvgColorAttributes('stroke', style.stroke, Number(style.strokeOpacity))
   if (fill === ' fill="none"' && stroke === '') return ''
-  const geometry = GEOMETRY_ATTRIBUTES.flatMap((name) => {
-    const value = element.getAttribute(name)
-    return value === null ? [] : [` ${name}="${name === 'd' ? value : roundNumbers(value)}"`]
+  const attributes = formatSvgAttributes({
+    transform: readRounded(element, 'transform'),
+    ...Object.fromEntries(GEOMETRY_ATTRIBUTES.map((name) => [name, readRounded(element, name)])),
+    d: element.getAttribute('d'),
+    opacity: style.opacity !== '1' && style.opacity,
   })
-  const transform = element.getAttribute('transform')
-  return [
-    `<${element.localName}`,
-    transform === null ? '' : ` transform="${roundNumbers(transform)}"`,
-    ...geometry,
-    fill,
-    stroke === '' ? '' : stroke + strokeAttributes(style),
-    style.opacity === '1' ? '' : ` opacity="${style.opacity}"`,
-    '/>',
-  ].join('')
+  const dashes = style.strokeDasharray.replace(/none|px|,/g, '')
+  const line = formatSvgStroke(
+    Number.parseFloat(style.strokeWidth),
+    style.strokeLinecap,
+    style.strokeLinejoin,
+    dashes,
+  )
+  return `<${element.localName}${attributes}${fill}${stroke === '' ? '' : stroke + line}/>`
 }
 
-function strokeAttributes({
-  strokeWidth,
-  strokeDasharray,
-  strokeLinecap,
-  strokeLinejoin,
-}: CSSStyleDeclaration): string {
-  return [
-    ` stroke-width="${formatSvgNumber(Number.parseFloat(strokeWidth))}"`,
-    strokeDasharray === 'none' ? '' : ` stroke-dasharray="${strokeDasharray.replace(/px|,/g, '')}"`,
-    strokeLinecap === 'butt' ? '' : ` stroke-linecap="${strokeLinecap}"`,
-    strokeLinejoin === 'miter' ? '' : ` stroke-linejoin="${strokeLinejoin}"`,
-  ].join('')
-}
+/** Reads an attribute, with every number in it rounded to two decimals. */
+const readRounded = (element: Element, name: string): string | null =>
+  element.getAttribute(name)?.replace(/-?\d+\.\d{3,}/g, (found) => formatSvgNumber(Number(found))) ?? null
 
-/** Rounds every number in an attribute value to two decimals. */
-const roundNumbers = (numbers: string): string =>
-  numbers.replace(/-?\d+\.\d{3,}/g, (found) => formatSvgNumber(Number(found)))
+const readPosition = (element: Element) => ({
+  x: Number(element.getAttribute('x')),
+  y: Number(element.getAttribute('y')),
+})

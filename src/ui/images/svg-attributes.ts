@@ -28,6 +28,28 @@ export function formatSvgColorAttributes(attribute: 'fill' | 'stroke', color: st
   return ` ${attribute}="${normalized}"${totalOpacity < 1 ? ` ${attribute}-opacity="${formatSvgNumber(totalOpacity)}"` : ''}`
 }
 
+/** Formats attributes, each after a space. Those that are `null` or `false` are left out. */
+export const formatSvgAttributes = (
+  attributes: Readonly<Record<string, string | number | false | null>>,
+): string =>
+  Object.entries(attributes)
+    .filter(([, value]) => value !== null && value !== false)
+    .map(([name, value]) => ` ${name}="${typeof value === 'number' ? formatSvgNumber(value) : value}"`)
+    .join('')
+
+/** Formats how a line is drawn, apart from its color, as attributes. `dashes` is empty for a solid line. */
+export const formatSvgStroke = (width: number, cap: string, join: string, dashes: string): string =>
+  formatSvgAttributes({
+    'stroke-width': width,
+    'stroke-dasharray': dashes !== '' && dashes,
+    'stroke-linecap': cap !== 'butt' && cap,
+    'stroke-linejoin': join !== 'miter' && join,
+  })
+
+/** A template tag that formats its values with `formatSvgNumber`, for path data and transforms. */
+export const rounded = (texts: TemplateStringsArray, ...values: number[]): string =>
+  String.raw(texts, ...values.map((value) => formatSvgNumber(value)))
+
 /** Formats a number with at most `digits` decimals and no trailing zeros. */
 export const formatSvgNumber = (value: number, digits = 2): string => `${Number(value.toFixed(digits))}`
 

@@ -1,6 +1,13 @@
 import { activeCatalog } from '#core/i18n/translate.ts'
+import { createMeasureContext } from '../components/dom.ts'
 import OUTLINES from '../fonts/outlines.json'
-import { escapeXml, formatSvgColorAttributes, formatSvgNumber } from './svg-attributes.ts'
+import {
+  escapeXml,
+  formatSvgColorAttributes,
+  formatSvgNumber,
+  formatSvgStroke,
+  rounded,
+} from './svg-attributes.ts'
 
 interface SvgTextOptions extends FontStyle {
   readonly text: string
@@ -21,26 +28,35 @@ const ANCHOR_OFFSETS: Readonly<Record<string, number>> = { middle: 0.5, center: 
  * element.
  */
 export function renderTextAsSvg(options: SvgTextOptions): string {
-  const { text, x, y, anchor, fill, alpha = 1, halo, ...font } = options
-  const outline = getTextOutline(text, font)
-  if (outline === null) return renderTextElement(options)
-  const scale = font.size / UNITS_PER_EM
-  const left = x - (ANCHOR_OFFSETS[anchor] ?? 0) * outline.width * scale
-  const transform = `transform="matrix(${formatSvgNumber(scale, 5)} 0 0 ${formatSvgNumber(scale, 5)} ${formatSvgNumber(left)} ${formatSvgNumber(y)})"`
-  const haloPath =
+  const { text, fill, alpha = 1, halo } = options
+  const outline = getTextOutline(text, options)
+  const scale = outline === null ? 1 : options.size / UNITS_PER_EM
+  const draw = (paint: string) =>
+    outline === null ? renderTextElement(options, paint) : renderOutline(options, outline, paint)
+  const haloMarkup =
     halo === undefined
       ? ''
-      : `<path ${transform} d="${outline.path}" fill="none"${formatSvgColorAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width / scale)}" stroke-linejoin="round"/>`
-  return fill === 'none'
-    ? haloPath
-    : `${haloPath}<path ${transform} d="${outline.path}"${formatSvgColorAttributes('fill', fill, alpha)}/>`
+      : draw(
+          ` fill="none"${formatSvgColorAttributes('stroke', halo.color)}${formatSvgStroke(halo.width / scale, 'butt', 'round', '')}`,
+        )
+  return fill === 'none' ? haloMarkup : haloMarkup + draw(formatSvgColorAttributes('fill', fill, alpha))
+}
+
+function renderOutline(
+  { x, y, size, anchor }: SvgTextOptions,
+  { path, width }: TextOutline,
+  paint: string,
+): string {
+  const left = x - (ANCHOR_OFFSETS[anchor] ?? 0) * width * (size / UNITS_PER_EM)
+  const scale = formatSvgNumber(size / UNITS_PER_EM, 5)
+  return `<path transform="matrix(${scale} 0 0 ${scale} ${rounded`${left} ${y}`})" d="${path}"${paint}/>`
 }
 
 /**
- * Returns `<text>` elements, the fallback for characters that have no bundled outline, such as Chinese ones. The
+ * Returns a `<text>` element, the fallback for characters that have no bundled outline, such as Chinese ones. The
  * viewer chooses the font, so `textLength` keeps the text to the width for which it was laid out.
  */
-function renderTextElement({ text, x, y, anchor, fill, alpha = 1, halo, ...font }: SvgTextOptions): string {
+function renderTextElement({ text, x, y, anchor, ...font }: SvgTextOptions, paint: string): string {
   const context = getMeasureContext()
   context.font = `${font.weight} ${font.size}px ${font.family}`
   const offset = ANCHOR_OFFSETS[anchor]
@@ -52,14 +68,7 @@ function renderTextElement({ text, x, y, anchor, fill, alpha = 1, halo, ...font 
     `font-weight="${Math.round(font.weight / 100) * 100}" font-size="${formatSvgNumber(font.size)}"`,
     `xml:lang="${activeCatalog().locale}" xml:space="preserve"`,
   ].join(' ')
-  const element = (paint: string) => `<text ${attributes}${paint}>${escapeXml(text)}</text>`
-  const haloElement =
-    halo === undefined
-      ? ''
-      : element(
-          ` fill="none"${formatSvgColorAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width)}" stroke-linejoin="round"`,
-        )
-  return fill === 'none' ? haloElement : haloElement + element(formatSvgColorAttributes('fill', fill, alpha))
+  return `<text ${attributes}${paint}>${escapeXml(text)}</text>`
 }
 
 /** CSS font properties. `size` is in pixels. */
@@ -121,8 +130,7 @@ function buildOutline(text: string, font: string, glyphs: (typeof FACES)[string]
 let measureContext: CanvasRenderingContext2D | null = null
 
 function getMeasureContext(): CanvasRenderingContext2D {
-  measureContext ??= document.createElement('canvas').getContext('2d')
-  if (measureContext === null) throw new Error('the browser measures no text')
+  measureContext ??= createMeasureContext()
   return measureContext
 }
 

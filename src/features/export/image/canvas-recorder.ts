@@ -1,5 +1,12 @@
 import { type Context2D, getSvgPathData } from '#ui/cluster/timeline/canvas/context.ts'
-import { formatSvgColorAttributes, formatSvgNumber } from '#ui/images/svg-attributes.ts'
+import { createMeasureContext } from '#ui/components/dom.ts'
+import {
+  formatSvgAttributes,
+  formatSvgColorAttributes,
+  formatSvgNumber,
+  formatSvgStroke,
+  rounded,
+} from '#ui/images/svg-attributes.ts'
 import { renderTextAsSvg } from '#ui/images/svg-text.ts'
 
 /** Distance from the alphabetic baseline to the `middle` baseline. */
@@ -29,7 +36,7 @@ type Style = typeof DEFAULT_STYLE
 class SvgCanvasContext {
   readonly parts: string[] = []
   private readonly saved: Style[] = []
-  private readonly measureContext = document.createElement('canvas').getContext('2d')
+  private readonly measureContext = createMeasureContext()
   private path = ''
 
   constructor() {
@@ -48,15 +55,7 @@ class SvgCanvasContext {
   }
 
   translate(x: number, y: number): void {
-    this.style.transform += ` translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`
-  }
-
-  rotate(angle: number): void {
-    this.style.transform += ` rotate(${formatSvgNumber((angle * 180) / Math.PI)})`
-  }
-
-  scale(x: number, y: number): void {
-    this.style.transform += ` scale(${formatSvgNumber(x, 4)} ${formatSvgNumber(y, 4)})`
+    this.style.transform += rounded` translate(${x} ${y})`
   }
 
   setLineDash(dashes: readonly number[]): void {
@@ -68,39 +67,23 @@ class SvgCanvasContext {
   }
 
   moveTo(x: number, y: number): void {
-    this.path += `M${formatSvgNumber(x)} ${formatSvgNumber(y)}`
+    this.path += rounded`M${x} ${y}`
   }
 
   lineTo(x: number, y: number): void {
-    this.path += `${this.path === '' ? 'M' : 'L'}${formatSvgNumber(x)} ${formatSvgNumber(y)}`
-  }
-
-  closePath(): void {
-    this.path += 'z'
-  }
-
-  arc(x: number, y: number, radius: number, from: number, to: number): void {
-    const point = (angle: number) =>
-      `${formatSvgNumber(x + radius * Math.cos(angle))} ${formatSvgNumber(y + radius * Math.sin(angle))}`
-    const half = (from + to) / 2
-    const arcCommand = `A${formatSvgNumber(radius)} ${formatSvgNumber(radius)} 0 0 1`
-    // Two halves, because a single SVG arc cannot draw a full circle.
-    this.path += `M${point(from)}${arcCommand} ${point(half)}${arcCommand} ${point(to)}`
+    this.path += rounded`L${x} ${y}`
   }
 
   roundRect(x: number, y: number, width: number, height: number, radius: number): void {
     const r = Math.max(0, Math.min(radius, width / 2, height / 2))
-    const corner = (dx: number, dy: number) =>
-      `a${formatSvgNumber(r)} ${formatSvgNumber(r)} 0 0 1 ${formatSvgNumber(dx)} ${formatSvgNumber(dy)}`
+    const corner = (dx: number, dy: number) => rounded`a${r} ${r} 0 0 1 ${dx} ${dy}`
     const [w, h] = [formatSvgNumber(width - 2 * r), formatSvgNumber(height - 2 * r)]
-    this.path += `M${formatSvgNumber(x + r)} ${formatSvgNumber(y)}h${w}${corner(r, r)}v${h}${corner(-r, r)}h-${w}${corner(-r, -r)}v-${h}${corner(r, -r)}z`
+    this.moveTo(x + r, y)
+    this.path += `h${w}${corner(r, r)}v${h}${corner(-r, r)}h-${w}${corner(-r, -r)}v-${h}${corner(r, -r)}z`
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.addPath(
-      `M${formatSvgNumber(x)} ${formatSvgNumber(y)}h${formatSvgNumber(width)}v${formatSvgNumber(height)}h${formatSvgNumber(-width)}z`,
-      this.fillAttributes(),
-    )
+    this.addPath(rounded`M${x} ${y}h${width}v${height}h${-width}z`, this.fillAttributes())
   }
 
   fill(path?: Path2D): void {
@@ -108,14 +91,10 @@ class SvgCanvasContext {
   }
 
   stroke(path?: Path2D): void {
-    this.addPath(
-      path === undefined ? this.path : getSvgPathData(path),
-      ` fill="none"${this.strokeAttributes()}`,
-    )
+    this.addPath(path === undefined ? this.path : getSvgPathData(path), this.strokeAttributes())
   }
 
   measureText(text: string): { readonly width: number } {
-    if (this.measureContext === null) return { width: 0 }
     this.measureContext.font = this.style.font
     return this.measureContext.measureText(text)
   }
@@ -158,18 +137,12 @@ class SvgCanvasContext {
 
   private strokeAttributes(): string {
     const { strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, dashes, lineDashOffset } = this.style
-    return [
-      formatSvgColorAttributes('stroke', strokeStyle, globalAlpha),
-      ` stroke-width="${formatSvgNumber(lineWidth)}"`,
-      lineCap === 'butt' ? '' : ` stroke-linecap="${lineCap}"`,
-      lineJoin === 'miter' ? '' : ` stroke-linejoin="${lineJoin}"`,
-      dashes.length === 0
-        ? ''
-        : ` stroke-dasharray="${dashes.map((dash) => formatSvgNumber(dash)).join(' ')}"`,
-      dashes.length === 0 || lineDashOffset === 0
-        ? ''
-        : ` stroke-dashoffset="${formatSvgNumber(lineDashOffset)}"`,
-    ].join('')
+    return (
+      ' fill="none"' +
+      formatSvgColorAttributes('stroke', strokeStyle, globalAlpha) +
+      formatSvgStroke(lineWidth, lineCap, lineJoin, dashes.join(' ')) +
+      formatSvgAttributes({ 'stroke-dashoffset': dashes.length > 0 && lineDashOffset })
+    )
   }
 
   private addPath(path: string, attributes: string): void {

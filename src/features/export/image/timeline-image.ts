@@ -4,12 +4,7 @@ import { clamp } from '#ui/cluster/scene/geometry.ts'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import type { Context2D } from '#ui/cluster/timeline/canvas/context.ts'
 import { drawInterventionMarks, drawTimeAxis } from '#ui/cluster/timeline/canvas/draw-annotations.ts'
-import {
-  drawLaneGuides,
-  drawServerLanes,
-  drawTimelineEventIcons,
-  drawTimelineTermBand,
-} from '#ui/cluster/timeline/canvas/draw-lanes.ts'
+import { drawLaneGuides, drawLanes } from '#ui/cluster/timeline/canvas/draw-lanes.ts'
 import { drawMessageLines } from '#ui/cluster/timeline/canvas/draw-messages.ts'
 import { readTimelinePalette } from '#ui/cluster/timeline/canvas/palette.ts'
 import { layOutInterventionMarks } from '#ui/cluster/timeline/intervention-marks.ts'
@@ -87,27 +82,20 @@ export class TimelineImageRenderer {
       icons: this.icons.within(view.start, Math.min(end, now)),
     }
     const drawBackground = (context: Context2D) => {
-      drawLaneGuides(context, layout, palette, view)
-      const { start, microsPerPixel, width } = view
+      drawLaneGuides({ context, layout, palette, view })
+      const inset = {
+        ...view,
+        start: view.start + AXIS_INSET_PX * view.microsPerPixel,
+        width: view.width - 2 * AXIS_INSET_PX,
+      }
       context.translate(AXIS_INSET_PX, 0)
-      drawTimeAxis(context, layout, palette, {
-        start: start + AXIS_INSET_PX * microsPerPixel,
-        microsPerPixel,
-        width: width - 2 * AXIS_INSET_PX,
-      })
+      drawTimeAxis({ context, layout, palette, view: inset })
     }
     const drawHistory = (context: Context2D) => {
-      drawMessageLines(context, listMessageLines(this.messages, layout, view), layout, palette)
-      drawInterventionMarks(
-        context,
-        layOutInterventionMarks(context, script, view.microsPerPixel, layout, palette),
-        layout,
-        palette,
-        view,
-      )
-      drawServerLanes(context, part, layout, palette, view)
-      drawTimelineTermBand(context, part, layout, palette, view)
-      drawTimelineEventIcons(context, part.icons, layout, palette, view)
+      const surface = { context, layout, palette, view }
+      drawMessageLines(surface, listMessageLines(this.messages, layout, view))
+      drawInterventionMarks(surface, layOutInterventionMarks(surface, script))
+      drawLanes(surface, part)
     }
     const drawLabels = (context: Context2D) => {
       context.font = `650 12px ${palette['font-ui']}`

@@ -1,5 +1,4 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
-import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
@@ -11,7 +10,7 @@ import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
-import { handleTimeSliderKey, updateSliderAriaTime } from './time-slider.ts'
+import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
 
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
@@ -51,13 +50,8 @@ export function SeekBar() {
       <div
         className="seek-bar-slider"
         ref={slider}
-        role="slider"
-        tabIndex={0}
-        aria-label={t('Simulated time')}
-        aria-valuemin={0}
-        aria-valuenow={0}
         // A presenter's clicker sends the Page keys, which must still advance the presentation.
-        onKeyDown={(event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event)}
+        {...timeSliderProps((event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event))}
       >
         <Terms spanMs={spanMs} width={width} />
       </div>

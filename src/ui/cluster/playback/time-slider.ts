@@ -1,6 +1,7 @@
 // What the seek bar and the timeline share as sliders for simulated time.
 
 import type { KeyboardEvent } from 'react'
+import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import {
   pauseAtTime,
@@ -11,6 +12,16 @@ import {
 } from '#services/actions/playback.ts'
 
 const PAGE_STEP_MICROS = 100_000
+
+/** Returns the props that make an element a slider for simulated time. */
+export const timeSliderProps = (onKeyDown: (event: KeyboardEvent) => void) => ({
+  role: 'slider',
+  tabIndex: 0,
+  'aria-label': t('Simulated time'),
+  'aria-valuemin': 0,
+  'aria-valuenow': 0,
+  onKeyDown,
+})
 
 /** Sets a slider's ARIA values to simulated time `now` (µs). Returns false if it already showed that time. */
 export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number): boolean {
@@ -35,15 +46,17 @@ export function handleTimeSliderKey(run: Run, event: KeyboardEvent): boolean {
 }
 
 function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
+  const step = (direction: 1 | -1) => () =>
+    notableOnly
+      ? void seekToAdjacentEventOfKind(run, 'notable', direction)
+      : stepPlaybackByEvent(run, direction)
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () =>
-        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepPlaybackByEvent(run, -1)
+      return step(-1)
     case 'ArrowRight':
     case 'ArrowUp':
-      return () =>
-        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepPlaybackByEvent(run, 1)
+      return step(1)
     case 'PageUp':
       return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':

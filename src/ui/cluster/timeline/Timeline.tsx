@@ -5,6 +5,7 @@ import type { NonFatalCheckerFinding } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { findSelectedServer } from '#services/selection/selection.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'
@@ -13,10 +14,12 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { ServerFilterButton } from '../panels/ServerFilter.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
-import { handleTimeSliderKey } from '../playback/time-slider.ts'
+import { handleTimeSliderKey, timeSliderProps } from '../playback/time-slider.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
+import type { TimelineLayout } from './model/layout.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
+import type { TimelineElements } from './timeline-controller.ts'
 import { TimelineController } from './timeline-controller.ts'
 import { useTimelineMarkerPositions } from './use-marker-positions.ts'
 import './Timeline.css'
@@ -33,22 +36,41 @@ interface Props {
  * playhead.
  */
 export function Timeline({ label = t('Timeline'), children }: Props) {
-  const [height, setHeight] = useState(190)
-  const [servers, setServers] = useState<number | null>(null)
+  const run = useRun()
+  const plot = useRef<HTMLDivElement>(null)
+  const { height } = useElementSize(plot, { height: 190 })
+  /** One for each server, including those that join later. `null` until known. */
+  const [lanes, setLanes] = useState<number | null>(null)
+  const servers = useRunState(({ frame, scenario }) => lanes ?? frame?.servers.length ?? scenario.servers)
   const presenting = useUiState(isPresenting)
-  const noteCount = useRunState(({ frame }) => frame?.safety.notes.length ?? 0)
+  const hasNotes = useRunState(({ frame }) => frame !== null && frame.safety.notes.length > 0)
+  const layout = computeTimelineLayout(height, servers, presenting)
   useFitWholeRun(presenting)
+  useEffect(() => {
+    if (plot.current === null) return
+    const controller = new TimelineController(run, findElements(plot.current), setLanes)
+    return () => controller.dispose()
+  }, [run])
   return (
     <section className={presenting ? 'timeline compact' : 'timeline'} aria-label={label}>
-      <LaneNames height={height} lanes={servers} presenting={presenting} />
-      <Plot onHeight={setHeight} onServers={setServers}>
-        {noteCount > 0 && (
+      <LaneNames layout={layout} presenting={presenting} />
+      <div className="timeline-plot" ref={plot}>
+        <div aria-hidden="true">
+          <div className="timeline-canvas" />
+          <div className="timeline-term" hidden />
+        </div>
+        {hasNotes && (
           <ToastErrorBoundary>
-            <ViolationMarkers height={height} lanes={servers} presenting={presenting} />
+            <ViolationMarkers layout={layout} />
           </ToastErrorBoundary>
         )}
         {children}
-      </Plot>
+        <div
+          className="timeline-playhead"
+          {...timeSliderProps((event) => handleTimeSliderKey(run, event) && timelineCamera.follow(true))}
+        />
+        <div className="timeline-tip" hidden aria-hidden="true" />
+      </div>
       <div className="timeline-controls presenter-only">
         <FollowButton />
         <ServerFilterButton />
@@ -57,6 +79,28 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
     </section>
   )
 }
+
+function findElements(plot: HTMLElement): TimelineElements {
+  const find = (name: string) => plot.querySelector(`.timeline-${name}`) as HTMLElement
+  return {
+    plot,
+    canvas: find('canvas'),
+    term: find('term'),
+    playhead: find('playhead'),
+    tooltip: find('tip'),
+  }
+}
+
+const ZoomButtons = () => (
+  <>
+    <Button small label={t('Zoom out')} onClick={() => timelineCamera.zoomStep(-1)}>
+      <ZoomOut aria-hidden="true" />
+    </Button>
+    <Button small label={t('Zoom in')} onClick={() => timelineCamera.zoomStep(1)}>
+      <ZoomIn aria-hidden="true" />
+    </Button>
+  </>
+)
 
 const MIN_FIT_MICROS = 500_000
 
@@ -74,69 +118,9 @@ function useFitWholeRun(presenting: boolean): void {
   }, [run, presenting])
 }
 
-interface PlotProps {
-  readonly onHeight: (height: number) => void
-  readonly onServers: (servers: number) => void
-  readonly children: ReactNode
-}
-
-function Plot({ onHeight, onServers, children }: PlotProps) {
-  const plot = useRef<HTMLDivElement>(null)
-  const canvas = useRef<HTMLDivElement>(null)
-  const term = useRef<HTMLDivElement>(null)
-  const run = useRun()
-  const playhead = useRef<HTMLDivElement>(null)
-  const tooltip = useRef<HTMLDivElement>(null)
-  const { height } = useElementSize(plot, { height: 190 })
-  useEffect(() => onHeight(height), [height, onHeight])
-
-  useEffect(() => {
-    const elements = {
-      plot: requireElement(plot.current),
-      canvas: requireElement(canvas.current),
-      term: requireElement(term.current),
-      playhead: requireElement(playhead.current),
-      tooltip: requireElement(tooltip.current),
-      onServers,
-    }
-    const controller = new TimelineController(run, elements)
-    return () => controller.dispose()
-  }, [run, onServers])
-
-  return (
-    <div className="timeline-plot" ref={plot}>
-      <div aria-hidden="true">
-        <div className="timeline-canvas" ref={canvas} />
-        <div className="timeline-term" ref={term} hidden />
-      </div>
-      {children}
-      <div
-        className="timeline-playhead"
-        ref={playhead}
-        role="slider"
-        tabIndex={0}
-        aria-label={t('Simulated time')}
-        aria-valuemin={0}
-        aria-valuenow={0}
-        onKeyDown={(event) => handleTimeSliderKey(run, event) && timelineCamera.follow(true)}
-      />
-      <div className="timeline-tip" ref={tooltip} hidden aria-hidden="true" />
-    </div>
-  )
-}
-
-interface LaneNamesProps {
-  readonly height: number
-  /** The number of timeline lanes: one per server, including servers that join later. `null` until known. */
-  readonly lanes: number | null
-  readonly presenting: boolean
-}
-
-function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
-  const currentCount = useRunState((state) => state.frame?.servers.length ?? state.scenario.servers)
-  const servers = lanes ?? currentCount
-  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
-  const layout = computeTimelineLayout(height, servers, presenting)
+function LaneNames({ layout, presenting }: { layout: TimelineLayout; presenting: boolean }) {
+  const { servers } = layout
+  const selected = useRunState(findSelectedServer)
   const isTight = layout.gap < 1.25 * layout.fontSize && servers > 1
   return (
     <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label={t('Lanes')}>
@@ -157,10 +141,8 @@ function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
   )
 }
 
-const isFollowing = () => timelineCamera.following
-
 function FollowButton() {
-  const following = useSyncExternalStore(timelineCamera.subscribe, isFollowing)
+  const following = useSyncExternalStore(timelineCamera.subscribe, () => timelineCamera.following)
   if (following) return null
   return (
     <Button small onClick={() => timelineCamera.follow(true)}>
@@ -169,40 +151,14 @@ function FollowButton() {
   )
 }
 
-function ZoomButtons() {
-  return (
-    <>
-      <Button small label={t('Zoom out')} onClick={() => timelineCamera.zoomStep(-1)}>
-        <ZoomOut aria-hidden="true" />
-      </Button>
-      <Button small label={t('Zoom in')} onClick={() => timelineCamera.zoomStep(1)}>
-        <ZoomIn aria-hidden="true" />
-      </Button>
-    </>
-  )
-}
-
-function requireElement<T>(element: T | null): T {
-  if (element === null) throw new Error('a timeline element is not mounted')
-  return element
-}
-
-interface ViolationMarkersProps {
-  readonly height: number
-  /** The number of timeline lanes: one per server, including servers that join later. `null` until known. */
-  readonly lanes: number | null
-  readonly presenting: boolean
-}
-
 const NO_NOTES: readonly NonFatalCheckerFinding[] = []
 
 /** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
-function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
+function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
   const run = useRun()
-  const servers = useThrottledRunState((state) => lanes ?? state.frame?.servers.length ?? 0)
+
   const notes = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_NOTES)
   const box = useRef<HTMLDivElement>(null)
-  const layout = computeTimelineLayout(height, servers, presenting)
   useTimelineMarkerPositions(box)
   return (
     <div className="violation-marks" ref={box}>

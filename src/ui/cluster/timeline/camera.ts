@@ -1,4 +1,5 @@
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
+import { clamp } from '../scene/geometry.ts'
 
 /** The timeline's scale when fully zoomed in, in simulated µs per CSS pixel. */
 const MIN_MICROS_PER_PIXEL = 10
@@ -14,6 +15,9 @@ const EASING_PER_MS = 0.992
 const MAX_EASED_WIDTHS = 1.5
 /** Space before time zero, so that the playhead is visible and draggable there. */
 const LEFT_PADDING_PX = 12
+
+const limitZoom = (microsPerPixel: number) =>
+  clamp(microsPerPixel, MIN_MICROS_PER_PIXEL, MAX_MICROS_PER_PIXEL)
 
 /**
  * Holds the timeline's pan and zoom, and scrolls to follow the playhead. Times are in simulated µs, positions
@@ -79,19 +83,10 @@ export class TimelineCamera {
     this.notify()
   }
 
-  canZoom(direction: 1 | -1): boolean {
-    return direction === 1
-      ? this.microsPerPixel > MIN_MICROS_PER_PIXEL
-      : this.microsPerPixel < MAX_MICROS_PER_PIXEL
-  }
-
   /** Zooms in by `factor`, keeping the time at `x` fixed. */
   zoom(factor: number, x: number): void {
     const fixed = this.timeAt(x)
-    this.microsPerPixel = Math.min(
-      MAX_MICROS_PER_PIXEL,
-      Math.max(MIN_MICROS_PER_PIXEL, this.microsPerPixel / factor),
-    )
+    this.microsPerPixel = limitZoom(this.microsPerPixel / factor)
     this.start = Math.max(this.earliest, fixed - x * this.microsPerPixel)
     this.notify()
   }
@@ -100,10 +95,7 @@ export class TimelineCamera {
   fit(until: number): void {
     if (!this.isMeasured) this.pendingFit = until
     const { start, microsPerPixel } = this
-    this.microsPerPixel = Math.min(
-      MAX_MICROS_PER_PIXEL,
-      Math.max(MIN_MICROS_PER_PIXEL, until / (PLAYHEAD_ANCHOR * this.width - LEFT_PADDING_PX)),
-    )
+    this.microsPerPixel = limitZoom(until / (PLAYHEAD_ANCHOR * this.width - LEFT_PADDING_PX))
     this.start = this.earliest
     if (this.start !== start || this.microsPerPixel !== microsPerPixel) this.notify()
   }

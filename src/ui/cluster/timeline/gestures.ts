@@ -87,20 +87,14 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     const { deltaX, deltaY } = event
     handlers.pan((Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : deltaY) * unit)
   }
-  const leave = () => handlers.leave()
 
-  element.addEventListener('pointerdown', down)
-  element.addEventListener('pointermove', move)
-  element.addEventListener('pointerup', up)
-  element.addEventListener('pointercancel', up)
-  element.addEventListener('pointerleave', leave)
-  element.addEventListener('wheel', wheel, { passive: false })
-  return () => {
-    element.removeEventListener('pointerdown', down)
-    element.removeEventListener('pointermove', move)
-    element.removeEventListener('pointerup', up)
-    element.removeEventListener('pointercancel', up)
-    element.removeEventListener('pointerleave', leave)
-    element.removeEventListener('wheel', wheel)
-  }
+  const listeners = new AbortController()
+  const { signal } = listeners
+  element.addEventListener('pointerdown', down, { signal })
+  element.addEventListener('pointermove', move, { signal })
+  element.addEventListener('pointerup', up, { signal })
+  element.addEventListener('pointercancel', up, { signal })
+  element.addEventListener('pointerleave', handlers.leave, { signal })
+  element.addEventListener('wheel', wheel, { passive: false, signal })
+  return () => listeners.abort()
 }

@@ -10,7 +10,8 @@ import type {
   TimelineEventIconIndex,
   TimelineEventIconKind,
 } from './model/lane-indexes.ts'
-import { serverLaneY, type TimelineLayout, type TimelineViewport } from './model/layout.ts'
+import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
+import { serverLaneY } from './model/layout.ts'
 import type { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, distanceToMessageLine, passesServerFilter } from './model/message-lines.ts'
 

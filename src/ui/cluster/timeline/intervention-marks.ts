@@ -1,39 +1,36 @@
+import { groups, least, sort } from 'd3'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
-import type { Context2D } from './canvas/context.ts'
+import type { TimelineSurface } from './canvas/context.ts'
 import {
   INTERVENTION_LABEL_INSET_PX,
   interventionLabelFont,
   type TimelineInterventionMark,
 } from './canvas/draw-annotations.ts'
-import type { TimelinePalette } from './canvas/palette.ts'
 import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
 
 /**
- * Builds the timeline marks for a script at a zoom of `microsPerPixel` µs per pixel. Simultaneous interventions
+ * Builds the timeline marks for a script at the surface's zoom. Simultaneous interventions
  * share one mark.
  */
 export function layOutInterventionMarks(
-  context: Context2D,
+  { context, layout, palette, view }: TimelineSurface,
   script: readonly ScriptItem[],
-  microsPerPixel: number,
-  layout: TimelineLayout,
-  palette: TimelinePalette,
 ): TimelineInterventionMark[] {
   context.font = interventionLabelFont(layout, palette)
-  const byTime = new Map<number, Intervention[]>()
-  for (const { at, act } of script) byTime.set(at, [...(byTime.get(at) ?? []), act])
-  const marks = [...byTime].map(([at, interventions]) => {
-    const rank = Math.min(...interventions.map(rankOf))
-    const main = interventions.find((intervention) => rankOf(intervention) === rank) as Intervention
+
+  const marks = groups(script, ({ at }) => at).map(([at, items]) => {
+    const interventions = items.map(({ act }) => act)
+    const main = least(interventions, rankOf) as Intervention
+    const rank = rankOf(main)
     const text =
       formatInterventionLabel(main) + (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
     return { at, text, width: context.measureText(text).width, rank, isCommand: rank === MARK_RANKS.command }
   })
   const found = assignTimelineLabelsToRows(
     marks.map(({ at, width, rank }) => ({
-      x: at / microsPerPixel,
+      x: at / view.microsPerPixel,
       width: width + INTERVENTION_LABEL_INSET_PX,
       rank,
     })),
@@ -81,11 +78,7 @@ const LABEL_GAP_PX = 6
 export function assignTimelineLabelsToRows(labels: readonly LabelHorizontalBounds[], rows: number): number[] {
   const taken: LabelHorizontalBounds[][] = Array.from({ length: rows }, () => [])
   const found = labels.map(() => -1)
-  for (const currentRank of [...new Set(labels.map(({ rank }) => rank))].sort()) {
-    labels.forEach((label, i) => {
-      if (label.rank === currentRank) found[i] = claimRow(label, taken)
-    })
-  }
+  for (const [i, label] of sort(labels.entries(), ([, { rank }]) => rank)) found[i] = claimRow(label, taken)
   return found
 }
 

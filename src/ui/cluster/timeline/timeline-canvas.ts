@@ -3,6 +3,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
+import type { TimelineSurface } from './canvas/context.ts'
 import { type Context2D, getContext2D } from './canvas/context.ts'
 import {
   drawInterventionMarks,
@@ -10,22 +11,13 @@ import {
   drawTimeAxis,
   type TimelineInterventionMark,
 } from './canvas/draw-annotations.ts'
-import {
-  drawLaneGuides,
-  drawServerLanes,
-  drawTimelineEventIcons,
-  drawTimelineTermBand,
-} from './canvas/draw-lanes.ts'
+import { drawLaneGuides, drawLanes } from './canvas/draw-lanes.ts'
 import { drawHighlightedMessageLine, drawMessageLines } from './canvas/draw-messages.ts'
 import type { TimelinePalette } from './canvas/palette.ts'
 import { TileLayer, type TileScale } from './canvas/tile-layer.ts'
 import { ServerStatusHistory, TimelineEventIconIndex } from './model/lane-indexes.ts'
-import {
-  isSameTimelineLayout,
-  type TimelineLayout,
-  type TimelineViewport,
-  timeToViewportX,
-} from './model/layout.ts'
+import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
+import { isSameTimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import { listMessageLines, placeMessageLine } from './model/message-lines.ts'
 import { TIMELINE_TILE_OVERHANG_PX } from './model/tiles.ts'
@@ -119,21 +111,18 @@ export class TimelineCanvas {
   /** Returns whether any tile was drawn. */
   private redrawTiles({ layout, palette, marks, server }: Appearance, time: number): boolean {
     const { messages, annotations, lanes } = this.layers
+    const redraw = (layer: TileLayer, draw: (surface: TimelineSurface) => void) =>
+      layer.redraw(timelineCamera, time, (context, view) => draw({ context, layout, palette, view }))
     const drawn = [
-      messages.redraw(timelineCamera, time, (context, view) =>
-        drawMessageLines(context, listMessageLines(this.messages, layout, view, server), layout, palette),
+      redraw(messages, (surface) =>
+        drawMessageLines(surface, listMessageLines(this.messages, layout, surface.view, server)),
       ),
-      annotations.redraw(timelineCamera, time, (context, view) => {
-        drawLaneGuides(context, layout, palette, view)
-        drawInterventionMarks(context, marks, layout, palette, view)
-        drawTimeAxis(context, layout, palette, view)
+      redraw(annotations, (surface) => {
+        drawLaneGuides(surface)
+        drawInterventionMarks(surface, marks)
+        drawTimeAxis(surface)
       }),
-      lanes.redraw(timelineCamera, time, (context, view) => {
-        const data = this.getLaneData(view, layout.servers)
-        drawServerLanes(context, data, layout, palette, view)
-        drawTimelineTermBand(context, data, layout, palette, view)
-        drawTimelineEventIcons(context, data.icons, layout, palette, view)
-      }),
+      redraw(lanes, (surface) => drawLanes(surface, this.getLaneData(surface.view, layout.servers))),
     ]
     if (messages.hasPending || lanes.hasPending) requestRedraw()
     return drawn.includes(true)
@@ -150,27 +139,24 @@ export class TimelineCanvas {
 
   private paint(context: Context2D, { height, layout, palette }: Appearance, overlay: Overlay): void {
     const { start, width } = timelineCamera
+    const surface = { context, layout, palette, view: timelineCamera }
     context.clearRect(0, 0, width + 1, height + 1)
     this.layers.messages.copyTo(context, start)
     for (const kind of ['hovered', 'selected'] as const) {
       const record = this.run.records.message(overlay[kind])
       if (record === undefined) continue
       const line = placeMessageLine(record, layout, timelineCamera)
-      drawHighlightedMessageLine(context, line, palette, HIGHLIGHT_WIDTH_PX[kind])
+      drawHighlightedMessageLine(surface, line, HIGHLIGHT_WIDTH_PX[kind])
     }
     this.layers.annotations.copyTo(context, start)
     context.save()
     context.beginPath()
-    context.rect(
-      0,
-      0,
-      Math.max(0, Math.round(timeToViewportX(timelineCamera, overlay.simulatedUntil))),
-      height,
-    )
+    const simulatedWidth = Math.round(timelineCamera.xOf(overlay.simulatedUntil))
+    context.rect(0, 0, Math.max(0, simulatedWidth), height)
     context.clip()
     this.layers.lanes.copyTo(context, start)
     context.restore()
-    drawPlayhead(context, overlay.playhead, width, layout, palette)
+    drawPlayhead(surface, overlay.playhead)
   }
 }
 

@@ -1,16 +1,20 @@
+import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from '#services/actions/playback.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
+import { createMeasureContext } from '../../components/dom.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { getServerFilter } from '../panels/ServerFilter.tsx'
 import { clamp } from '../scene/geometry.ts'
-import { isMessageSelected } from '../selectors/messages.ts'
+import { isMessageSelected, listUndelivered } from '../selectors/messages.ts'
 import { timelineCamera } from './camera.ts'
+import type { TimelineSurface } from './canvas/context.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
-import { onThemeChange, readTimelinePalette, type TimelinePalette } from './canvas/palette.ts'
+import type { TimelinePalette } from './canvas/palette.ts'
+import { onThemeChange, readTimelinePalette } from './canvas/palette.ts'
 import { StickyTermLabel } from './canvas/term-label.ts'
 import { attachTimelineGestures } from './gestures.ts'
 import {
@@ -21,7 +25,8 @@ import {
 } from './hover.ts'
 import { findInterventionMarkAt, layOutInterventionMarks } from './intervention-marks.ts'
 import type { TimelineEventIcon } from './model/lane-indexes.ts'
-import { computeTimelineLayout, type TimelineLayout } from './model/layout.ts'
+import type { TimelineLayout } from './model/layout.ts'
+import { computeTimelineLayout } from './model/layout.ts'
 import { getPlayheadX, PlayheadSlider } from './playhead.ts'
 import { TimelineCanvas } from './timeline-canvas.ts'
 
@@ -35,8 +40,6 @@ export interface TimelineElements {
   readonly playhead: HTMLElement
   /** The hover tooltip. */
   readonly tooltip: HTMLElement
-  /** Called when the number of lanes changes. */
-  onServers(servers: number): void
 }
 
 /** The distance from the timeline's edge within which dragging the playhead scrolls the view. */
@@ -49,11 +52,12 @@ const AUTO_PAN_MARGIN_PX = 28
 export class TimelineController {
   private readonly run: Run
   private readonly elements: TimelineElements
+  private readonly onLanes: (count: number) => void
   private readonly canvas: TimelineCanvas
   private readonly playhead: PlayheadSlider
   private readonly term: StickyTermLabel
   private readonly throttle = new TimelineFrameRateLimiter()
-  private readonly measureContext = requireContext(document.createElement('canvas').getContext('2d'))
+  private readonly measureContext = createMeasureContext()
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
   private palette: TimelinePalette = readTimelinePalette()
@@ -68,12 +72,14 @@ export class TimelineController {
   /** The inputs from which `marks` was computed. */
   private markInputs: readonly unknown[] = []
 
-  constructor(run: Run, elements: TimelineElements) {
+  /** @param onLanes Called when the number of lanes changes. */
+  constructor(run: Run, elements: TimelineElements, onLanes: (count: number) => void) {
+    this.onLanes = onLanes
     this.elements = elements
     this.run = run
     this.canvas = new TimelineCanvas(run, elements.canvas)
     this.playhead = new PlayheadSlider(run, elements.playhead)
-    this.term = new StickyTermLabel(elements.term, this.measureContext)
+    this.term = new StickyTermLabel(elements.term)
     const observer = new ResizeObserver(() => this.measure())
     observer.observe(elements.plot)
     this.measure()
@@ -153,8 +159,7 @@ export class TimelineController {
   /** Selects the message if it is in flight, and otherwise seeks to when it was sent. */
   private activateMessage(message: number): void {
     const { frame } = this.run.state.getState()
-    const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
-    const flight = [...(frame?.inFlightMessages ?? []), ...waiting].find(({ serial }) => serial === message)
+    const flight = (frame === null ? [] : listUndelivered(frame)).find(({ serial }) => serial === message)
     if (flight === undefined)
       return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
     this.selected = message
@@ -180,7 +185,7 @@ export class TimelineController {
     if (mayThrottle && this.throttle.shouldSkip(Number(document.timeline.currentTime))) return
     this.canvas.update()
     const servers = Math.max(frame.servers.length, this.canvas.statuses.servers)
-    if (servers !== this.layout.servers) this.elements.onServers(servers)
+    if (servers !== this.layout.servers) this.onLanes(servers)
     this.layout = computeTimelineLayout(this.height, servers, isPresenting())
     this.updateMarks()
     this.updateHighlights(frame)
@@ -191,14 +196,12 @@ export class TimelineController {
 
   private moveCamera(now: number, elapsed: number): void {
     const x = this.dragX
-    if (x !== null && (x < AUTO_PAN_MARGIN_PX || x > timelineCamera.width - AUTO_PAN_MARGIN_PX)) {
-      const beyond =
-        x < AUTO_PAN_MARGIN_PX ? x - AUTO_PAN_MARGIN_PX : x - timelineCamera.width + AUTO_PAN_MARGIN_PX
-      timelineCamera.pan(
-        clamp(beyond, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) * (elapsed / 40),
-        this.run.records.knownTo + timelineCamera.span,
-      )
-      seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, timelineCamera.width)))
+    const { width, span } = timelineCamera
+    const beyond = x === null ? 0 : x - clamp(x, AUTO_PAN_MARGIN_PX, width - AUTO_PAN_MARGIN_PX)
+    if (x !== null && beyond !== 0) {
+      const speed = clamp(beyond, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) / 40
+      timelineCamera.pan(speed * elapsed, this.run.records.knownTo + span)
+      seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, width)))
     }
     const { start } = timelineCamera
     timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)
@@ -219,37 +222,30 @@ export class TimelineController {
         inFlightMessages.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
   }
 
+  /** The surface on which labels are measured. */
+  private get surface(): TimelineSurface {
+    return { context: this.measureContext, layout: this.layout, palette: this.palette, view: timelineCamera }
+  }
+
   private updateMarks(): void {
-    const { layout, palette, measureContext } = this
+    const { layout, palette } = this
     const { script } = this.run.state.getState().scenario
     const inputs = [script, timelineCamera.microsPerPixel, layout.labelRows.length, layout.fontSize, palette]
-    if (inputs.every((value, i) => value === this.markInputs[i])) return
-    this.marks = layOutInterventionMarks(
-      measureContext,
-      script,
-      timelineCamera.microsPerPixel,
-      layout,
-      palette,
-    )
+    if (shallow(inputs, this.markInputs)) return
+    this.marks = layOutInterventionMarks(this.surface, script)
     this.markInputs = inputs
   }
 
   private show(now: number, time: number): void {
     const simulatedUntil = Math.max(this.run.records.knownTo, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
-    const { start, microsPerPixel, width } = timelineCamera
+
     canvas.show(
       { layout, palette, marks, height, server: getServerFilter(this.run.state.getState()) },
       { simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
       time,
     )
-    this.term.update(
-      canvas.statuses.termStarts,
-      layout,
-      palette,
-      { start, microsPerPixel, width },
-      { now, simulatedUntil },
-    )
+    this.term.update(this.surface, canvas.statuses.termStarts, { now, simulatedUntil })
   }
 
   private updateTooltip(): void {
@@ -278,11 +274,6 @@ export class TimelineController {
   private iconAt(x: number, y: number): TimelineEventIcon | null {
     return findTimelineEventIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
   }
-}
-
-function requireContext<T>(context: T | null): T {
-  if (context === null) throw new Error('a 2D canvas context is not available')
-  return context
 }
 
 /** The gap between animation frames above which a frame counts as late. Slow displays get a higher limit. */

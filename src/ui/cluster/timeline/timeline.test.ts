@@ -72,16 +72,15 @@ describe('camera', () => {
     camera.fit(330_000)
     expect([camera.xOf(0), camera.xOf(330_000)].map(Math.round)).toEqual([12, 800])
     camera.fit(0)
-    expect(camera.canZoom(1)).toBe(false)
+    expect(camera.microsPerPixel).toBe(10)
   })
 
   test('zoom is limited in both directions', () => {
     const camera = at(0, 1600, 1000)
     for (let i = 0; i < 50; i++) camera.zoomStep(1)
-    expect(camera.canZoom(1)).toBe(false)
+    expect(camera.microsPerPixel).toBe(10)
     for (let i = 0; i < 50; i++) camera.zoomStep(-1)
-    expect(camera.canZoom(-1)).toBe(false)
-    expect(camera.microsPerPixel).toBeGreaterThan(1600)
+    expect(camera.microsPerPixel).toBe(20_000)
   })
 
   test('stays at the start until the playhead reaches 80% of the width, then follows it', () => {

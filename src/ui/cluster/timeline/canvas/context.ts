@@ -1,5 +1,29 @@
+import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
+import type { TimelinePalette } from './palette.ts'
+
 /** The context that the timeline draws on. An export passes a stand-in that records the calls as SVG. */
 export type Context2D = CanvasRenderingContext2D
+
+/** What every part of the timeline is drawn with: a context, and the range of time that it shows. */
+export interface TimelineSurface {
+  readonly context: Context2D
+  readonly layout: TimelineLayout
+  readonly palette: TimelinePalette
+  readonly view: TimelineViewport
+}
+
+/** A straight line from (x1, y1) to (x2, y2). */
+export type Segment = readonly [x1: number, y1: number, x2: number, y2: number]
+
+/** Strokes lines as one path, in the context's current style. */
+export function strokeSegments(context: Context2D, segments: readonly Segment[]): void {
+  context.beginPath()
+  for (const [x1, y1, x2, y2] of segments) {
+    context.moveTo(x1, y1)
+    context.lineTo(x2, y2)
+  }
+  context.stroke()
+}
 
 /**
  * Returns a software-rendered 2D context, or `null` if unavailable. The GPU does not help with small canvases

@@ -1,7 +1,9 @@
 import { range, tickStep } from 'd3'
 import { formatMillisWithoutUnit } from '../../../components/format.ts'
-import { TIMELINE_FONT_SIZE_PX, type TimelineLayout, type TimelineViewport } from '../model/layout.ts'
-import type { Context2D } from './context.ts'
+import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
+import { TIMELINE_FONT_SIZE_PX } from '../model/layout.ts'
+import type { TimelineSurface } from './context.ts'
+import { strokeSegments } from './context.ts'
 import type { TimelinePalette } from './palette.ts'
 
 /** A labeled vertical line on the timeline for the interventions at time `at` (µs). */
@@ -26,12 +28,10 @@ const LABEL_HALO_PX = 4
 
 /** Draws a dashed vertical line and a label for each intervention mark in the viewport. */
 export function drawInterventionMarks(
-  context: Context2D,
+  { context, layout, palette, view }: TimelineSurface,
   marks: readonly TimelineInterventionMark[],
-  layout: TimelineLayout,
-  palette: TimelinePalette,
-  { start, microsPerPixel, width }: TimelineViewport,
 ): void {
+  const { start, microsPerPixel, width } = view
   context.font = interventionLabelFont(layout, palette)
   context.textAlign = 'left'
   context.textBaseline = 'alphabetic'
@@ -50,10 +50,7 @@ export function drawInterventionMarks(
   context.setLineDash([3, 3])
   for (const { x, baseline, isCommand } of inView) {
     context.strokeStyle = colorOf(isCommand)
-    context.beginPath()
-    context.moveTo(x, 4)
-    context.lineTo(x, baseline ?? lanes)
-    context.stroke()
+    strokeSegments(context, [[x, 4, x, baseline ?? lanes]])
   }
   context.setLineDash([])
   // A halo in the background color keeps labels readable where lines cross them.
@@ -81,12 +78,7 @@ export function computeAxisTicks(
 }
 
 /** Draws the timeline's ticks and millisecond labels. Does nothing if the layout has no axis. */
-export function drawTimeAxis(
-  context: Context2D,
-  layout: TimelineLayout,
-  palette: TimelinePalette,
-  view: TimelineViewport,
-): void {
+export function drawTimeAxis({ context, layout, palette, view }: TimelineSurface): void {
   const { axis } = layout
   if (axis === null) return
   context.font = `500 ${layout.fontSize}px ${palette['font-ui']}`
@@ -100,10 +92,7 @@ export function drawTimeAxis(
   const wider = { start: start - (spacing / 2) * microsPerPixel, microsPerPixel, width: width + spacing }
   for (const tick of computeAxisTicks(wider, spacing)) {
     const x = Math.round((tick - start) / microsPerPixel) + 0.5
-    context.beginPath()
-    context.moveTo(x, top + 2)
-    context.lineTo(x, top + 5)
-    context.stroke()
+    strokeSegments(context, [[x, top + 2, x, top + 5]])
     context.textAlign = tick === 0 ? 'left' : 'center'
     context.fillText(formatTick(tick), x, axis)
   }
@@ -118,13 +107,10 @@ function formatTick(tick: number): string {
 export const TIMELINE_FUTURE_DIMMING_OPACITY = 0.55
 const KNOB_SIZE_PX = 12
 
-/** Draws the playhead at `x` and dims the timeline from there to `width`, both in CSS pixels. */
+/** Draws the playhead at `x` CSS pixels, and dims the timeline to the right of it. */
 export function drawPlayhead(
-  context: Context2D,
+  { context, layout, palette, view: { width } }: TimelineSurface,
   x: number,
-  width: number,
-  layout: TimelineLayout,
-  palette: TimelinePalette,
 ): void {
   const { labelRows, bandTop, bandHeight, fontSize } = layout
   const [labels] = labelRows
@@ -137,11 +123,7 @@ export function drawPlayhead(
   context.fillStyle = palette.accent
   context.fillRect(x - 1, 0, 2, bandTop + bandHeight + 3)
   context.beginPath()
-  context.roundRect(x - KNOB_SIZE_PX / 2, 0, KNOB_SIZE_PX, KNOB_SIZE_PX, [
-    0,
-    0,
-    KNOB_SIZE_PX / 2,
-    KNOB_SIZE_PX / 2,
-  ])
+  const radius = KNOB_SIZE_PX / 2
+  context.roundRect(x - radius, 0, KNOB_SIZE_PX, KNOB_SIZE_PX, [0, 0, radius, radius])
   context.fill()
 }

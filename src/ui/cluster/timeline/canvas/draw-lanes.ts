@@ -6,88 +6,65 @@ import {
   type TimelineLaneData,
   type TimelineTermStart,
 } from '../model/lane-indexes.ts'
-import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
-import { type Context2D, createSvgExportablePath2D } from './context.ts'
-import { type TimelinePalette, timelineTermColor } from './palette.ts'
+import { serverLaneY, timeToViewportX } from '../model/layout.ts'
+import type { TimelineSurface } from './context.ts'
+import { type Context2D, createSvgExportablePath2D, strokeSegments } from './context.ts'
+import type { TimelinePalette } from './palette.ts'
+import { timelineTermColor } from './palette.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
 
 /**
- * Draws each server's role, term and state over time. The last status extends to the right edge, so the
- * caller must clip it.
+ * Draws the lanes, the term band and the icons. The last status and term extend to the right edge, so the caller must
+ * clip them.
  */
-export function drawServerLanes(
-  context: Context2D,
-  { lanes }: TimelineLaneData,
-  layout: TimelineLayout,
-  palette: TimelinePalette,
-  view: TimelineViewport,
-): void {
-  for (let server = 1; server <= layout.servers; server++) {
-    const y = serverLaneY(layout, server)
-    const list = lanes[server - 1] ?? []
-    for (let i = findLastIndexAtOrBeforeTime(list, view.start); i < list.length; i++) {
-      const status = list[i] as ServerStatusChange
-      const x1 = Math.max(timeToViewportX(view, status.at), -10)
-      if (x1 > view.width) break
-      const x2 = Math.min(timeToViewportX(view, list[i + 1]?.at ?? Infinity), view.width + 10)
-      // Keeps the dash pattern continuous across tiles.
-      context.lineDashOffset = x1 - timeToViewportX(view, status.at)
-      if (x2 > x1) drawStatusSegment(context, status, x1, x2, y, palette)
-    }
+export function drawLanes(surface: TimelineSurface, { lanes, termStarts, icons }: TimelineLaneData): void {
+  for (const [i, statuses] of lanes.entries()) drawLane(surface, statuses, serverLaneY(surface.layout, i + 1))
+  drawTermBand(surface, termStarts)
+  drawIcons(surface, icons)
+}
+
+/** Draws a server's role, term and state over time. */
+function drawLane(surface: TimelineSurface, statuses: readonly ServerStatusChange[], y: number): void {
+  const { context, view } = surface
+  for (let i = findLastIndexAtOrBeforeTime(statuses, view.start); i < statuses.length; i++) {
+    const status = statuses[i] as ServerStatusChange
+    const x1 = Math.max(timeToViewportX(view, status.at), -10)
+    if (x1 > view.width) break
+    const x2 = Math.min(timeToViewportX(view, statuses[i + 1]?.at ?? Infinity), view.width + 10)
+    // Keeps the dash pattern continuous across tiles.
+    context.lineDashOffset = x1 - timeToViewportX(view, status.at)
+    if (x2 > x1) drawStatus(surface, status, { x1, x2, y })
   }
-  context.globalAlpha = 1
-  context.setLineDash([])
 }
 
 /** Draws a thin, full-width guide line for each server's lane. */
-export function drawLaneGuides(
-  context: Context2D,
-  layout: TimelineLayout,
-  palette: TimelinePalette,
-  { width }: TimelineViewport,
-): void {
-  for (let server = 1; server <= layout.servers; server++) {
-    drawHorizontalLine(context, 0, width, serverLaneY(layout, server), palette.line, 1)
-  }
+export function drawLaneGuides({ context, layout, palette, view }: TimelineSurface): void {
+  for (let server = 1; server <= layout.servers; server++)
+    drawStretch(context, { x1: 0, x2: view.width, y: serverLaneY(layout, server) }, palette.line, 1)
 }
 
-function drawStatusSegment(
-  context: Context2D,
-  { role, term, state }: ServerStatusChange,
-  x1: number,
-  x2: number,
-  y: number,
-  palette: TimelinePalette,
+/** A part of a lane, in CSS pixels. */
+type Stretch = Readonly<Record<'x1' | 'x2' | 'y', number>>
+
+function drawStatus(
+  { context, palette }: TimelineSurface,
+  status: ServerStatusChange,
+  stretch: Stretch,
 ): void {
-  context.lineCap = 'butt'
-  context.globalAlpha = 1
-  context.setLineDash([])
+  const { role, term, state } = status
+  const color = timelineTermColor(palette, term)
   if (state === 'down') {
-    drawHorizontalLine(context, x1, x2, y, palette.surface, 3)
-    context.setLineDash([2, 5])
-    drawHorizontalLine(context, x1, x2, y, palette.edge, 2)
-    return
-  }
-  if (role === 'leader') drawLeader(context, x1, x2, y, timelineTermColor(palette, term), state === 'paused')
-  else if (role !== 'follower') {
-    // Pre-candidates get finer dashes than candidates.
-    const [dash, width] = role === 'candidate' ? ([[5, 3], 4] as const) : ([[1.5, 3.5], 3] as const)
-    context.setLineDash([...dash])
-    drawHorizontalLine(context, x1, x2, y, timelineTermColor(palette, term), width)
-    context.setLineDash([])
-  } else if (state === 'up') drawHorizontalLine(context, x1, x2, y, palette.edge, 1.6)
-  if (state === 'paused') drawPaused(context, x1, x2, y, palette)
+    drawStretch(context, stretch, palette.surface, 3)
+    drawStretch(context, stretch, palette.edge, 2, [2, 5])
+  } else if (role === 'leader') drawLeader(context, stretch, color, state === 'paused')
+  else if (role === 'candidate') drawStretch(context, stretch, color, 4, [5, 3])
+  else if (role === 'pre-candidate') drawStretch(context, stretch, color, 3, [1.5, 3.5])
+  else if (state === 'up') drawStretch(context, stretch, palette.edge, 1.6)
+  if (state === 'paused') drawPaused(context, stretch, palette)
 }
 
 /** Draws a period of leadership on a server's timeline lane as a rounded bar from `x1` to `x2`. */
-function drawLeader(
-  context: Context2D,
-  x1: number,
-  x2: number,
-  y: number,
-  color: string,
-  faint: boolean,
-): void {
+function drawLeader(context: Context2D, { x1, x2, y }: Stretch, color: string, faint: boolean): void {
   context.globalAlpha = faint ? 0.35 : 1
   context.fillStyle = color
   context.beginPath()
@@ -97,9 +74,9 @@ function drawLeader(
 }
 
 /** Draws a period in which a server was paused, as a double line that starts with a pause symbol. */
-function drawPaused(context: Context2D, x1: number, x2: number, y: number, palette: TimelinePalette): void {
-  drawHorizontalLine(context, x1, x2, y - 2, palette.warn, 1)
-  drawHorizontalLine(context, x1, x2, y + 2, palette.warn, 1)
+function drawPaused(context: Context2D, { x1, x2, y }: Stretch, palette: TimelinePalette): void {
+  drawStretch(context, { x1, x2, y: y - 2 }, palette.warn, 1)
+  drawStretch(context, { x1, x2, y: y + 2 }, palette.warn, 1)
   if (x2 - x1 < 12) return
   context.fillStyle = palette.surface
   context.fillRect(x1, y - 5.5, 10, 11)
@@ -108,30 +85,24 @@ function drawPaused(context: Context2D, x1: number, x2: number, y: number, palet
   context.fillRect(x1 + 6, y - 4.5, 2, 9)
 }
 
-function drawHorizontalLine(
+function drawStretch(
   context: Context2D,
-  x1: number,
-  x2: number,
-  y: number,
+  { x1, x2, y }: Stretch,
   color: string,
   width: number,
+  dash: number[] = [],
 ): void {
   context.strokeStyle = color
   context.lineWidth = width
-  context.beginPath()
-  context.moveTo(x1, y)
-  context.lineTo(x2, y)
-  context.stroke()
+  context.setLineDash(dash)
+  strokeSegments(context, [[x1, y, x2, y]])
+  context.setLineDash([])
 }
 
 /** Draws the colored band below the lanes that shows the cluster's highest term over time. */
-export function drawTimelineTermBand(
-  context: Context2D,
-  { termStarts }: TimelineLaneData,
-  { bandTop, bandHeight }: TimelineLayout,
-  palette: TimelinePalette,
-  view: TimelineViewport,
-): void {
+function drawTermBand(surface: TimelineSurface, termStarts: readonly TimelineTermStart[]): void {
+  const { context, palette, view } = surface
+  const { bandTop, bandHeight } = surface.layout
   context.font = termLabelFont(bandHeight, palette)
   context.textAlign = 'left'
   context.textBaseline = 'middle'
@@ -176,12 +147,9 @@ const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside:
 const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
 
 /** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
-export function drawTimelineEventIcons(
-  context: Context2D,
+function drawIcons(
+  { context, layout, palette, view }: TimelineSurface,
   icons: readonly TimelineEventIcon[],
-  layout: TimelineLayout,
-  palette: TimelinePalette,
-  view: TimelineViewport,
 ): void {
   context.lineJoin = 'round'
   const lastTick: number[] = []

@@ -1,5 +1,4 @@
 import { group } from 'd3'
-import type { TimelineLayout } from '../model/layout.ts'
 import {
   getCandidateIdFromMessageRecord,
   getMessageLineStyle,
@@ -7,8 +6,10 @@ import {
   type MessageLineStyle,
   type PlacedMessageLine,
 } from '../model/message-lines.ts'
-import type { Context2D } from './context.ts'
-import { type TimelinePalette, timelineTermColor } from './palette.ts'
+import type { Segment, TimelineSurface } from './context.ts'
+import { strokeSegments } from './context.ts'
+import type { TimelinePalette } from './palette.ts'
+import { timelineTermColor } from './palette.ts'
 
 interface Stroke {
   readonly color: keyof TimelinePalette
@@ -38,10 +39,8 @@ const TIGHT_LANE_GAP_PX = 15
 
 /** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
 export function drawMessageLines(
-  context: Context2D,
+  { context, layout, palette }: TimelineSurface,
   lines: readonly PlacedMessageLine[],
-  layout: TimelineLayout,
-  palette: TimelinePalette,
 ): void {
   const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
   const byStyle = group(
@@ -57,51 +56,30 @@ export function drawMessageLines(
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
-      strokeLines(context, alike)
+      strokeSegments(context, alike.map(toSegment))
       context.setLineDash([])
       context.globalAlpha = Math.max(alpha, 0.7)
       context.lineWidth = 1.3
-      strokeCrosses(context, alike)
+      strokeSegments(context, alike.filter(({ record }) => record.lost).flatMap(toCross))
     }
   }
   context.globalAlpha = 1
 }
 
-function strokeLines(context: Context2D, lines: readonly PlacedMessageLine[]): void {
-  context.beginPath()
-  for (const { x1, y1, x2, y2 } of lines) {
-    context.moveTo(x1, y1)
-    context.lineTo(x2, y2)
-  }
-  context.stroke()
-}
+const toSegment = ({ x1, y1, x2, y2 }: PlacedMessageLine): Segment => [x1, y1, x2, y2]
 
-function strokeCrosses(context: Context2D, lines: readonly PlacedMessageLine[]): void {
-  const lost = lines.filter(({ record }) => record.lost)
-  if (lost.length === 0) return
-  context.beginPath()
-  for (const { x2: x, y2: y } of lost) {
-    context.moveTo(x - CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
-    context.lineTo(x + CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
-    context.moveTo(x + CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
-    context.lineTo(x - CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
-  }
-  context.stroke()
-}
+const toCross = ({ x2: x, y2: y }: PlacedMessageLine): Segment[] =>
+  [CROSS_RADIUS_PX, -CROSS_RADIUS_PX].map((dx) => [x - dx, y - CROSS_RADIUS_PX, x + dx, y + CROSS_RADIUS_PX])
 
 /** Draws over a hovered or selected message's line in the accent color. */
 export function drawHighlightedMessageLine(
-  context: Context2D,
+  { context, palette }: TimelineSurface,
   line: PlacedMessageLine,
-  palette: TimelinePalette,
   width: number,
 ): void {
   context.strokeStyle = palette.accent
   context.lineWidth = width
   context.lineCap = 'round'
-  context.beginPath()
-  context.moveTo(line.x1, line.y1)
-  context.lineTo(line.x2, line.y2)
-  context.stroke()
+  strokeSegments(context, [toSegment(line)])
   context.lineCap = 'butt'
 }

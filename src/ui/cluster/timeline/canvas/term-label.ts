@@ -1,11 +1,11 @@
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
-import type { TimelineLayout } from '../model/layout.ts'
-import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'
-import type { Context2D } from './context.ts'
+import { timeToViewportX } from '../model/layout.ts'
+import type { Context2D, TimelineSurface } from './context.ts'
 import { TIMELINE_FUTURE_DIMMING_OPACITY } from './draw-annotations.ts'
-import { type TimelinePalette, timelineTermColor } from './palette.ts'
+import type { TimelinePalette } from './palette.ts'
+import { timelineTermColor } from './palette.ts'
 
 /** The gap between the start of a term's segment on the timeline and its label. */
 export const TERM_LABEL_INSET_PX = 7
@@ -31,33 +31,27 @@ export function fitTermLabel(context: Context2D, start: TimelineTermStart, maxWi
   return start.term > 0 && context.measureText(number).width <= maxWidth ? number : ''
 }
 
-interface Times {
-  readonly now: number
-  readonly simulatedUntil: number
-}
-
 /** Keeps a term's label at the timeline's left edge after the start of that term has scrolled out of view. */
 export class StickyTermLabel {
   private readonly element: HTMLElement
-  private readonly measureContext: Context2D
+
   /** The values last rendered, used to skip redundant DOM updates. */
   private lastInputs: readonly unknown[] = []
 
-  constructor(element: HTMLElement, measureContext: Context2D) {
+  constructor(element: HTMLElement) {
     this.element = element
-    this.measureContext = measureContext
   }
 
+  /** @param surface Its context only measures the label. */
   update(
+    surface: TimelineSurface,
     termStarts: readonly TimelineTermStart[],
-    layout: TimelineLayout,
-    palette: TimelinePalette,
-    view: TimelineViewport,
-    { now, simulatedUntil }: Times,
+    { now, simulatedUntil }: Record<'now' | 'simulatedUntil', number>,
   ): void {
     const { element } = this
+    const { layout, palette, view } = surface
     const { bandTop, bandHeight } = layout
-    const name = this.labelFor(termStarts, layout, palette, view, simulatedUntil)
+    const name = findStickyLabel(surface, termStarts, simulatedUntil)
     const dimming = now < view.start ? TIMELINE_FUTURE_DIMMING_OPACITY : 0
     const inputs = [name?.text, name?.term, dimming, palette, bandTop, bandHeight]
     if (inputs.every((value, i) => value === this.lastInputs[i])) return
@@ -72,22 +66,20 @@ export class StickyTermLabel {
     const background = name.term === 0 ? palette.line : timelineTermColor(palette, name.term)
     element.style.background = `color-mix(in srgb, ${background}, ${palette.surface} ${100 * dimming}%)`
   }
+}
 
-  private labelFor(
-    termStarts: readonly TimelineTermStart[],
-    { bandHeight }: TimelineLayout,
-    palette: TimelinePalette,
-    view: TimelineViewport,
-    simulatedUntil: number,
-  ): { readonly text: string; readonly term: number } | null {
-    const i = findLastIndexAtOrBeforeTime(termStarts, view.start)
-    const termStart = termStarts[i]
-    if (termStart === undefined || termStart.at >= view.start) return null
-    const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, simulatedUntil)) - 1.5
-    // Avoids measuring text in most frames.
-    if (end > MAX_LABEL_ASPECT_RATIO * bandHeight) return { text: fullLabel(termStart), term: termStart.term }
-    this.measureContext.font = termLabelFont(bandHeight, palette)
-    const text = fitTermLabel(this.measureContext, termStart, end - TERM_LABEL_INSET_PX - 5)
-    return text === '' ? null : { text, term: termStart.term }
-  }
+function findStickyLabel(
+  { context, layout: { bandHeight }, palette, view }: TimelineSurface,
+  termStarts: readonly TimelineTermStart[],
+  simulatedUntil: number,
+) {
+  const i = findLastIndexAtOrBeforeTime(termStarts, view.start)
+  const termStart = termStarts[i]
+  if (termStart === undefined || termStart.at >= view.start) return null
+  const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, simulatedUntil)) - 1.5
+  // Avoids measuring text in most frames.
+  if (end > MAX_LABEL_ASPECT_RATIO * bandHeight) return { text: fullLabel(termStart), term: termStart.term }
+  context.font = termLabelFont(bandHeight, palette)
+  const text = fitTermLabel(context, termStart, end - TERM_LABEL_INSET_PX - 5)
+  return text === '' ? null : { text, term: termStart.term }
 }

@@ -52,7 +52,7 @@ export class ServerStatusHistory {
 
   /** Returns one server's status changes in chronological order. */
   forServer(server: number): readonly ServerStatusChange[] {
-    return this.lanes[server] ?? NO_CHANGES
+    return this.lanes[server] ?? []
   }
 
   /**
@@ -94,43 +94,29 @@ export class ServerStatusHistory {
   }
 }
 
-const NO_CHANGES: readonly ServerStatusChange[] = []
-
 /** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
 export function findLastIndexAtOrBeforeTime(list: readonly { readonly at: number }[], time: number): number {
   return Math.max(0, countLeadingMatches(list, ({ at }) => at <= time) - 1)
 }
 
-function iconKindOf({ fact }: FactRecord): TimelineEventIconKind | null {
-  switch (fact.kind) {
-    case 'SnapshotTaken':
-    case 'SnapshotInstalled':
-      return 'snapshot'
-    case 'ConfigurationAppended':
-    case 'ConfigurationAdopted':
-      return 'configuration'
-    case 'ConfigurationRolledBack':
-      return 'rolledBack'
-    case 'TransferStarted':
-      return 'transfer'
-    case 'TransferAbandoned':
-      return 'transferAbandoned'
-    case 'SteppedDown':
-      return 'steppedDown'
-    case 'CatchUpRoundDone':
-      return 'caughtUp'
-    case 'WriteDone':
-    case 'CacheFlushed':
-      return 'written'
-    case 'StorageLost':
-    case 'LogTailLost':
-      return 'storageLost'
-    case 'ClientAnswered':
-      return fact.stale ? 'stale' : null
-    default:
-      return null
-  }
+const ICON_KINDS: Partial<Readonly<Record<FactRecord['fact']['kind'], TimelineEventIconKind>>> = {
+  SnapshotTaken: 'snapshot',
+  SnapshotInstalled: 'snapshot',
+  ConfigurationAppended: 'configuration',
+  ConfigurationAdopted: 'configuration',
+  ConfigurationRolledBack: 'rolledBack',
+  TransferStarted: 'transfer',
+  TransferAbandoned: 'transferAbandoned',
+  SteppedDown: 'steppedDown',
+  CatchUpRoundDone: 'caughtUp',
+  WriteDone: 'written',
+  CacheFlushed: 'written',
+  StorageLost: 'storageLost',
+  LogTailLost: 'storageLost',
 }
+
+const iconKindOf = ({ fact }: FactRecord): TimelineEventIconKind | null =>
+  fact.kind === 'ClientAnswered' && fact.stale ? 'stale' : (ICON_KINDS[fact.kind] ?? null)
 
 /** Returns the IDs of the servers on whose timeline lanes an event's icon is drawn. */
 function lanesOf({ fact }: FactRecord): readonly number[] {

@@ -48,16 +48,8 @@ function defaultLayout(height: number, servers: number): TimelineLayout {
   const gap = servers > 1 ? Math.min(MAX_LANE_GAP_PX, (bottom - top) / (servers - 1)) : 0
   // Center the lanes if they do not fill the height.
   const free = Math.max(0, bottom - top - gap * (servers - 1))
-  return {
-    top: top + free / 2,
-    gap,
-    servers,
-    labelRows,
-    bandTop,
-    bandHeight,
-    axis,
-    fontSize: TIMELINE_FONT_SIZE_PX,
-  }
+  const fontSize = TIMELINE_FONT_SIZE_PX
+  return { top: top + free / 2, gap, servers, labelRows, bandTop, bandHeight, axis, fontSize }
 }
 
 /** Returns the y coordinate of a server's timeline lane, in CSS pixels. */

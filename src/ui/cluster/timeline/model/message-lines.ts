@@ -2,7 +2,8 @@ import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { clamp } from '../../scene/geometry.ts'
-import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
+import type { TimelineLayout, TimelineViewport } from './layout.ts'
+import { serverLaneY, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 
 /** The styles of message lines in drawing order, so that the most important end up on top. */
