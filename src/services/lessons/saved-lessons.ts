@@ -1,6 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
-import { type Conversion, convertSavedWork } from '../compatibility/convert-saved-work.ts'
 import { downloadFile } from '../persistence/files.ts'
 import { toFileNameStem } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'
@@ -9,6 +8,7 @@ import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/s
 import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
+import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
   applyTextPatch,

@@ -19,7 +19,7 @@ import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
-import { Feedback } from './Feedback.tsx'
+import { Feedback, Reply } from './Feedback.tsx'
 
 import { ShuffleSeedContext, useStepQuestionId } from './lesson-answers.ts'
 import { MarkupText } from './MarkupText.tsx'
@@ -79,7 +79,7 @@ function QuestionForm({ question, controls }: { question: Question; controls: Re
       {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
       {question.kind === 'majorities' && <MajorityPicker question={question} />}
       {showsElectionResults && <ElectionResults />}
-      {question.kind === 'goal' && <GoalTask question={question} />}
+      {question.kind === 'goal' && <GoalTask question={question} Reply={Reply} />}
       {isAnswerRevealed &&
         (question.kind === 'decide' ? (
           <DecisionFeedback question={question} />

@@ -36,8 +36,6 @@ import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'
 import { GoalReachedContext } from './goal-reached.ts'
 
-vi.mock('../Feedback.tsx', () => ({ Reply: ({ text }: { text: string }) => <p>{text}</p> }))
-
 stubAnimationFrames()
 let run: Run
 afterEach(() => {
@@ -69,7 +67,7 @@ async function renderGoal(
     <RunContext value={run}>
       <GoalReachedContext value={onReached}>
         <GoalBar />
-        <GoalTask question={question} />
+        <GoalTask question={question} Reply={({ text }) => <p>{text}</p>} />
       </GoalReachedContext>
     </RunContext>,
   )

@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { Lightbulb } from 'lucide-react'
-import { use, useEffect, useEffectEvent } from 'react'
+import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -8,14 +8,20 @@ import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
-import { Reply } from '../Feedback.tsx'
+
 import { listAttemptMoves } from './attempt-moves.ts'
 import { formatMove } from './goal-actions.ts'
 import { GoalReachedContext } from './goal-reached.ts'
 import './goal.css'
 
+interface Props {
+  readonly question: GoalQuestion
+  /** Renders a paragraph of feedback. Importing it would make this folder and its parent depend on each other. */
+  readonly Reply: ComponentType<{ readonly text: string }>
+}
+
 /** What follows a goal's task: its hints while the user tries, and then its reply. */
-export function GoalTask({ question }: { readonly question: GoalQuestion }) {
+export function GoalTask({ question, Reply }: Props) {
   const run = useRun()
   const attempt = useLessonState((state) => state.attempt)
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)

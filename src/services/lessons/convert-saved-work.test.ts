@@ -3,9 +3,9 @@ import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 // Compiles the course before any test's time runs.
-import './convert-lecture.ts'
+import '../compatibility/convert-lecture.ts'
+import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '../compatibility/testing/saved-work.ts'
 import { IndexedDbStore, STORAGE_TIMEOUT_MS } from '../persistence/database.ts'
-import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from './testing/saved-work.ts'
 
 const [WITH_TOUR] = SAVED_WORK.indexedDB.whitewater
 
@@ -30,7 +30,7 @@ afterEach(() => {
 /** Loads the modules again, as another tab or a reload does. */
 async function openTab() {
   vi.resetModules()
-  const tab = await import('../lessons/saved-lessons.ts')
+  const tab = await import('./saved-lessons.ts')
   const { IndexedDbStore } = await import('../persistence/database.ts')
   const list = () => (tab.savedLessonStore.getState().all ?? []).toSorted((a, b) => b.savedAt - a.savedAt)
   const listTitles = () => list().map(({ text }) => tab.peekLessonTitle(text))

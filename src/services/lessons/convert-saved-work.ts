@@ -1,4 +1,4 @@
-// Copies the work that earlier versions saved (see `earlier-work.ts`) into the store of lessons.
+// Copies the work that earlier versions saved (see `compatibility/earlier-work.ts`) into the store of lessons.
 //
 // A copy's ID and version follow from its original. So saving it again, after an interruption or in a second tab,
 // changes nothing, even if the user has edited it. Once a copy is committed, a mark in localStorage keeps it from
@@ -6,7 +6,13 @@
 
 import { dequal } from 'dequal'
 import { trackWork } from '#engine/client/pending-work.ts'
-import { lessonRepository } from '../lessons/lesson-repository.ts'
+import {
+  hasTourEdits,
+  LECTURE_REPOSITORY,
+  type LectureRecord,
+  listLocalStorageLessons,
+  removeLocalStorageLesson,
+} from '../compatibility/earlier-work.ts'
 import { parseEditJournal } from '../persistence/journal.ts'
 import {
   DocumentRepository,
@@ -15,13 +21,7 @@ import {
 } from '../persistence/repository.ts'
 import { type SavedScenario, scenarioRepository } from '../persistence/scenario-repository.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
-import {
-  hasTourEdits,
-  LECTURE_REPOSITORY,
-  type LectureRecord,
-  listLocalStorageLessons,
-  removeLocalStorageLesson,
-} from './earlier-work.ts'
+import { lessonRepository } from './lesson-repository.ts'
 
 /** The outcome of `convertSavedWork`. */
 export interface Conversion {
@@ -74,7 +74,7 @@ async function convertRecords(
   return { hasAdded: lectures.length + scenarios.length > 0, unreadable }
 }
 
-const loadConverter = () => import('./convert-lecture.ts')
+const loadConverter = () => import('../compatibility/convert-lecture.ts')
 
 async function convertLectureRecord(record: LectureRecord): Promise<void> {
   const converted = (await loadConverter()).convertLectureFile(record.file)
