@@ -81,6 +81,10 @@ describe('Figure 1', () => {
     ]
   }
 
+  test('no text has a subscript, so a key such as C_x keeps its underscore', () => {
+    expect(listShapes(at(290), 'text').filter(({ hasSubscript }) => hasSubscript)).toEqual([])
+  })
+
   test('a row has its server’s log and state, and says what is wrong with it', () => {
     expect(readRow(at(440), 1)).toEqual(['x←1', 'y←2', 'x←3', 'x = 3, y = 2'])
     expect(readRow(at(440), 3)).toEqual(['x←1', 'y←2', 'crashed'])

@@ -6,7 +6,6 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { clamp } from '../scene/geometry.ts'
 
 /** Whether `selection` refers to the given message. */
 export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {
@@ -42,7 +41,7 @@ function listCauseFacts(facts: readonly FactRecord[], { cause }: ClientOperation
 export function messageProgressFraction({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
   if (arrivesAt <= legAt) return 1
   const ofLeg = (now - legAt) / (arrivesAt - legAt)
-  return clamp(legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg, 0, 1)
+  return Math.max(0, Math.min(1, legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg))
 }
 
 /** Lists the messages that are in flight or queued at a paused server. */
