@@ -144,6 +144,7 @@ function AppRouter() {
         )}
       </RunErrorBoundary>
       <FeatureSlot name="pageOverlay" />
+      <FeatureSlot name="help" />
     </FileOpenerContext>
   )
 }

@@ -51,6 +51,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
     return (
       <div className="embed-comparison">
         <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />
+        <FeatureSlot name="help" />
         <ToastRegion />
       </div>
     )

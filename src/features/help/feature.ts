@@ -16,5 +16,5 @@ export const helpFeatureModule: FeatureModule = {
       enabled: () => true,
     },
   ],
-  slots: { pageOverlay: HelpOverlay },
+  slots: { help: HelpOverlay },
 }

@@ -44,6 +44,8 @@ export interface FeatureSlotProps {
   slideExport: { getSource: () => string }
   /** Slot for overlays that work on every page. */
   pageOverlay: object
+  /** Slot for Help, which works on every page and in an embedded comparison. */
+  help: object
   /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */
   messageActions: { message: Frame['inFlightMessages'][number]['name']; compact: boolean }
   /** Slot for buttons beside the lists of safety properties and of unsafe Raft settings. */
