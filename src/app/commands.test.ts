@@ -76,10 +76,13 @@ test.for([
   expect(run.state.getState().tool).toBe('select')
 })
 
-test('a recorded run has playback commands, but no tools, dialogs or present mode', () => {
+test('a recorded run has playback commands and Help, but no tools, other dialogs or present mode', () => {
   const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
-  for (const shortcut of [...'xtcmrfpqs?', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
+  for (const shortcut of [...'xtcmrfpqs', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(uiStore.getState().dialog).toBeNull()
   expect(isPresenting()).toBe(false)
+  executeShortcut(recorded, '?')
+  expect(uiStore.getState().dialog).toBe('shortcuts')
+  closeDialog()
 })

@@ -32,6 +32,7 @@ test('the first result for Figure 8 jumps to the section of the lecture about it
 test('a lecture without Figure 8 shows it as a detour', async () => {
   const { state, results } = search('Figure 8', 'two-leaders')
   results[0]?.run?.()
+  await vi.dynamicImportSettled()
   await vi.waitFor(() => expect(state.showDetour).toHaveBeenCalledOnce())
   expect(state.goToStep).not.toHaveBeenCalled()
 })
