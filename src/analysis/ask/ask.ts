@@ -2,10 +2,7 @@ import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
-import {
-  canHaveEffect,
-  hasBrokenRaftAssumptions,
-} from '#core/simulation/interventions/intervention-traits.ts'
+import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   type CommitObstacle,
@@ -19,13 +16,10 @@ import {
   type QuorumCount,
 } from '../queries/cluster.ts'
 import {
-  type CommandConflict,
   findLeaderHost,
   findServersStoringEntry,
   getEntryCommitOutcome,
-  isCommittedCommandUnknown,
   type LogEntryRef,
-  listCommandConflicts,
   logHasEntry,
   summarizeCluster,
 } from '../queries/world.ts'
@@ -40,7 +34,8 @@ import {
   maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
 } from './forked-simulation.ts'
-import { analyzeEntryLoss, type EntryLossAnalysis } from './loss.ts'
+import type { EntryStatus } from './loss.ts'
+import { analyzeEntryLoss, type EntryLossAnalysis, getEntryStatus } from './loss.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
@@ -90,23 +85,14 @@ export function simulateElection(fork: SimulationForkPoint, server: ServerId): E
 }
 
 /** The answer to "What must happen before this entry is committed?" */
-export interface EntryCommitAnalysis {
+export interface EntryCommitAnalysis extends EntryStatus {
   readonly kind: 'commit'
-  readonly entry: LogEntryRef
-  readonly outcome: 'committed' | 'replaced' | 'open'
-  /** True if no bug or fault has broken Raft's assumptions so far in this run. */
-  readonly rulesIntact: boolean
   /** Whether a bug lets a leader count the replicas of an entry from an earlier term (§5.4.2). */
   readonly commitsOldTerms: boolean
-  /** Set if `committed` is known only for the entry's index and term. */
-  readonly mayBeOtherCommand?: boolean
-  readonly conflicts: readonly CommandConflict[]
   /** The running servers whose commitIndex has reached the entry's index. */
   readonly knownBy: readonly ServerId[]
   /** How many voters have the log entry on disk, and how many a quorum needs. */
   readonly stored: QuorumCount
-  /** The total number of servers, including non-members. */
-  readonly servers: number
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
   /**
@@ -118,9 +104,9 @@ export interface EntryCommitAnalysis {
 
 /** Reports how far an entry is replicated, and searches for the fewest actions that get it committed. */
 export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef): EntryCommitAnalysis {
-  const { setup, state } = fork
+  const { state } = fork
   const { hosts } = state
-  const outcome = getEntryCommitOutcome(state, entry)
+  const status = getEntryStatus(fork, entry)
   const leader = findLeaderHost(hosts)
   const cluster = summarizeCluster(state)
   const holders = findServersStoringEntry(hosts, entry)
@@ -129,24 +115,19 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
     .map(({ id }): CommitRecoveryStep => ({ kind: 'Elect', server: id }))
   const extraSteps: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
   const recoveryPlan =
-    outcome === 'open'
+    status.outcome === 'open'
       ? findSmallestCommitRecoveryPlan(fork, extraSteps, (future, steps) =>
           tryToCommitEntry(future, steps, entry),
         )
       : null
   return {
     kind: 'commit',
-    entry,
-    outcome,
-    rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts }),
+    ...status,
     commitsOldTerms: state.settings.commitOldTerms,
-    mayBeOtherCommand: isCommittedCommandUnknown(hosts, entry),
-    conflicts: listCommandConflicts(hosts, entry),
     knownBy: getCommitStateAtIndex(cluster, entry.index).knownBy,
     stored: countVotersTowardQuorum(clusterConfiguration(cluster.servers), state.settings, (id) =>
       holders.includes(id),
     ),
-    servers: hosts.length,
     obstacles: findCommitObstacles(cluster),
     leader: leader && {
       id: leader.id,

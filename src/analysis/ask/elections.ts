@@ -250,11 +250,6 @@ class VoteObserver implements SimulationObserver {
     }
   }
 
-  event(): void {}
-  sent(): void {}
-  ended(): void {}
-  redirected(): void {}
-
   private begin(term: Term): void {
     this.waitedForDisk ||= this.host.writing.heldMessages.some(
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,

@@ -2,9 +2,11 @@ import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
+import { HEAL_NETWORK } from '#core/simulation/model/script-builders.ts'
 import { canVoteForOutdatedLog } from '../queries/cluster.ts'
 import {
   type CommandConflict,
@@ -24,19 +26,34 @@ import {
   type SimulationForkPoint,
 } from './forked-simulation.ts'
 
-/** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
-export interface EntryLossAnalysis {
-  readonly kind: 'loss'
+/** What every answer about a log entry says about its present state. */
+export interface EntryStatus {
   readonly entry: LogEntryRef
   readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no bug or fault has broken Raft's assumptions. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
-  /** The servers that have the entry on disk. */
-  readonly holders: readonly ServerId[]
   /** Set if `committed` is known only for the entry's index and term. */
   readonly mayBeOtherCommand?: boolean
   readonly conflicts: readonly CommandConflict[]
+  /** The total number of servers, including non-members. */
   readonly servers: number
+}
+
+/** Returns the status of an entry in the saved state. */
+export const getEntryStatus = ({ setup, state }: SimulationForkPoint, entry: LogEntryRef): EntryStatus => ({
+  entry,
+  outcome: getEntryCommitOutcome(state, entry),
+  rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts: state.hosts }),
+  mayBeOtherCommand: isCommittedCommandUnknown(state.hosts, entry),
+  conflicts: listCommandConflicts(state.hosts, entry),
+  servers: state.hosts.length,
+})
+
+/** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
+export interface EntryLossAnalysis extends EntryStatus {
+  readonly kind: 'loss'
+  /** The servers that have the entry on disk. */
+  readonly holders: readonly ServerId[]
   /** Whether a server has compacted the entry's index. Unless `rulesIntact`, it may have had another entry there. */
   readonly isCompacted: boolean
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
@@ -59,28 +76,19 @@ export interface EntryLossAnalysis {
 
 /** Searches for a continuation of the run in which a server without `entry` is elected and overwrites it. */
 export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis {
-  const { setup, state } = fork
+  const { state } = fork
   const { hosts } = state
-  const outcome = getEntryCommitOutcome(state, entry)
-  const rulesIntact = !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts })
-  const isDecided = outcome === 'replaced' || (outcome === 'committed' && rulesIntact)
-  const lossExample = isDecided ? null : findLoss(fork, entry)
+  const status = getEntryStatus(fork, entry)
+  const isDecided = status.outcome === 'replaced' || (status.outcome === 'committed' && status.rulesIntact)
   const holders = findServersStoringEntry(hosts, entry)
-  const isStoredOnAllServers = holders.length === hosts.length && !isOverwritePending(state, entry)
-  const { forkCount } = fork
   return {
     kind: 'loss',
-    entry,
-    outcome,
-    rulesIntact,
+    ...status,
     holders,
-    mayBeOtherCommand: isCommittedCommandUnknown(hosts, entry),
-    conflicts: listCommandConflicts(hosts, entry),
-    servers: hosts.length,
     isCompacted: hosts.some(({ server }) => server.log.base >= entry.index),
-    isStoredOnAllServers,
-    lossExample,
-    tried: forkCount,
+    isStoredOnAllServers: holders.length === hosts.length && !isOverwritePending(state, entry),
+    lossExample: isDecided ? null : findLoss(fork, entry),
+    tried: fork.forkCount,
   }
 }
 
@@ -142,7 +150,7 @@ function findLossWithout(
 }
 
 /** A comparator that sorts running servers before crashed and paused ones. */
-const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
+const runningFirst = (a: Host, b: Host): number => Number(isHostRunning(b)) - Number(isHostRunning(a))
 
 /** Tries to make `winner` leader and have it overwrite `entry`. Returns its term, or `null` on failure. */
 function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEntryRef): Term | null {
@@ -165,7 +173,7 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
   }
   if (!future.runUntil(() => getEntryCommitOutcome(world, entry) === 'replaced', timeout)) return null
   // Reconnect the other servers so that the user sees them erase the entry too.
-  if (hasCutLink(future, hosts)) future.intervene(HEAL)
+  if (hasCutLink(future, hosts)) future.intervene(HEAL_NETWORK)
   future.runUntil(
     () => hosts.every(({ up, paused, server }) => !up || paused || !logHasEntry(server.log, entry)),
     timeout,
@@ -183,8 +191,7 @@ function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const mayVote = ({ server }: Host) =>
     canVoteForOutdatedLog(future.world.settings) || !isLogBehind(candidate.server.log, server.log)
   const possibleVoters = hosts.filter((host) => host === candidate || (host !== leader && mayVote(host)))
-  const isUp = ({ up, paused }: Host) => up && !paused
-  const group = possibleVoters.filter((host) => host === candidate || isUp(host))
+  const group = possibleVoters.filter((host) => host === candidate || isHostRunning(host))
   const isEnough = () =>
     hasQuorum(currentConfiguration(candidate.server), (id) => group.some((host) => host.id === id))
   for (const host of possibleVoters) if (!isEnough() && !group.includes(host)) group.push(host)
@@ -193,14 +200,12 @@ function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const isPartitioned = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
   if (!isPartitioned) future.intervene({ kind: 'Partition', groups: [ids] })
   else if (hasCutLink(future, group))
-    future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL)
+    future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
   for (const { id, up, paused } of group) {
     if (!up) future.intervene({ kind: 'Restart', server: id })
     else if (paused) future.intervene({ kind: 'Resume', server: id })
   }
 }
-
-const HEAL = { kind: 'Heal' } as const
 
 const hasCutLink = ({ world }: ForkedSimulation, hosts: readonly Host[]): boolean =>
   hosts.some((a) => hosts.some((b) => world.network.isCut(a.id, b.id)))

@@ -34,7 +34,7 @@ export type CausalSubject =
   | { readonly kind: 'origin'; readonly origin: Exclude<TimeoutCauseOrigin, { kind: 'event' }> }
 
 /** Returns `event` and its chain of causes, oldest first. Leaves `history` positioned just after `event`. */
-export function findCausalChain<Verdict>(history: SimulationHistory<Verdict>, event: number): CausalEvent[] {
+export function findCausalChain(history: SimulationHistory<unknown>, event: number): CausalEvent[] {
   const chain: CausalEvent[] = []
   for (let at = event; at >= 0; ) {
     const executed = replayEvent(history, at)
@@ -50,8 +50,8 @@ export function findCausalChain<Verdict>(history: SimulationHistory<Verdict>, ev
  * Returns the events that explain a safety violation, oldest first: the interventions, the related earlier
  * events and their causes, and the violation itself. Seeks `history` to just after the violation.
  */
-export function findEventsBehindViolation<Verdict>(
-  history: SimulationHistory<Verdict>,
+export function findEventsBehindViolation(
+  history: SimulationHistory<unknown>,
   finding: FoundViolation,
 ): CausalEvent[] {
   history.seek(finding.event + 1)
@@ -75,10 +75,7 @@ export function findEventsBehindViolation<Verdict>(
 }
 
 /** Seeks to just after an event and returns it, or returns `null` if the run ends before it. */
-export function replayEvent<Verdict>(
-  history: SimulationHistory<Verdict>,
-  event: number,
-): ExecutedEvent | null {
+export function replayEvent(history: SimulationHistory<unknown>, event: number): ExecutedEvent | null {
   history.seek(event + 1)
   return history.lastEvent?.event === event ? history.lastEvent : null
 }

@@ -19,7 +19,7 @@ const MAX_CHAIN_LENGTH = 60
  * rejection, leads to where that state came from. The last link has an `origin` unless the
  * chain was cut short or ends at a routine event. Changes the history's position.
  */
-export function findEventCauses<Verdict>(history: SimulationHistory<Verdict>, event: number): CausalEvent[] {
+export function findEventCauses(history: SimulationHistory<unknown>, event: number): CausalEvent[] {
   const chain: CausalEvent[] = []
   // Faults that the chain depends on without passing through them.
   const contributing: CausalEvent[][] = []
@@ -83,8 +83,8 @@ export function findQuorumCauses(history: SafetyCheckedSimulationHistory, event:
 }
 
 /** Finds the interventions behind the lost messages for which a timeout's cause gives only one example. */
-function linksToOtherFaults<Verdict>(
-  history: SimulationHistory<Verdict>,
+function linksToOtherFaults(
+  history: SimulationHistory<unknown>,
   explanation: TimeoutExplanation | null,
 ): CausalEvent[][] {
   const others =
@@ -97,8 +97,8 @@ function linksToOtherFaults<Verdict>(
 }
 
 /** Finds the faults that left a candidate's log behind, if it timed out because voters refused it. */
-function linksToRefusals<Verdict>(
-  history: SimulationHistory<Verdict>,
+function linksToRefusals(
+  history: SimulationHistory<unknown>,
   explanation: TimeoutExplanation | null,
 ): CausalEvent[][] {
   const refused = explanation?.timeoutCauses.find(({ kind }) => kind === 'Refused')
@@ -108,7 +108,7 @@ function linksToRefusals<Verdict>(
 }
 
 /** Returns a link about the state, unless its origin says it all, and a link for the intervention behind it. */
-function linksToStateCause<Verdict>(history: SimulationHistory<Verdict>, cause: StateCause): CausalEvent[] {
+function linksToStateCause(history: SimulationHistory<unknown>, cause: StateCause): CausalEvent[] {
   const isToldByOrigin = cause.kind === 'LostEntry' || cause.kind === 'MessageFault' || cause.kind === 'Edit'
   const state = isToldByOrigin ? [] : [linkToReason(history, cause.event, { kind: 'state', cause })]
   const origin = cause.origin < 0 ? null : replayEvent(history, cause.origin)
@@ -116,7 +116,7 @@ function linksToStateCause<Verdict>(history: SimulationHistory<Verdict>, cause: 
 }
 
 /** A heartbeat is sent because the server is leader, not because it sent the previous heartbeat. */
-function findDirectCause<Verdict>(history: SimulationHistory<Verdict>, executed: ExecutedEvent): number {
+function findDirectCause(history: SimulationHistory<unknown>, executed: ExecutedEvent): number {
   const { what, facts, event, cause } = executed
   if (what.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
   const term = history.world.hostOf(what.server)?.server.currentTerm
@@ -128,8 +128,8 @@ function findDirectCause<Verdict>(history: SimulationHistory<Verdict>, executed:
 }
 
 /** Appends each cause and its origin. Returns the index of the event at which the chain goes on, or -1. */
-function appendTimeoutCauses<Verdict>(
-  history: SimulationHistory<Verdict>,
+function appendTimeoutCauses(
+  history: SimulationHistory<unknown>,
   chain: CausalEvent[],
   { server, timeoutCauses }: TimeoutExplanation,
   timerSetBy: number,
@@ -158,8 +158,8 @@ function appendTimeoutCauses<Verdict>(
 }
 
 /** Returns the link for the event that the history has just replayed. */
-function linkToEvent<Verdict>(
-  { world }: SimulationHistory<Verdict>,
+function linkToEvent(
+  { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
   const link = { event, at, skip: world.eventsNow, isStep: true }
@@ -170,8 +170,8 @@ function linkToEvent<Verdict>(
   }
 }
 
-function linkToReason<Verdict>(
-  history: SimulationHistory<Verdict>,
+function linkToReason(
+  history: SimulationHistory<unknown>,
   event: number,
   subject: CausalSubject,
 ): CausalEvent {

@@ -136,11 +136,6 @@ class Replay implements SimulationObserver {
     if (fact.kind === 'BugTriggered') this.breaches.push({ rule: fact.bug, event: this.world.event })
   }
 
-  event(): void {}
-  sent(): void {}
-  ended(): void {}
-  redirected(): void {}
-
   /** Whether the run has the same failure, give or take `slack` microseconds. */
   repeats({ at, violation }: Failure, slack: number): boolean {
     this.runUntil(at + slack)

@@ -15,8 +15,8 @@ interface ReplayObserver {
 }
 
 /** Shows the observers each event from index `first` on, and leaves the history just before `timeout`. */
-export function replay<Verdict>(
-  history: SimulationHistory<Verdict>,
+export function replay(
+  history: SimulationHistory<unknown>,
   first: number,
   timeout: ExecutedEvent,
   ...observers: readonly ReplayObserver[]

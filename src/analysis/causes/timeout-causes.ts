@@ -58,8 +58,8 @@ export type TimeoutCauseOrigin =
  * Finds the intervention, setting or earlier event behind a timeout's cause. Changes the history's position.
  * @param timerSetBy The index of the event that set the timer that ran out, or -1 for the start of the run.
  */
-export function findTimeoutCauseOrigin<Verdict>(
-  history: SimulationHistory<Verdict>,
+export function findTimeoutCauseOrigin(
+  history: SimulationHistory<unknown>,
   timeoutCause: TimeoutCause,
   timerSetBy: number,
 ): TimeoutCauseOrigin {
@@ -128,8 +128,8 @@ export function findTimeoutCauseOrigin<Verdict>(
 }
 
 /** Returns the index of the intervention that cut a link that is cut at `event`, or -1. */
-export const findCutOrigin = <Verdict>(
-  history: SimulationHistory<Verdict>,
+export const findCutOrigin = (
+  history: SimulationHistory<unknown>,
   event: number,
   from: NodeId,
   to: NodeId,
@@ -142,8 +142,8 @@ const toOrigin = (event: number): TimeoutCauseOrigin =>
  * Returns the index of the last intervention with the given effect, up to event `by`, that changed the value
  * that `read` returns. If there is none, returns -1 and leaves the history just after `by`.
  */
-export function findLastChange<Verdict>(
-  history: SimulationHistory<Verdict>,
+export function findLastChange(
+  history: SimulationHistory<unknown>,
   by: number,
   effect: InterventionEffect,
   read: (world: World) => unknown,

@@ -32,8 +32,8 @@ const MAX_TIMEOUT_CAUSES = 3
  * Explains an election timeout (§5.2), or a leader's failed quorum check (Thesis §6.2). Returns `null` for any
  * other event, including a timeout that an intervention forced or timed. Changes the history's position.
  */
-export function explainTimeout<Verdict>(
-  history: SimulationHistory<Verdict>,
+export function explainTimeout(
+  history: SimulationHistory<unknown>,
   timeout: ExecutedEvent,
 ): TimeoutExplanation | null {
   const { what, facts } = timeout
@@ -63,8 +63,8 @@ function rank(weighted: readonly Weighted[]): TimeoutCause[] {
     .reverse()
 }
 
-function explainElectionTimeout<Verdict>(
-  history: SimulationHistory<Verdict>,
+function explainElectionTimeout(
+  history: SimulationHistory<unknown>,
   timeout: ExecutedEvent,
   id: ServerId,
 ): Weighted[] {
@@ -101,8 +101,8 @@ function explainElectionTimeout<Verdict>(
   return [...explainMissingReplies(world, candidate, granted, isElection, messages), noLeader]
 }
 
-function explainLostQuorum<Verdict>(
-  history: SimulationHistory<Verdict>,
+function explainLostQuorum(
+  history: SimulationHistory<unknown>,
   check: ExecutedEvent,
   leader: ServerId,
   heard: readonly ServerId[],

@@ -19,11 +19,10 @@ import {
   clientRequest,
   expireElectionTimer,
   isolateServer,
-  restartWithDataLoss,
-  restartWithoutTail,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import { restartWithDataLoss, restartWithoutTail } from '#core/simulation/testing/intervention-builders.ts'
 import { listViolations, summarizeSafetyChecks } from '../queries/safety.ts'
 import { findHarmlessFaults } from './harmless-faults.ts'
 import {

@@ -49,16 +49,12 @@ function recordRun(
   const facts = new Map<Micros, Fact[]>()
   const active = new Set(world.hosts.map(({ id }) => id))
   world.observer = {
-    event: () => undefined,
     fact(fact) {
       if ('server' in fact && fact.server !== null) active.add(fact.server)
       const now = facts.get(world.now)
       if (now === undefined) facts.set(world.now, [fact])
       else now.push(fact)
     },
-    sent: () => undefined,
-    ended: () => undefined,
-    redirected: () => undefined,
   }
   const milestones = new MetricChangeRecorder()
   do {

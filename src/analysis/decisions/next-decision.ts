@@ -2,17 +2,16 @@ import { isServer, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { RuleReporter } from '#core/raft/model/rules.ts'
 import { copyServer } from '#core/raft/model/server.ts'
-import type { DecisionKind, DecisionQuestion, Step } from '#core/scenario/step.ts'
+import type { DecisionKind, DecisionQuestion } from '#core/scenario/step.ts'
 import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
 import type { MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
+import type { StepPosition } from '../goals/attempt.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import { type Decision, decide } from './decision.ts'
-
-type StepPosition = Pick<Step, 'at' | 'skip'>
 
 /** Which decision to look for. */
 export interface DecisionQuery {
@@ -73,10 +72,6 @@ export function findNextDecision(
       earliest = position()
       return NO_REPORTER
     },
-    fact() {},
-    sent() {},
-    ended() {},
-    redirected() {},
   }
   while (found === null && world.nextAt() <= start.at + millis(DECISION_SEARCH_MS) && advance());
   return found

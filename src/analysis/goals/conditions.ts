@@ -10,6 +10,7 @@ import {
   type RunOccurrence,
 } from '#core/scenario/conditions.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
@@ -23,7 +24,6 @@ import {
   formatLogTerms,
   hasOldEntryOnMajority,
   isAcknowledgedWriteLost,
-  isRunning,
   isVoteSplit,
   listReplies,
 } from './measures.ts'
@@ -167,7 +167,7 @@ function watchParts(parts: readonly ClusterConditions[], run: WatchedRun): () =>
 const CONDITIONS: {
   readonly [Name in keyof ClusterConditions]-?: Condition<Exclude<ClusterConditions[Name], undefined>>
 } = {
-  leaders: comparing((run) => listIds(run, (host) => isRunning(host) && host.server.role === 'leader')),
+  leaders: comparing((run) => listIds(run, (host) => isHostRunning(host) && host.server.role === 'leader')),
   down: comparing((run) => listIds(run, ({ up }) => !up)),
   terms: byServerOrHighest(({ currentTerm }) => currentTerm),
   lastIndexes: byServerOrHighest(({ log }) => log.length),

@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
-import {
-  buildScenario,
-  buildScenarioViewState,
-  LONG_CLIENT_TIMEOUTS,
-  type ScenarioOptions,
-} from '#core/scenario/build-scenario.ts'
+import { buildScenario, LONG_CLIENT_TIMEOUTS, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
@@ -28,7 +23,7 @@ import { buildGoal, buildMoves } from './testing/build-goal.ts'
 
 /** Five servers, of which S3 leads from 183 ms on. */
 const buildCluster = (options: Partial<ScenarioOptions> = {}) =>
-  buildScenario({ name: '', seed: 31, view: buildScenarioViewState(0), ...options })
+  buildScenario({ name: '', seed: 31, ...options })
 const STEP = { at: millis(300), skip: null }
 const put = (server: number, value: string) => clientRequest(server, buildPutCommand('x', value))
 const PATIENT = LONG_CLIENT_TIMEOUTS

@@ -5,13 +5,12 @@ import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
-import type { Host } from '#core/simulation/cluster/host.ts'
+import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { WatchedRun } from './watched-run.ts'
 
-export const isRunning = ({ up, paused }: Host): boolean => up && !paused
-
-const listRunningServers = ({ hosts }: World): Server[] => hosts.filter(isRunning).map(({ server }) => server)
+const listRunningServers = ({ hosts }: World): Server[] =>
+  hosts.filter(isHostRunning).map(({ server }) => server)
 
 /** Lists the running servers in the leader role, highest term first. */
 const listRunningLeaders = (world: World): Server[] =>

@@ -1,5 +1,5 @@
 import { micros, millis } from '#core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
@@ -18,24 +18,22 @@ export function createRandomAttempt(
   question: GoalQuestion,
   n: number,
 ): GoalMove[] {
-  let draws = 0
-  const drawUpTo = (high: number) => randomIntBetween(setup.seed, RandomPurpose.Search, n, draws++, 0, high)
-  const pick = <T>(items: readonly T[]) => items[drawUpTo(items.length - 1)]
+  const random = new RandomSequence(setup.seed, RandomPurpose.Search, n)
   // The script grows as the world runs, so that each move can name a message that is in flight.
   const script = listScriptUpTo(setup.script, step)
   const world = new World({ ...setup, script })
   const moves: GoalMove[] = []
   let [now, lastMoveAt] = [step.at + 1, step.at + 1]
-  for (let left = 1 + drawUpTo(MAX_MOVES - 1); left > 0; left--) {
-    now += millis(pick(WAITS_MS) ?? 0)
+  for (let left = random.between(1, MAX_MOVES); left > 0; left--) {
+    now += millis(random.pick(WAITS_MS))
     advanceWorldTo(world, micros(now - 1), null)
     const allowed = [
       ...question.buttons,
-      ...listInterventions(world, moves.length, () => drawUpTo(1) === 0),
+      ...listInterventions(world, moves.length, () => random.below(2) === 0),
     ].filter((act) => isMoveAllowed(question, act))
     // Choosing the kind first keeps the many messages and links from crowding out the rest.
-    const kind = pick([...new Set(allowed.map(({ kind }) => kind))])
-    const act = pick(allowed.filter((other) => other.kind === kind))
+    const kind = random.pick([...new Set(allowed.map(({ kind }) => kind))])
+    const act: Intervention | undefined = random.pick(allowed.filter((other) => other.kind === kind))
     if (act === undefined) continue
     script.push({ at: micros(now), skip: 0, act })
     moves.push({ wait: micros(now - lastMoveAt), act })

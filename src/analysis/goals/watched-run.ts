@@ -41,8 +41,6 @@ export class WatchedRun {
     this.checker = new RunChecker(this.world)
     this.noteLeaders()
     this.world.observer = {
-      event() {},
-      redirected() {},
       sent: (flight) => this.onSent(flight),
       ended: ({ serial }) => {
         this.arrivedReply = this.replies.get(serial)

@@ -1,5 +1,5 @@
 import { serverId, type Term, term } from '#core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { LogBoardState } from './board.ts'
 
 interface WalkResult {
@@ -33,8 +33,8 @@ export function runRandomRaftModel(
   maxEntries: number,
   lastTerm: number,
 ): WalkResult {
-  let draws = 0
-  const upTo = (max: number) => randomIntBetween(seed, RandomPurpose.Search, 1, draws++, 0, max)
+  const random = new RandomSequence(seed, RandomPurpose.Search, 1)
+  const upTo = (max: number) => random.between(0, max)
   const all: ModelServer[] = Array.from({ length: servers }, () => ({
     log: [],
     currentTerm: 0,

@@ -1,32 +1,10 @@
 // Random clusters for practice questions. Each step is one that a correct cluster can take.
 
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
-import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { predictElectionsFromLogs } from '../logs/board.ts'
 import { runRandomRaftModel } from '../logs/random-model.ts'
 import { getPracticeServer, type PracticeCluster, type PracticeServer } from './cases.ts'
-
-/** A sequence of random choices that depends only on a seed and a stream number. */
-export class RandomChoices {
-  private readonly seed: number
-  private readonly stream: number
-  private draws = 0
-
-  constructor(seed: number, stream: number) {
-    this.seed = seed
-    this.stream = stream
-  }
-
-  /** Returns an integer from `low` to `high` inclusive. */
-  between(low: number, high: number): number {
-    return randomIntBetween(this.seed, RandomPurpose.Practice, this.stream, this.draws++, low, high)
-  }
-
-  /** Returns one of `items`, which must not be empty. */
-  pick<Item>(items: readonly Item[]): Item {
-    return items[this.between(0, items.length - 1)] as Item
-  }
-}
 
 /** Returns the IDs of a cluster's servers, leaving out those in `except`. */
 export const listServerIds = (cluster: PracticeCluster, ...except: readonly ServerId[]): ServerId[] =>
@@ -45,7 +23,7 @@ const repeat = (entry: Term, count: number): Term[] => new Array<Term>(count).fi
  * Returns a cluster whose servers are all in the same term. Term 1 gives every server the same committed
  * entries, and a run of the log board's random model supplies the later terms.
  */
-export function generateCluster(random: RandomChoices, size: number): PracticeCluster {
+export function generateCluster(random: RandomSequence, size: number): PracticeCluster {
   const { board } = runRandomRaftModel(random.between(0, 0x7fffffff), size, 4, random.between(2, 5))
   const committed = repeat(term(1), random.between(1, 2))
   const latest = Math.max(1, ...board.map(({ currentTerm }) => currentTerm ?? 0))
@@ -68,7 +46,7 @@ export interface ElectedCluster {
 
 /** Elects a random eligible server in the next term, and has it append `newEntries` entries to its own log. */
 export function electLeader(
-  random: RandomChoices,
+  random: RandomSequence,
   cluster: PracticeCluster,
   newEntries: number,
 ): ElectedCluster {

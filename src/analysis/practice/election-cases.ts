@@ -1,4 +1,5 @@
 import { type ServerId, term } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../logs/board.ts'
 import {
   getPracticeServer,
@@ -9,7 +10,7 @@ import {
   type WinnersCase,
   type WinnersSituation,
 } from './cases.ts'
-import { listServerIds, type RandomChoices, withServer } from './clusters.ts'
+import { listServerIds, withServer } from './clusters.ts'
 import { generateClusterWithoutShortcut } from './shortcuts.ts'
 
 const GRANTED: readonly VoteSituation[] = ['repeatedRequest', 'equal', 'longer', 'shorterButNewer']
@@ -32,7 +33,7 @@ function compareLogs(candidate: PracticeServer, voter: PracticeServer): VoteSitu
 
 /** Starts an election in `before`. Returns `null` if the random choices do not lead to `situation`. */
 export function tryVoteCase(
-  random: RandomChoices,
+  random: RandomSequence,
   before: PracticeCluster,
   situation: VoteSituation,
 ): VoteCase | null {
@@ -73,7 +74,7 @@ export const listWinners = (cluster: PracticeCluster): ServerId[] =>
  * not lead to `situation`.
  */
 export function tryWinnersCase(
-  random: RandomChoices,
+  random: RandomSequence,
   before: PracticeCluster,
   situation: WinnersSituation,
 ): WinnersCase | null {

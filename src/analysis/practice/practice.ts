@@ -1,5 +1,6 @@
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { PracticeCase, PracticeCluster } from './cases.ts'
-import { generateCluster, RandomChoices } from './clusters.ts'
+import { generateCluster } from './clusters.ts'
 import {
   listWinners,
   tryVoteCase,
@@ -47,11 +48,11 @@ export function generatePracticeQuestion(kind: PracticeKind, seed: number): Prac
 }
 
 function drawCase(kind: PracticeKind, seed: number): PracticeCase {
-  const random = new RandomChoices(seed, PRACTICE_KINDS.indexOf(kind))
+  const random = new RandomSequence(seed, RandomPurpose.Practice, PRACTICE_KINDS.indexOf(kind))
   // The situation and size are chosen first, so that rare situations are asked as often as common ones.
   const search = <Situation>(
     situations: readonly Situation[],
-    attempt: (random: RandomChoices, cluster: PracticeCluster, wanted: Situation) => PracticeCase | null,
+    attempt: (random: RandomSequence, cluster: PracticeCluster, wanted: Situation) => PracticeCase | null,
   ): PracticeCase => {
     const [situation, size] = [random.pick(situations), random.pick([3, 5])]
     for (;;) {

@@ -1,4 +1,5 @@
 import { serverId, term } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
 import { commonPrefixLength } from '../logs/board.ts'
 import {
@@ -9,7 +10,7 @@ import {
   getPracticeServer,
   type PracticeCluster,
 } from './cases.ts'
-import { electLeader, listServerIds, type RandomChoices, withServer } from './clusters.ts'
+import { electLeader, listServerIds, withServer } from './clusters.ts'
 
 /**
  * The situations that AppendEntries questions are drawn from. Repeats make the three outcomes equally likely:
@@ -29,7 +30,7 @@ export const APPEND_SITUATIONS: readonly AppendSituation[] = [
 
 /** Elects a leader that sends a request. Returns `null` if the random choices do not lead to `situation`. */
 export function tryAppendCase(
-  random: RandomChoices,
+  random: RandomSequence,
   before: PracticeCluster,
   situation: AppendSituation,
 ): AppendCase | null {
@@ -89,7 +90,7 @@ function findMajorityIndex(matchIndex: readonly number[]): number {
 
 /** Elects a leader that replicates. Returns `null` if the random choices do not lead to `situation`. */
 export function tryCommitCase(
-  random: RandomChoices,
+  random: RandomSequence,
   before: PracticeCluster,
   situation: CommitSituation,
 ): CommitCase | null {

@@ -2,9 +2,9 @@
 // qualifies, and grading a class regenerates thousands of questions, so the search works on bare logs.
 
 import { serverId, type Term, term } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { commonPrefixLength, getLogEnd, isLogEndUpToDate } from '../logs/board.ts'
 import type { PracticeCluster } from './cases.ts'
-import type { RandomChoices } from './clusters.ts'
 
 type Logs = readonly (readonly Term[])[]
 
@@ -13,7 +13,7 @@ const SERVERS = [0, 1, 2, 3, 4]
 const LAST_LEADER_TERM = 4
 
 /** Returns a reachable cluster of five servers whose possible winners depend on both last terms and lengths. */
-export function generateClusterWithoutShortcut(random: RandomChoices): PracticeCluster {
+export function generateClusterWithoutShortcut(random: RandomSequence): PracticeCluster {
   let logs = generateDivergedLogs(random)
   while (hasShortcut(logs)) logs = generateDivergedLogs(random)
   // Every server has since timed out and voted for itself.
@@ -22,7 +22,7 @@ export function generateClusterWithoutShortcut(random: RandomChoices): PracticeC
 }
 
 /** Term 1 reaches every server. Each later leader appends entries and replicates part of its log to some servers. */
-function generateDivergedLogs(random: RandomChoices): Logs {
+function generateDivergedLogs(random: RandomSequence): Logs {
   const committed = new Array<Term>(random.between(1, 2)).fill(term(1))
   let logs: Logs = SERVERS.map(() => committed)
   for (let current = 2; current <= LAST_LEADER_TERM; current++) {

@@ -1,10 +1,12 @@
 // Queries on a simulation's state, and its adapter to the queries in cluster.ts.
-import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+
+import type { ServerId } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import type { ConfigurationWithLogIndex } from '#core/raft/model/configuration.ts'
-import { entryAt, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import { type EntryId, entryAt, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import { committedTermAt } from '#core/simulation/cluster/world-state.ts'
 import {
   type ClusterSummary,
   currentLeader,
@@ -86,9 +88,7 @@ function summaryOf(host: Host): ServerSummary {
 }
 
 /** Identifies a log entry across servers by its index and term (Log Matching, §5.3). */
-export interface LogEntryRef {
-  readonly index: LogIndex
-  readonly term: Term
+export interface LogEntryRef extends EntryId {
   /** Tells entries apart once a bug or an edit has violated Log Matching. Any command matches if omitted. */
   readonly command?: EntryPayload
 }
@@ -111,7 +111,7 @@ export function getEntryCommitOutcome(
   const isCommitted =
     committers.length > 0
       ? committers.every(({ server }) => logHasEntry(server.log, entry))
-      : world.committedTerms.findLast((first) => first.index <= index)?.term === term
+      : committedTermAt(world, index) === term
   return isCommitted ? 'committed' : 'replaced'
 }
 

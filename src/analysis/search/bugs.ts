@@ -1,5 +1,6 @@
 import { millis } from '#core/base/ids.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
+import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
 import {
   isUnsafeVariantActive,
@@ -199,14 +200,6 @@ export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
   FAULTY_DISKS,
 ]
 
-const FIGURE_3: readonly SearchableViolationKind[] = [
-  'ElectionSafety',
-  'LeaderAppendOnly',
-  'LogMatching',
-  'LeaderCompleteness',
-  'StateMachineSafety',
-]
-
 /** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
 export const findInjectableBugByName = (name: string): InjectableRaftBug | undefined =>
   INJECTABLE_RAFT_BUGS.find((bug) => bug.name === name)
@@ -251,5 +244,5 @@ export function listViolationKindsExpectedFromBugs(
   const [only, ...others] = bugs
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
   // With several bugs, accepting any violation would usually find a bug instead of its consequence.
-  return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3))]
+  return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3_PROPERTIES))]
 }

@@ -35,8 +35,7 @@ function eventsForFinding(records: Records, { servers, violation }: FoundViolati
 function eventsForViolation(records: Records, violation: SafetyViolation): number[] {
   const [server, other = server] = violation.servers
   if (server === undefined || other === undefined) return []
-  const latest = (...wanted: readonly FactPredicate[]) =>
-    wanted.flatMap((matches) => findLastEvent(records, matches))
+  const latest = (...wanted: readonly FactPredicate[]) => findLastEvents(records, ...wanted)
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
@@ -84,14 +83,10 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
     case 'StoreFollowsLog':
       return latest(commits(server, violation.index))
     case 'ExactlyOnce':
-      return latest((fact) => fact.kind === 'CommandAppended' && fact.index === violation.first)
+      return latest(appendsCommand(violation.first))
     case 'Linearizability': {
       const { repeated, evidence } = violation
-      const copies = (repeated === undefined ? [] : [repeated.first, repeated.index]).map(
-        (index): FactPredicate =>
-          (fact) =>
-            fact.kind === 'CommandAppended' && fact.index === index,
-      )
+      const copies = repeated === undefined ? [] : [repeated.first, repeated.index].map(appendsCommand)
       return [...latest(leads(server), ...copies), ...operationEvents(records, evidence)]
     }
     default:
@@ -100,8 +95,7 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
 }
 
 function eventsForHalt(records: Records, server: ServerId, violation: InvariantViolation): number[] {
-  const latest = (...wanted: readonly FactPredicate[]) =>
-    wanted.flatMap((matches) => findLastEvent(records, matches))
+  const latest = (...wanted: readonly FactPredicate[]) => findLastEvents(records, ...wanted)
   switch (violation.kind) {
     case 'TwoLeaders':
       return [
@@ -121,24 +115,22 @@ function eventsForHalt(records: Records, server: ServerId, violation: InvariantV
   }
 }
 
-/** Returns the last matching event, as an array of zero or one event numbers. */
-function findLastEvent(records: Records, matches: FactPredicate): number[] {
-  const record = records.findLast(({ fact }) => matches(fact))
-  return record === undefined ? [] : [record.event]
-}
+/** Returns the last event that matches each predicate, if there is one. */
+const findLastEvents = (records: Records, ...wanted: readonly FactPredicate[]): number[] =>
+  wanted.flatMap((matches) => records.findLast(({ fact }) => matches(fact))?.event ?? [])
 
 /**
- * Returns the last event in which a server broke a Raft rule, or else one of Raft's assumptions was broken. For the `ignoreSnapshotBoundary` bug, also
- * returns the event that created the server's snapshot.
+ * Returns the last event in which a bug took effect, or else one of Raft's assumptions was broken. For the
+ * `ignoreSnapshotBoundary` bug, also returns the event that created the server's snapshot.
  */
 function bugEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'BugTriggered')
   if (record?.fact.kind !== 'BugTriggered')
-    return findLastEvent(records, (fact) => findBrokenAssumption(fact) !== null)
+    return findLastEvents(records, (fact) => findBrokenAssumption(fact) !== null)
   const { server, bug } = record.fact
   if (bug !== 'ignoreSnapshotBoundary') return [record.event]
   const before = records.filter(({ event }) => event <= record.event)
-  return [...findLastEvent(before, takesSnapshot(server)), record.event]
+  return [...findLastEvents(before, takesSnapshot(server)), record.event]
 }
 
 /**
@@ -187,7 +179,7 @@ const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADE
 
 /** Returns the event in which the server last won an election, searching back from the given event. */
 const electionOf = (records: Records, server: ServerId, before: number): number[] =>
-  findLastEvent(
+  findLastEvents(
     records.filter(({ event }) => event <= before),
     leads(server),
   )
@@ -221,36 +213,29 @@ const votes =
         fact.candidate === candidate &&
         fact.term === term
 
+const appendsCommand =
+  (index: LogIndex): FactPredicate =>
+  (fact) =>
+    fact.kind === 'CommandAppended' && fact.index === index
+
 const appends =
   (server: ServerId, index: number): FactPredicate =>
   (fact) => {
-    switch (fact.kind) {
-      case 'EntriesAppended':
-        return fact.server === server && covers(fact, index)
-      case 'CommandAppended':
-      case 'NoOpAppended':
-      case 'ConfigurationAppended':
-        return fact.server === server && fact.index === index
-      case 'SnapshotInstalled':
-        return fact.server === server && fact.lastIncludedIndex >= index
-      default:
-        return false
-    }
+    if (fact.kind === 'EntriesAppended') return fact.server === server && covers(fact, index)
+    return isLeaderAppend(fact)
+      ? fact.server === server && fact.index === index
+      : installs(fact, server, index)
   }
 
 const commits =
   (server: ServerId, index: number): FactPredicate =>
-  (fact) => {
-    switch (fact.kind) {
-      case 'Committed':
-      case 'CommitLearned':
-        return fact.server === server && covers(fact, index)
-      case 'SnapshotInstalled':
-        return fact.server === server && fact.lastIncludedIndex >= index
-      default:
-        return false
-    }
-  }
+  (fact) =>
+    fact.kind === 'Committed' || fact.kind === 'CommitLearned'
+      ? fact.server === server && covers(fact, index)
+      : installs(fact, server, index)
+
+const installs = (fact: Fact, server: ServerId, index: number): boolean =>
+  fact.kind === 'SnapshotInstalled' && fact.server === server && fact.lastIncludedIndex >= index
 
 const changesMembers =
   (server: ServerId): FactPredicate =>

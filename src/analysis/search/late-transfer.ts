@@ -1,7 +1,8 @@
 import { micros } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
-import { type CounterexampleSearchRng, createRandomInterventions } from './random-actions.ts'
+import { createRandomInterventions } from './random-actions.ts'
 
 /**
  * Starts a leadership transfer whose TimeoutNow arrives only after the leader has given up on it (Thesis §3.10).
@@ -12,7 +13,7 @@ import { type CounterexampleSearchRng, createRandomInterventions } from './rando
  */
 export function transferLate(
   world: World,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   intervene: (intervention: Intervention) => boolean,
 ): boolean {
   const [transfer] = createRandomInterventions('Transfer', world, random)

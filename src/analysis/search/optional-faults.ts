@@ -2,6 +2,7 @@
 
 import { unreachable } from '#core/base/assert.ts'
 import { MAX_SERVERS, micros, millis, serverId } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { listLearners } from '#core/raft/model/configuration.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
@@ -31,10 +32,6 @@ export type OptionalFaultKind = Exclude<
   'RestartWithout'
 >
 
-interface RandomChoice {
-  pick<T>(choices: readonly T[]): T
-}
-
 const STALL_DURATIONS = [20, 100, 400].map(millis)
 const DISK_LATENCIES = [null, ...[5, 30, 100].map(millis)]
 const LOST_ENTRY_COUNTS = [1, 1, 2, 5]
@@ -43,7 +40,7 @@ const LOST_ENTRY_COUNTS = [1, 1, 2, 5]
 export function createOptionalFault(
   kind: OptionalFaultKind,
   { hosts, network }: World,
-  random: RandomChoice,
+  random: RandomSequence,
 ): readonly Intervention[] {
   const { sites, disconnected } = network.topology
   const leader = findLeaderHost(hosts)
@@ -82,7 +79,10 @@ export function createOptionalFault(
  * Spreads the servers over two or three sites. The latencies come from the cluster's own range, so that its timeouts
  * still suit them: the shortest within a site, and the mean between sites.
  */
-export function createRandomSites({ latencyMin, latencyMax }: Settings, random: RandomChoice): Intervention {
+export function createRandomSites(
+  { latencyMin, latencyMax }: Settings,
+  random: RandomSequence,
+): Intervention {
   const { sites } = random.pick([SITE_PRESETS.twoDataCenters, SITE_PRESETS.threeZones]).layout
   const mean = Math.floor((latencyMin + latencyMax) / 2)
   const latencies = sites.map((from) =>

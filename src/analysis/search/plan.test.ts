@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import {
   type CounterexampleSearchTarget,
   FAST_NETWORK_SETTINGS,
   planCounterexampleSearchRun,
 } from './plan.ts'
-import { CounterexampleSearchRng } from './random-actions.ts'
 
 /** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(
@@ -14,9 +14,11 @@ function valuesOf<Key extends keyof Settings>(
   preferredSettings: CounterexampleSearchTarget['preferredSettings'],
 ): Set<Settings[Key]> {
   const plans = Array.from({ length: 100 }, (_, i) =>
-    planCounterexampleSearchRun(new CounterexampleSearchRng(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
-      { focus: 'retries', preferredSettings, extraFaults: [] },
-    ]),
+    planCounterexampleSearchRun(
+      new RandomSequence(1, RandomPurpose.Search, i),
+      { ...DEFAULT_SETTINGS, ...chosen },
+      [{ focus: 'retries', preferredSettings, extraFaults: [] }],
+    ),
   )
   return new Set(plans.map(({ settings }) => settings[key]))
 }

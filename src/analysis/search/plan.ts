@@ -1,8 +1,9 @@
 import { millis } from '#core/base/ids.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
 import { OPTIONAL_FAULT_WEIGHTS, type OptionalFaultGroup } from './optional-faults.ts'
-import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './random-actions.ts'
+import type { CounterexampleSearchActionKind } from './random-actions.ts'
 
 /**
  * The part of Raft that a counterexample search tests, with the settings and faults that help to break it.
@@ -40,7 +41,7 @@ const OPTIONAL_FAULTS_LENGTH_FACTOR = 2
 export function addOptionalFaults(
   plan: CounterexampleSearchRunPlan,
   groups: readonly OptionalFaultGroup[],
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
 ): CounterexampleSearchRunPlan {
   if (groups.length === 0) return plan
   const required = random.pick(groups)
@@ -75,7 +76,7 @@ const MAX_GAPS = [3, 6, 10, 10, 16]
  * fault always masks another (Groce et al. 2012, "Swarm Testing").
  */
 export function planCounterexampleSearchRun(
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   settings: Settings,
   targets: readonly CounterexampleSearchTarget[],
 ): CounterexampleSearchRunPlan {
@@ -99,7 +100,7 @@ export function planCounterexampleSearchRun(
 }
 
 function randomizeSettings(
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   settings: Settings,
   preferredSettings: readonly Partial<Settings>[],
   { optionalSettings }: SearchStrategy,
@@ -116,7 +117,7 @@ const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean 
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
 function chooseActions(
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   { actions, requiredActions }: SearchStrategy,
   extraFaults: readonly CounterexampleSearchActionKind[],
 ): CounterexampleSearchActionKind[] {

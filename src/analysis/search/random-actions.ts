@@ -1,12 +1,13 @@
 import { unreachable } from '#core/base/assert.ts'
 import { MAX_SERVERS, type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
-import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
+import type { RandomSequence } from '#core/base/random.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
-import { isLeaderHost } from '../queries/world.ts'
+import { isLeaderHost, listCutLinks } from '../queries/world.ts'
 import { createOptionalFault, type OptionalFaultKind } from './optional-faults.ts'
 import { pursueStaleReply } from './stale-replies.ts'
 
@@ -42,7 +43,7 @@ type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 export function createRandomInterventions(
   kind: CounterexampleSearchActionKind,
   world: World,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
 ): readonly Intervention[] {
   switch (kind) {
     case 'TimeOut':
@@ -115,18 +116,13 @@ const onServer = (kind: OneServerKind, server: ServerId | null): readonly Interv
   server === null ? NOTHING : [{ kind, server }]
 
 const anyHost = (): boolean => true
-const isRunning = ({ up, paused }: Host): boolean => up && !paused
-const canStartElection = (host: Host): boolean => isRunning(host) && host.server.role !== 'leader'
+const canStartElection = (host: Host): boolean => isHostRunning(host) && host.server.role !== 'leader'
 
 const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
 /** Returns a random server that satisfies `fits`, or `null` if there is none. */
-function pick(
-  { hosts }: World,
-  random: CounterexampleSearchRng,
-  fits: (host: Host) => boolean,
-): ServerId | null {
+function pick({ hosts }: World, random: RandomSequence, fits: (host: Host) => boolean): ServerId | null {
   const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
     const host = hosts[(first + i) % hosts.length] as Host
@@ -136,16 +132,16 @@ function pick(
 }
 
 /** Picks a running server, favoring leaders (including stale ones) because faults there matter most. */
-function leaderOrOther(world: World, random: CounterexampleSearchRng): ServerId | null {
+function leaderOrOther(world: World, random: RandomSequence): ServerId | null {
   const leader = random.chance(60) ? pick(world, random, isLeaderHost) : null
-  return leader ?? pick(world, random, isRunning)
+  return leader ?? pick(world, random, isHostRunning)
 }
 
-function onLinks(kind: LinksKind, world: World, random: CounterexampleSearchRng): readonly Intervention[] {
+function onLinks(kind: LinksKind, world: World, random: RandomSequence): readonly Intervention[] {
   const { hosts, network } = world
   switch (kind) {
     case 'Heal':
-      return isAnythingCut(world) ? [{ kind }] : NOTHING
+      return listCutLinks(world).length > 0 ? [{ kind }] : NOTHING
     case 'Partition': {
       const mask = randomPartitionMask(hosts.length, random)
       const groups: ServerId[][] = [[], []]
@@ -168,7 +164,7 @@ function onLinks(kind: LinksKind, world: World, random: CounterexampleSearchRng)
  * Returns one side of a random partition as a bit mask. With more than three servers, each side has at least
  * two, because `Isolate` already covers single servers.
  */
-function randomPartitionMask(servers: number, random: CounterexampleSearchRng): number {
+function randomPartitionMask(servers: number, random: RandomSequence): number {
   const minSize = servers > 3 ? 2 : 1
   for (;;) {
     const mask = random.below(2 ** servers)
@@ -178,21 +174,12 @@ function randomPartitionMask(servers: number, random: CounterexampleSearchRng): 
   }
 }
 
-function isAnythingCut({ hosts, network }: World): boolean {
-  for (const from of hosts) for (const to of hosts) if (network.isCut(from.id, to.id)) return true
-  return false
-}
-
-function onClients(
-  kind: ClientsKind,
-  world: World,
-  random: CounterexampleSearchRng,
-): readonly Intervention[] {
+function onClients(kind: ClientsKind, world: World, random: RandomSequence): readonly Intervention[] {
   switch (kind) {
     case 'Command':
     case 'Get': {
       const isAnywhere = kind === 'Get' && world.settings.followerReads !== 'off'
-      const server = pick(world, random, isAnywhere ? isRunning : isLeaderHost)
+      const server = pick(world, random, isAnywhere ? isHostRunning : isLeaderHost)
       if (server === null) return NOTHING
       const key = random.pick(KEYS)
       // Values are unique, so a read identifies the write that it saw.
@@ -220,10 +207,7 @@ function onClients(
 }
 
 /** Adds or removes one server, or sometimes several if the membership mode allows it. */
-function randomMembershipChange(
-  { hosts, settings }: World,
-  random: CounterexampleSearchRng,
-): readonly Intervention[] {
+function randomMembershipChange({ hosts, settings }: World, random: RandomSequence): readonly Intervention[] {
   const several = settings.membership !== 'single' && random.chance(50) ? 2 : 1
   const add: ServerId[] = []
   const remove: ServerId[] = []
@@ -236,11 +220,7 @@ function randomMembershipChange(
   return [{ kind: 'ChangeMembers', add, remove }]
 }
 
-function onMessage(
-  kind: MessageKind,
-  { network }: World,
-  random: CounterexampleSearchRng,
-): readonly Intervention[] {
+function onMessage(kind: MessageKind, { network }: World, random: RandomSequence): readonly Intervention[] {
   const flights = network.inFlight.all()
   if (flights.length === 0) return NOTHING
   const { name: message, copies } = pickMessage(flights, random)
@@ -255,7 +235,7 @@ function onMessage(
 }
 
 /** Picks a random in-flight message, favoring client requests because they are rare. */
-function pickMessage(flights: readonly InFlightMessage[], random: CounterexampleSearchRng): InFlightMessage {
+function pickMessage(flights: readonly InFlightMessage[], random: RandomSequence): InFlightMessage {
   const first = random.below(flights.length)
   const requests = random.chance(35)
   for (let i = 0; requests && i < flights.length; i++) {
@@ -263,34 +243,4 @@ function pickMessage(flights: readonly InFlightMessage[], random: Counterexample
     if (flight.message.kind === 'ClientRequest') return flight
   }
   return flights[first] as InFlightMessage
-}
-
-/** Deterministic random numbers for one run of a search, keyed by the search's seed and the run's number. */
-export class CounterexampleSearchRng {
-  private readonly seed: number
-  private readonly run: number
-  private n = 0
-
-  constructor(seed: number, run: number) {
-    this.seed = seed
-    this.run = run
-  }
-
-  uint32(): number {
-    return randomUint32(this.seed, RandomPurpose.Search, this.run, this.n++)
-  }
-
-  /** Returns an integer from 0 to `limit` − 1. */
-  below(limit: number): number {
-    return this.uint32() % limit
-  }
-
-  /** Returns true with the given probability, from 0 to 100. */
-  chance(percent: number): boolean {
-    return this.uint32() % 100 < percent
-  }
-
-  pick<T>(choices: readonly T[]): T {
-    return choices[this.below(choices.length)] as T
-  }
 }

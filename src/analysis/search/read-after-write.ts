@@ -1,12 +1,12 @@
 // Some stale reads are possible only for a moment, such as the rest of a deposed leader's lease. Independent random
 // actions rarely put a whole write and then a read into that moment, so this action waits for each step.
 
+import type { RandomSequence } from '#core/base/random.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { isLeaderHost } from '../queries/world.ts'
 import type { SteppedSimulation } from './counterexample.ts'
-import type { CounterexampleSearchRng } from './random-actions.ts'
 
 /** How many events to wait for a second leader, and then for the reply to the write. */
 const MAX_WAIT_EVENTS = 40
@@ -20,7 +20,7 @@ const KEY = 'x'
  */
 export function readAfterWrite(
   run: SteppedSimulation,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   intervene: (intervention: Intervention) => boolean,
 ): boolean {
   const { world } = run

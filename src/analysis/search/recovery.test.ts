@@ -9,13 +9,15 @@ import {
   expireElectionTimer,
   isolateServer,
   membershipChange,
-  restartWithDataLoss,
   scriptItemAtMs,
   setClockRate,
-  setDiskLatency,
-  stallDisk,
 } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import {
+  restartWithDataLoss,
+  setDiskLatency,
+  stallDisk,
+} from '#core/simulation/testing/intervention-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { checkRecovery, RECOVERY_COMMAND_KEY, type RecoveryFailure } from './recovery.ts'
 import { listFaultRepairs } from './recovery-conditions.ts'
@@ -50,13 +52,8 @@ function replay({ run, stoppedAt, stoppedAfterEvents, timeLimit }: RecoveryFailu
   expect(world.now).toBe(stoppedAt)
   expect(listFaultRepairs(world)).toEqual([])
   const wonAt: number[] = []
-  const ignore = () => {}
   world.observer = {
     fact: ({ kind }) => void (kind === 'BecameLeader' && wonAt.push(world.now)),
-    event: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
   }
   while (world.nextAt() <= stoppedAt + timeLimit) world.advance()
   const applied = world.hosts

@@ -1,3 +1,4 @@
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import {
@@ -25,11 +26,7 @@ import {
   PROTOCOL_AREAS_BY_VIOLATION,
   planCounterexampleSearchRun,
 } from './plan.ts'
-import {
-  type CounterexampleSearchActionKind,
-  CounterexampleSearchRng,
-  createRandomInterventions,
-} from './random-actions.ts'
+import { type CounterexampleSearchActionKind, createRandomInterventions } from './random-actions.ts'
 import { readAfterWrite } from './read-after-write.ts'
 import {
   checkRecovery,
@@ -69,7 +66,7 @@ interface SearchProgress<Found> {
 /** Simulates one random scenario. */
 type ScenarioTrial<Found> = (
   plan: CounterexampleSearchRunPlan,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
 ) => Omit<SearchProgress<Found>, 'scenarios'>
 
 /** Generates and runs random scenarios until one fails. Drive it by calling `step`. */
@@ -91,7 +88,7 @@ class RandomScenarioSearch<Found> {
   step(maxScenarios: number): SearchProgress<Found> {
     const { seed, settings, first = 0, stride = 1, optionalFaults = [] } = this.options
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
-      const random = new CounterexampleSearchRng(seed, first + this.scenarios * stride)
+      const random = new RandomSequence(seed, RandomPurpose.Search, first + this.scenarios * stride)
       const plan = planCounterexampleSearchRun(random, settings, this.targets)
       const { events, found } = this.trial(addOptionalFaults(plan, optionalFaults, random), random)
       this.scenarios++
@@ -140,7 +137,7 @@ const MINORITY_DOWN_PERCENT = 40
 /** Runs a plan and returns its script, which ends with the repair of the faults that remain. */
 function planRecoveryFaults(
   plan: CounterexampleSearchRunPlan,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   { latencyMin, latencyMax, electionTimeoutMax }: Settings,
 ): { readonly setup: SimulationConfig; readonly events: number; readonly leavesMinorityDown: boolean } {
   // A latency of the search's own choosing could be too long for the cluster's timeouts.
@@ -231,7 +228,7 @@ const checkedBy =
 /** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
 export function executeSearchPlan<Run extends SteppedSimulation>(
   plan: CounterexampleSearchRunPlan,
-  random: CounterexampleSearchRng,
+  random: RandomSequence,
   start: StartRun<Run>,
 ): Run {
   const { seed, servers, settings, actions, maxEventsBetweenActions, events } = plan

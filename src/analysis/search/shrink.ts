@@ -6,10 +6,13 @@ import { type Counterexample, reproduceViolation } from './counterexample.ts'
 import { type RecoveryCounterexample, reproduceRecoveryFailure } from './recovery.ts'
 
 /**
- * One strategy for simplifying a counterexample. It yields simpler configurations to try. The caller sends
- * back each one that still causes the violation, and `null` for the others.
+ * Simpler configurations to try. The caller sends back each one that still causes the violation, and `null` for
+ * the others.
  */
-type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
+type Candidates = Generator<SimulationConfig, void, SimulationConfig | null>
+
+/** One strategy for simplifying a counterexample. */
+type Pass = (setup: SimulationConfig) => Candidates
 
 interface ShrinkOptions {
   /** The values to restore for any settings that the violation does not depend on. */
@@ -112,18 +115,12 @@ export function finishShrinking<Found>(steps: Generator<Found, Found>): Found {
 }
 
 /** A shrinking pass that removes ever smaller chunks of the script, as in Zeller's delta debugging. */
-export function* shrinkByRemovingScriptChunks(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkByRemovingScriptChunks(setup: SimulationConfig): Candidates {
   let best = setup
   for (let size = best.script.length; size >= 1; size >>= 1) {
     let from = Math.max(0, best.script.length - size)
     for (;;) {
-      const accepted: SimulationConfig | null = yield {
-        ...best,
-        script: removeRange(best.script, from, size),
-      }
-      if (accepted !== null) best = accepted
+      best = (yield { ...best, script: best.script.toSpliced(from, size) }) ?? best
       if (from === 0) break
       from = Math.min(Math.max(0, from - size), Math.max(0, best.script.length - size))
     }
@@ -134,9 +131,7 @@ export function* shrinkByRemovingScriptChunks(
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
 /** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
-export function* shrinkByRemovingInterventionPairs(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkByRemovingInterventionPairs(setup: SimulationConfig): Candidates {
   let best = setup
   if (best.script.length > MAX_SCRIPT_LENGTH_FOR_PAIRS) return
   for (let i = 0; i < best.script.length; i++) {
@@ -150,24 +145,17 @@ export function* shrinkByRemovingInterventionPairs(
   }
 }
 
-const removeRange = (script: readonly ScriptItem[], from: number, count: number): ScriptItem[] => [
-  ...script.slice(0, from),
-  ...script.slice(from + count),
-]
-
 const SEED_ATTEMPTS = 16
 
 /**
  * Tries to simplify a counterexample by removing one intervention and changing the seed. With different
  * random timing, the intervention is often unnecessary.
  */
-export function* shrinkByTryingOtherSeeds(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkByTryingOtherSeeds(setup: SimulationConfig): Candidates {
   let best = setup
   for (let i = best.script.length - 1; i >= 0; i--) {
     for (let seed = 1; seed <= SEED_ATTEMPTS; seed++) {
-      const script = best.script.filter((_, at) => at !== i)
+      const script = best.script.toSpliced(i, 1)
       const accepted: SimulationConfig | null = yield { ...best, seed, script }
       if (accepted === null) continue
       best = accepted
@@ -177,32 +165,22 @@ export function* shrinkByTryingOtherSeeds(
 }
 
 /** A shrinking pass that resets settings to `baseline`, first all at once and then one at a time. */
-export function* shrinkByResettingSettings(
-  setup: SimulationConfig,
-  baseline: Settings,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkByResettingSettings(setup: SimulationConfig, baseline: Settings): Candidates {
   const all: SimulationConfig | null = yield { ...setup, settings: baseline }
   if (all !== null) return
   let best = setup
   for (const key of Object.keys(baseline) as (keyof Settings)[]) {
     if (best.settings[key] === baseline[key]) continue
-    const accepted: SimulationConfig | null = yield {
-      ...best,
-      settings: { ...best.settings, [key]: baseline[key] },
-    }
-    if (accepted !== null) best = accepted
+    best = (yield { ...best, settings: { ...best.settings, [key]: baseline[key] } }) ?? best
   }
 }
 
 /** A shrinking pass that removes a server and its interventions, and renumbers the remaining servers. */
-export function* shrinkClusterSize(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkClusterSize(setup: SimulationConfig): Candidates {
   let best = setup
   for (let removed = best.servers; removed >= 1 && best.servers > 1; removed--) {
     const script = best.script.flatMap((item) => withoutServer(item, removed))
-    const accepted: SimulationConfig | null = yield { ...best, servers: best.servers - 1, script }
-    if (accepted !== null) best = accepted
+    best = (yield { ...best, servers: best.servers - 1, script }) ?? best
   }
 }
 
@@ -216,16 +194,12 @@ function renumber<Id extends number>(id: Id, removed: number): Id {
 }
 
 /** A shrinking pass that replaces interventions with simpler ones, such as a long delay with a drop. */
-function* simplifyInterventions(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+function* simplifyInterventions(setup: SimulationConfig): Candidates {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
-    const item = best.script[i]
-    for (const act of item === undefined ? [] : simplerThan(item.act)) {
-      const script = best.script.map((other, at) =>
-        at === i && item !== undefined ? { ...item, act } : other,
-      )
+    const item = best.script[i] as ScriptItem
+    for (const act of simplerThan(item.act)) {
+      const script = best.script.with(i, { ...item, act })
       const accepted: SimulationConfig | null = yield { ...best, script }
       if (accepted === null) continue
       best = accepted
@@ -268,23 +242,20 @@ const ROUNDING_MICROS = [10_000, 5_000, 1_000]
 const SHORT_GAP_MICROS = 20_000
 
 /** A shrinking pass that reduces the idle time between interventions. */
-function* shortenGaps(setup: SimulationConfig): Generator<SimulationConfig, void, SimulationConfig | null> {
+function* shortenGaps(setup: SimulationConfig): Candidates {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
     for (const part of [1, 0.5]) {
       const gap = gapBefore(best.script, i)
       if (gap <= SHORT_GAP_MICROS) break
       const by = Math.floor((gap - SHORT_GAP_MICROS / 2) * part)
-      const accepted: SimulationConfig | null = yield { ...best, script: shiftedFrom(best.script, i, by) }
-      if (accepted !== null) best = accepted
+      best = (yield { ...best, script: shiftedFrom(best.script, i, by) }) ?? best
     }
   }
 }
 
 /** A shrinking pass that rounds intervention times, first all at once and then one at a time. */
-export function* shrinkByRoundingScriptTimes(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+export function* shrinkByRoundingScriptTimes(setup: SimulationConfig): Candidates {
   let best = setup
   for (const grid of ROUNDING_MICROS) {
     const script = best.script.map((item) => withTime(item, Math.round(item.at / grid) * grid))

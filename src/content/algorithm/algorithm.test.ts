@@ -88,10 +88,6 @@ function observeSteps(run: Run, onStep: (step: ObservedStep) => void): void {
   let finish: () => void = ignore
   const trace = (world: World): SimulationObserver => ({
     event: () => finish(),
-    fact: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
     step(id, input) {
       finish()
       const { server, clock } = world.hostOf(id) as Host

@@ -14,7 +14,6 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   buildPutCommand,
-  changeSettingsIntervention,
   clientRequest,
   crashServer,
   cutLink,
@@ -25,9 +24,9 @@ import {
   partitionNetwork,
   scriptItemAtMs,
   setClockRate,
-  setDiskLatency,
 } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import { changeSettingsIntervention, setDiskLatency } from '#core/simulation/testing/intervention-builders.ts'
 import { formatSentenceForSnapshot } from '../narration/facts/testing/format-sentence.ts'
 import { captionCausalEvents } from './captions.ts'
 

@@ -5,13 +5,9 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { highlightServers } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
-import {
-  crashServer,
-  expireElectionTimer,
-  restartWithDataLoss,
-  scriptItemAtMs,
-} from '#core/simulation/model/script-builders.ts'
+import { crashServer, expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import { restartWithDataLoss } from '#core/simulation/testing/intervention-builders.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildRecoveryScenario } from './recovery-scenario.ts'
 

@@ -24,12 +24,14 @@ import {
   HEAL_NETWORK,
   isolateServer,
   restartServer,
-  restartWithDataLoss,
-  restartWithoutTail,
   scriptItemAtMs,
-  stallDisk,
 } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
+import {
+  restartWithDataLoss,
+  restartWithoutTail,
+  stallDisk,
+} from '#core/simulation/testing/intervention-builders.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { captionCausalEvents } from './captions.ts'

@@ -26,10 +26,6 @@ test.each([3, 4, 5, 6])('§5.4.3: every step is true for any two majorities of %
       const facts: Fact[] = []
       world.observer = {
         fact: (fact) => facts.push(fact),
-        event() {},
-        sent() {},
-        ended() {},
-        redirected() {},
       }
       const all = () => world.hosts.map(({ server }) => server)
       const visit = (step: number) => advanceWorldTo(world, scenario.steps.at(step)?.at ?? world.now, null)

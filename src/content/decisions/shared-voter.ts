@@ -1,6 +1,6 @@
 import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { highlightEntry, highlightServers, type Step } from '#core/scenario/step.ts'
 import {
@@ -82,7 +82,6 @@ export function buildSharedVoterScenario({ servers, holders, voters }: MajorityP
             )),
         scriptItemAtMs(100, expireElectionTimer(shared)),
       ],
-      view: buildScenarioViewState(0),
     }),
     steps: [
       step(60, committed, ...holders),

@@ -22,11 +22,7 @@ function play(scenario: Scenario, until: number): { world: World; facts: readonl
   const world = new World(scenario)
   const facts: TimedFact[] = []
   world.observer = {
-    event() {},
     fact: (fact) => facts.push({ ...fact, at: world.now }),
-    sent() {},
-    ended() {},
-    redirected() {},
   }
   advanceWorldTo(world, micros(until * 1000), null)
   return { world, facts }

@@ -74,6 +74,37 @@ export function randomChance(
   return partsPerMillion > 0 && randomUint32(seed, purpose, stream, n) % 1_000_000 < partsPerMillion
 }
 
+/** Draws the numbers of one stream in order. It is for code outside the simulation, such as a search. */
+export class RandomSequence {
+  /** Returns an unsigned 32-bit integer. */
+  readonly uint32: () => number
+
+  constructor(seed: number, purpose: RandomPurpose, stream: number) {
+    let n = 0
+    this.uint32 = () => randomUint32(seed, purpose, stream, n++)
+  }
+
+  /** Returns an integer from 0 to `limit` − 1. */
+  below(limit: number): number {
+    return this.uint32() % limit
+  }
+
+  /** Returns an integer from `low` to `high` inclusive. */
+  between(low: number, high: number): number {
+    return low + this.below(high - low + 1)
+  }
+
+  /** Returns true with the given probability, from 0 to 100. */
+  chance(percent: number): boolean {
+    return this.below(100) < percent
+  }
+
+  /** Returns one of `choices`. The result is undefined if there are none. */
+  pick<T>(choices: readonly T[]): T {
+    return choices[this.below(choices.length)] as T
+  }
+}
+
 /** A bijective 32-bit mixer in which every input bit affects every output bit. */
 function scramble(value: number): number {
   let h = value

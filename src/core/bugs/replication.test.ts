@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, millis } from '../base/ids.ts'
 import { runChecked } from '../check/testing/checked-run.ts'
-import { initialDiskState } from '../simulation/model/script-builders.ts'
+import { delayNthMessage as delay, initialDiskState } from '../simulation/model/script-builders.ts'
 import type { Settings } from '../simulation/model/settings.ts'
 import {
   type Act,
@@ -12,12 +12,6 @@ import {
   shortRun,
   timeOut,
 } from '../simulation/testing/short-scripts.ts'
-
-const delay = (from: number, to: number, n: number, ms: number): Act => ({
-  kind: 'Delay',
-  message: { from, to, n, copy: 0 },
-  by: millis(ms),
-})
 
 describe('a follower with a longer run of old entries than its leader (Figure 2, AppendEntries step 5)', () => {
   const run = (settings: Partial<Settings>) =>

@@ -1,5 +1,6 @@
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '../raft/model/commands.ts'
+import type { Configuration } from '../raft/model/configuration.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { RepeatedWrite } from './properties.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
@@ -7,10 +8,7 @@ import { ReferenceKeyValueStore } from './reference-store.ts'
 /**
  * The voting servers of a configuration. During joint consensus there are two sets, the old and the new (§6).
  */
-export interface VoterSets {
-  readonly voters: readonly ServerId[]
-  readonly next: readonly ServerId[] | null
-}
+export type VoterSets = Pick<Configuration, 'voters' | 'next'>
 
 /** Which server committed an entry, and in which term. If several did, the earliest term is kept. */
 export interface CommitRecord {

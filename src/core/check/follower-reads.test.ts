@@ -4,16 +4,15 @@ import type { Micros } from '../base/ids.ts'
 import type { Fact } from '../simulation/model/facts.ts'
 import type { ScriptItem } from '../simulation/model/script.ts'
 import {
-  addLearner,
   buildGetCommand,
   clientRequest,
   crashServer,
   cutLink,
   expireElectionTimer,
   isolateServer,
-  setDiskLatency,
 } from '../simulation/model/script-builders.ts'
 import type { Settings } from '../simulation/model/settings.ts'
+import { addLearner, setDiskLatency } from '../simulation/testing/intervention-builders.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,

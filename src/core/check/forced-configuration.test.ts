@@ -8,14 +8,13 @@ import { previewForcedConfiguration } from '../simulation/interventions/forced-c
 import type { Fact } from '../simulation/model/facts.ts'
 import type { ScriptItem } from '../simulation/model/script.ts'
 import {
-  addLearner,
   crashServer,
-  forceSurvivors,
   HEAL_NETWORK,
   isolateServer,
   partitionNetwork,
   restartServer,
 } from '../simulation/model/script-builders.ts'
+import { addLearner, forceSurvivors } from '../simulation/testing/intervention-builders.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,
@@ -110,7 +109,7 @@ class CommitOracle implements SimulationObserver {
       for (const entry of entriesBetween(log, fact.first, fact.last)) this.committed.set(entry.index, entry)
   }
 
-  ended: SimulationObserver['ended'] = ({ message }, outcome) => {
+  ended: NonNullable<SimulationObserver['ended']> = ({ message }, outcome) => {
     if (outcome !== 'arrived' || message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const command = this.world
       .client(message.to)
@@ -118,10 +117,6 @@ class CommitOracle implements SimulationObserver {
     if (command !== undefined && 'key' in command)
       this.acknowledged.set(command.key, Math.max(message.upTo, this.acknowledged.get(command.key) ?? 0))
   }
-
-  event(): void {}
-  sent(): void {}
-  redirected(): void {}
 }
 
 it('in random runs, the reported loss is exact, and the simulator never throws', { tags: 'slow' }, () => {

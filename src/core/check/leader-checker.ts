@@ -8,6 +8,7 @@ import {
   isCommittedBeforeTerm,
   type VoterSets,
 } from './committed-log.ts'
+import type { LogSlice } from './observed-state.ts'
 import {
   areEntriesEqual,
   findEntryIn,
@@ -115,13 +116,9 @@ const isMissing = (
   isCommittedBeforeTerm(slot.committed, leader.term) && !logSliceHasEntry(leader, slot.entry)
 
 /** A leader and an immutable view of its log at the time of its election. */
-interface ElectedLeader {
+interface ElectedLeader extends LogSlice {
   readonly term: Term
   readonly server: ServerId
-  readonly buffer: readonly LogEntry[]
-  readonly length: number
-  /** The number of entries compacted into the leader's snapshot. */
-  readonly base: number
 }
 
 /** Every leader elected during a run. */

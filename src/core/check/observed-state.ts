@@ -130,7 +130,7 @@ export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
  * A read-only view of a log. `buffer` holds the entries after the snapshot, `base` is the number of entries
  * in the snapshot, and `length` is the total.
  */
-interface LogSlice {
+export interface LogSlice {
   readonly buffer: readonly LogEntry[]
   readonly base: number
   readonly length: number

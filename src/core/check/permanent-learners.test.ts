@@ -5,18 +5,16 @@ import { LONG_CLIENT_TIMEOUTS } from '../scenario/build-scenario.ts'
 import type { SimulationObserver } from '../simulation/cluster/event-context.ts'
 import type { ScriptItem } from '../simulation/model/script.ts'
 import {
-  addLearner,
   buildGetCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   membershipChange,
-  promoteLearner,
   restartServer,
-  setDiskLatency,
   transferLeadershipTo,
 } from '../simulation/model/script-builders.ts'
 import type { Settings } from '../simulation/model/settings.ts'
+import { addLearner, promoteLearner, setDiskLatency } from '../simulation/testing/intervention-builders.ts'
 import {
   scriptItemAt as at,
   ELECT_S1_SCRIPT,
@@ -163,12 +161,7 @@ it('a new server that never comes up costs the quorum as a voter, but not as a l
 
 it('in random runs, a learner neither campaigns nor counts toward a quorum', { tags: 'slow' }, () => {
   let checked = 0
-  const ignore = () => undefined
   const trace = (world: World): SimulationObserver => ({
-    event: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
     fact(fact) {
       if (!('rule' in fact)) return
       const server = world.hostOf(fact.server)?.server

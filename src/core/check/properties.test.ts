@@ -183,11 +183,6 @@ class UnsafeBehaviorObserver implements SimulationObserver {
     )
     return was.next === null && now.next === null && changed.length > 1 ? 'a jump' : null
   }
-
-  event(): void {}
-  sent(): void {}
-  ended(): void {}
-  redirected(): void {}
 }
 
 /** Formats occurrence counts, as in "3 × a, 1 × b". */

@@ -1,4 +1,5 @@
 import { unreachable } from '../base/assert.ts'
+import { countLeadingMatches } from '../base/count-while.ts'
 import { incrementValue, isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 
@@ -43,16 +44,8 @@ export class ReferenceKeyValueStore {
 
   /** Returns the value of `key` after applying the log up to `index`, or `null` if the key is absent. */
   valueAt(key: string, index: number): string | null {
-    const versions = this.versions.get(key)
-    if (versions === undefined) return null
-    let low = 0
-    let high = versions.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((versions[middle] as Version).index <= index) low = middle + 1
-      else high = middle
-    }
-    return versions[low - 1]?.value ?? null
+    const versions = this.versions.get(key) ?? []
+    return versions[countLeadingMatches(versions, (version) => version.index <= index) - 1]?.value ?? null
   }
 
   sizeAt(index: number): number {

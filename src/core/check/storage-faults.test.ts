@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { millis } from '../base/ids.ts'
 import type { ScriptItem } from '../simulation/model/script.ts'
-import { restartWithoutTail } from '../simulation/model/script-builders.ts'
+import { restartWithoutTail } from '../simulation/testing/intervention-builders.ts'
 import {
   clientPutIntervention,
   ELECT_S1_SCRIPT,

@@ -1,6 +1,6 @@
 // Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered from 1.
 
-import { millis, serverId } from '../base/ids.ts'
+import { millis } from '../base/ids.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
 import type { Settings } from '../simulation/model/settings.ts'
 import {
@@ -10,20 +10,14 @@ import {
   type ScenarioViewState,
 } from './scenario.ts'
 
-/** Builds a scenario's initial view from a time in milliseconds and an optional selected server. */
-export const buildScenarioViewState = (time: number, server?: number): ScenarioViewState => ({
-  at: millis(time),
-  skip: null,
-  selection: server === undefined ? null : { kind: 'server', server: serverId(server) },
-})
-
 /**
- * The input to `buildScenario`. Omitted fields default to five servers, basic Raft, empty logs and no script.
+ * The input to `buildScenario`. Omitted fields default to five servers, basic Raft, empty logs, no script and a
+ * view of the start.
  */
 export interface ScenarioOptions {
   readonly name: string
   readonly seed: number
-  readonly view: ScenarioViewState
+  readonly view?: ScenarioViewState
   readonly servers?: number
   readonly settings?: Partial<Settings>
   readonly initial?: readonly InitialServerState[]
@@ -34,6 +28,7 @@ export interface ScenarioOptions {
 export const buildScenario = (options: ScenarioOptions): Scenario => ({
   engine: ENGINE_VERSION,
   ...SCENARIO_FORMAT_DEFAULTS,
+  view: { at: millis(0), skip: null, selection: null },
   ...options,
   settings: { ...SCENARIO_FORMAT_DEFAULTS.settings, ...options.settings },
 })

@@ -1,15 +1,7 @@
+import { EDITABLE_VARIABLES } from '../simulation/model/edit.ts'
+
 /** The variables of a server that a close-up can draw (Figure 2, §6, Thesis §6.3). */
-const CLOSE_UP_VARIABLES = [
-  'currentTerm',
-  'votedFor',
-  'commitIndex',
-  'lastApplied',
-  'nextIndex',
-  'matchIndex',
-  'stateMachine',
-  'configuration',
-  'sessions',
-] as const
+const CLOSE_UP_VARIABLES = [...EDITABLE_VARIABLES, 'stateMachine', 'configuration', 'sessions'] as const
 
 /** The fields of the messages in Figures 2 and 13, in the order in which a close-up draws them. */
 export const PAPER_MESSAGE_FIELDS = [

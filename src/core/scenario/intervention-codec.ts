@@ -13,6 +13,7 @@ import { revealInvisibleChars } from '../base/visible.ts'
 import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
+import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
 import {
   EDITABLE_VARIABLES,
   type EditableVariable,
@@ -56,7 +57,7 @@ import {
   validateFields,
 } from './encoding/codec.ts'
 import { diffSettings, type SettingRow } from './settings/definition.ts'
-import { NETWORK_LINK_SETTING_KEYS, SETTING_TABLE } from './settings/table.ts'
+import { SETTING_TABLE } from './settings/table.ts'
 import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 
 /** Every setting with its tag and codec, in the order in which links list them. */

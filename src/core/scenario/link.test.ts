@@ -8,6 +8,7 @@ import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
+import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
 import type { Edit, Intervention } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import {
@@ -30,7 +31,6 @@ import { ENGINE_VERSION, type Scenario } from './scenario.ts'
 import { encodeScenarioBytes } from './scenario-codec.ts'
 import { SETTING_DEFINITIONS } from './settings/all-definitions.ts'
 import type { SettingDefinition } from './settings/definition.ts'
-import { NETWORK_LINK_SETTING_KEYS } from './settings/table.ts'
 import { validateScenario } from './validate.ts'
 
 const arbitraryWord = (minLength: number) =>

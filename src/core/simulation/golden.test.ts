@@ -71,13 +71,8 @@ function recordFacts(setup: SimulationConfig, until: Micros): FactLine[] {
     const text = `${(world.now / 1000).toFixed(3)} ${formatFactAsData(recorded)}`
     factLines.push({ interventionCount: world.scriptDone, text })
   }
-  const ignore = () => {}
   world.observer = {
     fact,
-    event: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
   } satisfies SimulationObserver
   while (world.nextAt() <= until) world.advance()
   return factLines

@@ -35,7 +35,7 @@ export class SimulatedRaftContext implements ContextWithBugs {
         const unsynced = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced: false }
         this.rules?.report('server.persist', true, unsynced, 'replyBeforeFsync')
       },
-      fact: (fact: ServerFact) => world.observer?.fact(annotateFact(fact, world)),
+      fact: (fact: ServerFact) => world.observer?.fact?.(annotateFact(fact, world)),
     }
   }
 

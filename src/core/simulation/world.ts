@@ -20,7 +20,6 @@ import type { ServerInput } from '../raft/step.ts'
 import {
   type Client,
   type ClientContext,
-  copyClient,
   createClient,
   fireDueClientTimers,
   MANUAL_CLIENT_ID,
@@ -32,7 +31,6 @@ import {
 import { endDiskStall, flushPageCache } from './cluster/disk-events.ts'
 import type { RunHalt, SimulationObserver } from './cluster/event-context.ts'
 import {
-  copyHost,
   createHost,
   findCauseOfNextDiskEvent,
   findEventThatSetTimer,
@@ -48,6 +46,7 @@ import { Network } from './cluster/network.ts'
 import { StaleReadDetector } from './cluster/stale-reads.ts'
 import type { WorldState } from './cluster/world-state.ts'
 import {
+  copyWorldState,
   DEFAULT_RUN_LIMITS,
   findExceededRunLimit,
   lastCommittedIndexIn,
@@ -236,7 +235,7 @@ export class World {
   }
 
   fact(fact: Fact): void {
-    if (this.observer !== null) this.observer.fact(fact)
+    this.observer?.fact?.(fact)
   }
 
   /** Hands a message to the network, unless it must wait for its sender's disk. */
@@ -252,10 +251,10 @@ export class World {
     const { from, to } = message
     if (isServer(from)) (this.hosts[from - 1] as Host).sendCauses[to] = this.event
     if (this.observer === null) return
-    this.observer.sent(flight)
+    this.observer.sent?.(flight)
     if (duplicate === null) return
-    this.observer.sent(duplicate)
-    this.observer.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
+    this.observer.sent?.(duplicate)
+    this.observer.fact?.({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
   /**
@@ -301,7 +300,7 @@ export class World {
   arrive(flight: InFlightMessage): void {
     const { message } = flight
     if (message.kind === 'ClientReply') {
-      this.observer?.ended(flight, 'arrived')
+      this.observer?.ended?.(flight, 'arrived')
       onClientReply(this.client(message.to), message, this.forClient())
       return
     }
@@ -313,13 +312,13 @@ export class World {
       this.fact({ kind: 'MessageHeld', from, to, message: kind })
       return
     }
-    this.observer?.ended(flight, 'arrived')
+    this.observer?.ended?.(flight, 'arrived')
     this.run(host, { kind: 'Message', message })
   }
 
   lose(flight: InFlightMessage, why: MessageLossReason): void {
     const { from, to, kind } = flight.message
-    this.observer?.ended(flight, 'lost')
+    this.observer?.ended?.(flight, 'lost')
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
   }
 
@@ -331,47 +330,12 @@ export class World {
   }
 
   snapshot(): WorldState {
-    const { now, events, eventsNow, committed, scriptDone, entries, terms, settings, halted } = this
-    const hosts = this.hosts.map(copyHost)
-    const clients = this.clients.map(copyClient)
-    return {
-      now,
-      events,
-      eventsNow,
-      committed,
-      committedTerms: this.committedTerms,
-      scriptDone,
-      entries,
-      terms,
-      skippedTerms: this.skippedTerms,
-      settings,
-      hosts,
-      clients,
-      network: this.network.copy(),
-      halted,
-      acked: new Map(this.acked),
-      staleReads: this.staleReads.copy(),
-    }
+    return copyWorldState(this)
   }
 
   /** Restores a snapshot taken from this run. */
   restore(from: WorldState): void {
-    this.now = from.now
-    this.events = from.events
-    this.eventsNow = from.eventsNow
-    this.committed = from.committed
-    this.committedTerms = from.committedTerms
-    this.scriptDone = from.scriptDone
-    this.entries = from.entries
-    this.terms = from.terms
-    this.skippedTerms = from.skippedTerms
-    this.settings = from.settings
-    this.hosts = from.hosts.map(copyHost)
-    this.clients = from.clients.map(copyClient)
-    this.network = from.network.copy()
-    this.halted = from.halted
-    this.acked = new Map(from.acked)
-    this.staleReads = from.staleReads.copy()
+    Object.assign(this, copyWorldState(from))
   }
 
   /** Returns the IDs of all servers in ascending order. */
@@ -406,7 +370,7 @@ export class World {
   private intervene(item: ScriptItem): void {
     this.begin(Math.max(item.at, this.now) as Micros)
     this.scriptDone++
-    this.observer?.event(this.event, this.now, -1, { kind: 'Act', item })
+    this.observer?.event?.(this.event, this.now, -1, { kind: 'Act', item })
     this.haltOnViolation(() => executeIntervention(this, item.act))
   }
 
@@ -421,11 +385,11 @@ export class World {
     this.network.inFlight.pop()
     const { cause } = flight
     if (flight.lost !== null) {
-      this.observer?.event(this.event, this.now, cause, { kind: 'Loss', flight })
+      this.observer?.event?.(this.event, this.now, cause, { kind: 'Loss', flight })
       this.lose(flight, flight.lost)
       return
     }
-    this.observer?.event(this.event, this.now, cause, { kind: 'Arrival', flight })
+    this.observer?.event?.(this.event, this.now, cause, { kind: 'Arrival', flight })
     this.haltOnViolation(() => this.arrive(flight))
   }
 
@@ -435,7 +399,7 @@ export class World {
       if (nextDiskEventTime(host) <= this.now) this.onDisk(host)
       else {
         const trigger = { kind: 'Timer', server: host.id } as const
-        this.observer?.event(this.event, this.now, findEventThatSetTimer(host, this.now), trigger)
+        this.observer?.event?.(this.event, this.now, findEventThatSetTimer(host, this.now), trigger)
         this.haltOnViolation(() => this.run(host, { kind: 'Tick' }))
       }
       return true
@@ -449,7 +413,7 @@ export class World {
    */
   private onDisk(host: Host): void {
     const { stall, content } = host.writing
-    this.observer?.event(this.event, this.now, findCauseOfNextDiskEvent(host), {
+    this.observer?.event?.(this.event, this.now, findCauseOfNextDiskEvent(host), {
       kind: 'Disk',
       server: host.id,
     })
@@ -465,7 +429,7 @@ export class World {
     for (const client of this.clients) {
       if (nextClientDeadline(client) !== due) continue
       const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? -1
-      this.observer?.event(this.event, this.now, cause, { kind: 'Client', client: client.id })
+      this.observer?.event?.(this.event, this.now, cause, { kind: 'Client', client: client.id })
       fireDueClientTimers(client, this.forClient())
       return
     }

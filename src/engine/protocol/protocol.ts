@@ -5,6 +5,7 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { HarmlessFaults } from '#analysis/causes/violation-causes.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
+import type { ClusterSummary } from '#analysis/queries/cluster.ts'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
@@ -12,16 +13,16 @@ import type { LogEntry } from '#core/raft/model/log.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { PendingFollowerRead, PendingRead, Role } from '#core/raft/model/server.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { Client, ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { SimulationEndInfo } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent, SeekableEventKind } from '#core/simulation/history/notable-events.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { VariableChange } from '#core/simulation/history/variables.ts'
 import type { ForcedConfigurationPreview } from '#core/simulation/interventions/forced-configuration.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Topology } from '#core/simulation/model/topology.ts'
 
 export type { RunPosition as Position, SeekableEventKind as Landmark }
@@ -177,8 +178,9 @@ export interface Frame {
   /** The total number of in-flight messages. */
   readonly inFlightCount: number
   /** The network links that are down, as [sender, receiver] pairs. */
-  readonly cuts: readonly (readonly [ServerId, ServerId])[]
-  readonly links: readonly NetworkLinkViewModel[]
+  readonly cuts: ClusterSummary['cuts']
+  /** The directed links with their own network settings. */
+  readonly links: ClusterSummary['links']
   /** The sites and the clients' places. */
   readonly topology: Topology
   readonly clients: readonly ClientViewModel[]
@@ -192,7 +194,7 @@ export interface Frame {
   readonly changes: readonly VariableChange[]
   readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
-  readonly end: RunEndViewModel | null
+  readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
   /** The faults that this violation, or else the last event's failed invariant, does not need. */
@@ -201,21 +203,6 @@ export interface Frame {
   readonly recordDelta: RunRecordsDelta
   /** Set if the servers run a learner's program. Build Raft defines its contents. */
   readonly program?: object
-}
-
-/** When and why a run ended. */
-interface RunEndViewModel {
-  readonly event: number
-  readonly at: Micros
-  readonly fact: Fact | null
-  readonly violation: SafetyViolation | null
-}
-
-/** Custom network settings for the messages from one server to another. */
-interface NetworkLinkViewModel {
-  readonly from: ServerId
-  readonly to: ServerId
-  readonly settings: NetworkLinkSettings
 }
 
 /**
@@ -381,22 +368,14 @@ export interface PeerViewModel {
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }
 
-/**
- * The display state of one client: the server it believes is leader, its pending and completed operations,
- * and when it sends its next command.
- */
-export interface ClientViewModel {
-  readonly id: ClientId
-  readonly leader: ServerId | null
-  readonly open: readonly ClientOperation[]
-  readonly done: readonly ClientOperation[]
-  readonly nextAt: Micros
-}
+/** The display state of one client: the server it believes is leader, and its pending and completed operations. */
+export type ClientViewModel = Readonly<
+  Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
+>
 
-/** A scheduled simulation event. `cause` is the index of the event that scheduled it, or −1. */
+/** A scheduled simulation event. */
 export type UpcomingSimulationEvent = {
   readonly at: Micros
-  readonly cause: number
   /** Whether the messages that this event sends may have to wait for a disk write. */
   readonly mayWaitForDisk?: boolean
 } & (

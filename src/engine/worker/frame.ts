@@ -22,7 +22,6 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import type {
   ClientSessionViewModel,
-  ClientViewModel,
   DiskWriteViewModel,
   Frame,
   LeaderViewModel,
@@ -70,13 +69,13 @@ export function buildFrame(
     cuts: listCutLinks(world),
     links: listNetworkLinkOverrides(world),
     topology: world.network.topology,
-    clients: world.clients.map(clientFrame),
+    clients: world.clients.map(({ id, leader, open, done }) => ({ id, leader, open, done })),
     settings: world.settings,
     firstLogIndex: first,
     lastEvent: history.lastEvent,
     changes: history.listLastChanges(),
     upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
-    end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
+    end: isEnd ? history.end : null,
     violation,
     ...(hasFailed && {
       harmlessFaults: findHarmlessFaults(world.setup, { at: world.now, event: world.event, violation }),
@@ -91,11 +90,6 @@ function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogInde
   const longest = Math.max(...world.hosts.map((host) => host.server.log.length))
   // Leave one empty column for the nextIndex marker.
   return logIndex(Math.max(1, longest + 2 - columns))
-}
-
-function clientFrame(client: World['clients'][number]): ClientViewModel {
-  const { id, leader, open, done, nextAt } = client
-  return { id, leader, open, done, nextAt }
 }
 
 /** The number of entries in the miniature log under each server. */

@@ -1,8 +1,9 @@
 import { type CausalEvent, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findViolationAtEvent } from '#analysis/queries/safety.ts'
-import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { logHasEntry } from '#analysis/queries/world.ts'
+import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
-import { type Log, termAt } from '#core/raft/model/log.ts'
+import { termAt } from '#core/raft/model/log.ts'
 
 /** Lists the events that led to the safety violation at the given event index, if any. */
 export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
@@ -37,12 +38,8 @@ export function findEventThatAddedLogEntry(
   if (log === undefined || index > log.length || index < log.base) return -1
   if (index === log.base)
     return history.findEventThatMadeTrue(events, (hosts) => hosts[server - 1]?.server.log.base === index)
-  const term = termAt(log, index)
+  const entry = { index, term: termAt(log, index) }
   return history.findEventThatMadeTrue(events, (hosts) =>
-    hasEntry(hosts[server - 1]?.server.log, index, term),
+    hosts.some((host) => host.id === server && logHasEntry(host.server.log, entry)),
   )
 }
-
-/** Whether `log` has an entry with this index and term. A compacted index counts as a match. */
-const hasEntry = (log: Log | undefined, index: LogIndex, term: Term): boolean =>
-  log !== undefined && index <= log.length && (index < log.base || termAt(log, index) === term)

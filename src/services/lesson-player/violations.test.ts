@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
-import { millis } from '#core/base/ids.ts'
+import { micros, millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -11,7 +11,7 @@ const run = new Run()
 
 /** Displays a frame, and returns the event counts of the violations shown for it. */
 function showFrame(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
-  const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
+  const end = what === 'end' ? { event: events - 1, at: micros(0), fact: null } : null
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
   run.state.setState({ frame, playing })
   return listFramesWithVisibleViolations(run, frame).map((shown) => shown.events)

@@ -22,11 +22,6 @@ export function listRandomDecisions(numRuns: number): Decision[] {
           }
           return { report() {} }
         },
-        event() {},
-        fact() {},
-        sent() {},
-        ended() {},
-        redirected() {},
       }),
     })
   return decisions

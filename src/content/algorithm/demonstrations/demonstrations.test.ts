@@ -68,15 +68,10 @@ function expectSameUntilReported(setup: SimulationConfig, rule: BugId, maxEvents
 /** Whether a server reports breaking the rule in the plan's run. */
 function isReported(plan: FuzzPlan, rule: BugId): boolean {
   let isFound = false
-  const ignore = () => undefined
   const observer: SimulationObserver = {
     fact(fact) {
       isFound ||= fact.kind === 'BugTriggered' && fact.bug === rule
     },
-    event: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
   }
   runFuzzPlan(breakRulesInPlan(plan, [rule]), { mayBreak: true, trace: () => observer })
   return isFound

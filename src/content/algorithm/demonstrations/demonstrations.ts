@@ -1,7 +1,7 @@
 // The runs that show why Raft needs each rule. The page loads this file on demand.
 
 import { millis } from '#core/base/ids.ts'
-import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
@@ -20,6 +20,5 @@ export function buildDemonstrationScenario({
     settings: { latencyMin: millis(10), latencyMax: millis(10), ...settings, ...unsafeSettings },
     ...(initial && { initial }),
     script: steps.flatMap(([ms, ...acts]) => acts.map((act) => scriptItemAtMs(ms, act))),
-    view: buildScenarioViewState(0),
   })
 }

@@ -49,14 +49,8 @@ const STEPS = COURSE_LESSONS.flatMap(({ id, steps }) =>
 /** Runs a scenario up to a step, and returns the rules that its servers have evaluated by then. */
 function collectReportedRules(scenario: Scenario, { at, skip }: Step): Set<RuleId> {
   const reported = new Set<RuleId>()
-  const ignore = () => undefined
   const world = new World(scenario)
   world.observer = {
-    event: ignore,
-    fact: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
     step: () => ({ report: (rule) => reported.add(rule) }),
   }
   advanceWorldTo(world, at, skip)

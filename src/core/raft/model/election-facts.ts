@@ -1,12 +1,7 @@
-import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { Micros, ServerId, Term } from '../../base/ids.ts'
+import type { EntryId } from './log.ts'
 import type { MessageKind } from './messages.ts'
 import type { Role } from './server.ts'
-
-/** A log entry's index and term. */
-interface EntryId {
-  readonly index: LogIndex
-  readonly term: Term
-}
 
 /** The last entries that a voter compared (§5.4.1): `mine` is its own, and `theirs` the candidate's. */
 export interface ComparedLogs {

@@ -2,6 +2,12 @@ import { AssertionFailedError, assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../../base/ids.ts'
 import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
 
+/** A log entry's index and term. */
+export interface EntryId {
+  readonly index: LogIndex
+  readonly term: Term
+}
+
 /** An immutable log entry (§5.3), shared between servers, messages and keyframes. */
 export interface LogEntry {
   readonly index: LogIndex

@@ -1,5 +1,6 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { Configuration } from './configuration.ts'
+import type { EntryId } from './log.ts'
 import type { Role } from './server.ts'
 
 /**
@@ -194,11 +195,6 @@ export interface TermComparison {
 interface IndexRange {
   first: LogIndex
   last: LogIndex
-}
-
-interface EntryId {
-  index: LogIndex
-  term: Term
 }
 
 interface TermAndVote {

@@ -1,4 +1,3 @@
-import { millis } from '../../base/ids.ts'
 import type { SafetyPropertyId } from '../../check/properties.ts'
 import type { InitialServerState, Intervention } from '../../simulation/model/script.ts'
 import {
@@ -57,13 +56,6 @@ export const put = (server: number, key: string, value: string): Intervention =>
 
 /** Builds an intervention in which the client asks a server for the value of `key`. */
 export const get = (server: number, key: string): Intervention => clientRequest(server, buildGetCommand(key))
-
-/** Builds an intervention that delays the nth message (counting from 1) from one server to another by `ms`. */
-export const delay = (from: number, to: number, n: number, ms: number): Intervention => ({
-  kind: 'Delay',
-  message: { from, to, n, copy: 0 },
-  by: millis(ms),
-})
 
 /** Builds the interventions that cut the link between two servers in both directions. */
 export const disconnect = (a: number, b: number): Intervention[] => [cutLink(a, b), cutLink(b, a)]

@@ -2,6 +2,7 @@ import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
   cutLink,
+  delayNthMessage as delay,
   dropNthMessage,
   HEAL_NETWORK,
   initialDiskState,
@@ -10,7 +11,7 @@ import {
   setClockRate,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, delay, disconnect, put } from './description.ts'
+import { type BugDescription, type Demonstration, disconnect, put } from './description.ts'
 
 const TWO_CANDIDATES: Demonstration = {
   steps: [[1, timeOut(1), timeOut(2)]],
@@ -27,6 +28,13 @@ const RESTART_BETWEEN_VOTES: Demonstration = {
   ],
   outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 60 },
 }
+
+/** S2 wins term 2 while S1 is cut off. Afterward, S1 can reach only S3. */
+const S1_IS_DEPOSED: Demonstration['steps'] = [
+  [1, timeOut(1)],
+  [40, isolateServer(1), timeOut(2)],
+  [75, HEAL_NETWORK, ...disconnect(1, 2)],
+]
 
 /** The text and demonstration of each bug in `bugs/elections.ts`. */
 export const ELECTION_BUG_DESCRIPTIONS = {
@@ -263,13 +271,9 @@ export const ELECTION_BUG_DESCRIPTIONS = {
     warning: t(
       'Election Safety can be violated. To see this, cut off the leader until another is elected, then let it reach a follower.',
     ),
-    // S2 wins term 2 while S1 is cut off. S3's reply to S1's next heartbeat carries that term.
+    // S3's reply to S1's next heartbeat carries term 2.
     demonstration: {
-      steps: [
-        [1, timeOut(1)],
-        [40, isolateServer(1), timeOut(2)],
-        [75, HEAL_NETWORK, ...disconnect(1, 2)],
-      ],
+      steps: S1_IS_DEPOSED,
       outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 91 },
     },
   },
@@ -279,14 +283,9 @@ export const ELECTION_BUG_DESCRIPTIONS = {
     about: t(
       'A deposed leader keeps leading until a request brings it the new term. That is safe, because nobody in the new term accepts its entries, but its clients wait in vain.',
     ),
-    // S2 has replaced S1, which can reach only S3. The client's command is stuck in S1's log until the client times out.
+    // The client's command is stuck in S1's log until the client times out.
     demonstration: {
-      steps: [
-        [1, timeOut(1)],
-        [40, isolateServer(1), timeOut(2)],
-        [75, HEAL_NETWORK, ...disconnect(1, 2)],
-        [145, put(1, 'x', '1')],
-      ],
+      steps: [...S1_IS_DEPOSED, [145, put(1, 'x', '1')]],
       outcome: { kind: 'stall', missing: 'Committed', fromMs: 145, atMs: 390 },
     },
   },

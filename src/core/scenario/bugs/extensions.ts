@@ -1,8 +1,10 @@
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
+import type { Intervention } from '../../simulation/model/script.ts'
 import {
   crashServer,
   cutLink,
+  delayNthMessage as delay,
   HEAL_NETWORK,
   isolateServer,
   restartServer,
@@ -10,10 +12,27 @@ import {
   expireElectionTimer as timeOut,
   transferLeadershipTo as transfer,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, delay, disconnect, get, put, staleReadAt } from './description.ts'
+import { type BugDescription, type Demonstration, disconnect, get, put, staleReadAt } from './description.ts'
 
-/** Delays S1's third message to S2, which follows a RequestVote and the no-op. */
-const delayTimeoutNow = (ms: number) => delay(1, 2, 3, ms)
+/** S2 stops hearing from S1, and asks for S3's vote just after S3 has renewed S1's lease. */
+const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration => ({
+  settings: { reads: 'lease', noOp: true },
+  steps: [
+    [151, timeOut(1)],
+    [200, ...disconnect(1, 2)],
+    [345, isolateServer(1), ...beforeElection, timeOut(2)],
+    [360, put(2, 'x', '1')],
+    [401, get(1, 'x')],
+  ],
+  outcome: staleReadAt(421),
+})
+
+/** S1 starts a transfer to S2. Its TimeoutNow, which follows a RequestVote and the no-op, is delayed by `ms`. */
+const delayTransfer = (ms: number): Demonstration['steps'] => [
+  [151, timeOut(1)],
+  [200, transfer(1, 2)],
+  [207, delay(1, 2, 3, ms)],
+]
 
 /** The text and demonstration of each bug in `bugs/extensions.ts`. */
 export const EXTENSION_BUG_DESCRIPTIONS = {
@@ -73,7 +92,7 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
       settings: { reads: 'lease', noOp: true },
       steps: [
         [151, timeOut(1)],
-        [235, { kind: 'Delay', message: { from: 3, to: 1, n: 3, copy: 0 }, by: millis(100) }],
+        [235, delay(3, 1, 3, 100)],
         [245, cutLink(1, 2), cutLink(1, 3), cutLink(2, 1)],
         [385, timeOut(2)],
         [400, put(2, 'x', '1')],
@@ -110,17 +129,7 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
       'Reads can be stale. To see this, cut one follower off from the leader, and restart the other just before it is asked for its vote.',
     ),
     // S3 renews S1's lease at 331 ms, restarts, and votes for S2.
-    demonstration: {
-      settings: { reads: 'lease', noOp: true },
-      steps: [
-        [151, timeOut(1)],
-        [200, cutLink(1, 2), cutLink(2, 1)],
-        [345, isolateServer(1), crashServer(3), restartServer(3), timeOut(2)],
-        [360, put(2, 'x', '1')],
-        [401, get(1, 'x')],
-      ],
-      outcome: staleReadAt(421),
-    },
+    demonstration: electS2DuringLease(crashServer(3), restartServer(3)),
   },
   leadWithoutQuorum: {
     label: t('Keep leading without a majority'),
@@ -163,18 +172,7 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
     warning: t(
       'Reads can be stale. To see this, cut one follower off from the leader, and let the other follower vote for it.',
     ),
-    // S2 stops hearing from S1 and wins S3's vote, although S3 has just renewed S1's lease.
-    demonstration: {
-      settings: { reads: 'lease', noOp: true },
-      steps: [
-        [151, timeOut(1)],
-        [200, cutLink(1, 2), cutLink(2, 1)],
-        [345, isolateServer(1), timeOut(2)],
-        [360, put(2, 'x', '1')],
-        [401, get(1, 'x')],
-      ],
-      outcome: staleReadAt(421),
-    },
+    demonstration: electS2DuringLease(),
   },
   keepLeaseDuringTransfer: {
     label: t('Keep the lease during a transfer'),
@@ -188,15 +186,8 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
     // TimeoutNow arrives at 510 ms, just after S1 has abandoned the transfer.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
-      steps: [
-        [151, timeOut(1)],
-        [200, transfer(1, 2)],
-        [207, delayTimeoutNow(300)],
-        [511, isolateServer(1)],
-        [530, put(2, 'x', '1')],
-        [571, get(1, 'x')],
-      ],
-      outcome: { kind: 'violation', property: 'Linearizability', atMs: 591 },
+      steps: [...delayTransfer(300), [511, isolateServer(1)], [530, put(2, 'x', '1')], [571, get(1, 'x')]],
+      outcome: staleReadAt(591),
     },
   },
   obeyStaleTimeoutNow: {
@@ -212,15 +203,13 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
     demonstration: {
       settings: { reads: 'lease', noOp: true },
       steps: [
-        [151, timeOut(1)],
-        [200, transfer(1, 2)],
-        [207, delayTimeoutNow(400)],
+        ...delayTransfer(400),
         [510, transfer(1, 3)],
         [611, isolateServer(3)],
         [630, put(2, 'x', '1')],
         [671, get(3, 'x')],
       ],
-      outcome: { kind: 'violation', property: 'Linearizability', atMs: 691 },
+      outcome: staleReadAt(691),
     },
   },
   neverAbortTransfer: {

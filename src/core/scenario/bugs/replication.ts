@@ -2,6 +2,7 @@ import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
   cutLink,
+  delayNthMessage as delay,
   dropNthMessage,
   HEAL_NETWORK,
   initialDiskState,
@@ -10,7 +11,7 @@ import {
   restartServer,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, delay, get, put } from './description.ts'
+import { type BugDescription, type Demonstration, get, put } from './description.ts'
 
 /** S1 needs S2 for a majority, and S2 lacks the entry that S1 was elected with. */
 const FOLLOWER_IS_BEHIND = {
@@ -21,6 +22,13 @@ const FOLLOWER_IS_BEHIND = {
   ],
   outcome: { kind: 'stall', missing: 'Committed', fromMs: 0, atMs: 300 },
 } satisfies Demonstration
+
+/** S1 is cut off with x←1. S2 replaces it, and appends x←2 at the same index. */
+const RIVAL_WRITES: Demonstration['steps'] = [
+  [1, timeOut(1)],
+  [35, isolateServer(1), put(1, 'x', '1'), timeOut(2)],
+  [60, put(2, 'x', '2')],
+]
 
 /** The text and demonstration of each bug in `bugs/replication.ts` and `bugs/majority.ts`. */
 export const REPLICATION_BUG_DESCRIPTIONS = {
@@ -127,11 +135,7 @@ export const REPLICATION_BUG_DESCRIPTIONS = {
       'Servers apply entries that can still be lost. To see this, send a command to a leader that is cut off.',
     ),
     demonstration: {
-      steps: [
-        [1, timeOut(1)],
-        [35, isolateServer(1), put(1, 'x', '1'), timeOut(2)],
-        [60, put(2, 'x', '2')],
-      ],
+      steps: RIVAL_WRITES,
       outcome: { kind: 'violation', property: 'StateMachineSafety', atMs: 70 },
     },
   },
@@ -196,15 +200,9 @@ export const REPLICATION_BUG_DESCRIPTIONS = {
     about: t(
       'A follower accepts AppendEntries from an earlier term. A deposed leader can then overwrite entries that its successor has committed.',
     ),
-    // S1 is cut off with x←1. S2 commits x←2 on S3, and then S1's heartbeat replaces it there.
+    // S2 commits x←2 on S3, and then S1's heartbeat replaces it there.
     demonstration: {
-      steps: [
-        [1, timeOut(1)],
-        [35, isolateServer(1), put(1, 'x', '1'), timeOut(2)],
-        [60, put(2, 'x', '2')],
-        [92, crashServer(2), HEAL_NETWORK],
-        [120, timeOut(3)],
-      ],
+      steps: [...RIVAL_WRITES, [92, crashServer(2), HEAL_NETWORK], [120, timeOut(3)]],
       outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 140 },
     },
   },

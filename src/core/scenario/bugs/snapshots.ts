@@ -1,8 +1,9 @@
-import { millis, serverId } from '../../base/ids.ts'
+import { serverId } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
   cutLink,
+  delayNthMessage as delay,
   dropNthMessage,
   HEAL_NETWORK,
   initialDiskState,
@@ -11,8 +12,6 @@ import {
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
 import { type BugDescription, type Demonstration, put } from './description.ts'
-
-const messageToS3 = (n: number) => ({ from: 1, to: 3, n, copy: 0 })
 
 /** S3 misses two writes. S1 compacts them, and at 100 ms it finds that S3 needs its snapshot. */
 const S3_FALLS_BEHIND: Demonstration['steps'] = [
@@ -61,11 +60,7 @@ export const SNAPSHOT_BUG_DESCRIPTIONS = {
     ),
     demonstration: {
       settings: { snapshotAt: 2 },
-      steps: [
-        ...S3_FALLS_BEHIND,
-        [105, { kind: 'Delay', message: messageToS3(5), by: millis(200) }],
-        [180, put(1, 'z', '1')],
-      ],
+      steps: [...S3_FALLS_BEHIND, [105, delay(1, 3, 5, 200)], [180, put(1, 'z', '1')]],
       outcome: { kind: 'violation', property: 'CommitRises', atMs: 311 },
     },
   },

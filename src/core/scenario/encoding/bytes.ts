@@ -59,11 +59,10 @@ export class ByteWriter {
 /** Reads data written by `ByteWriter`. Its methods throw `DecodeError` on truncated or malformed input. */
 export class ByteReader {
   private readonly bytes: Uint8Array
-  private offset: number
+  private offset = 0
 
-  constructor(bytes: Uint8Array, offset = 0) {
+  constructor(bytes: Uint8Array) {
     this.bytes = bytes
-    this.offset = offset
   }
 
   get atEnd(): boolean {

@@ -1,5 +1,4 @@
 import { msg, tInContext } from '../../i18n/translate.ts'
-import type { NetworkLinkSettings } from '../../simulation/model/settings.ts'
 import type { SettingRow } from './definition.ts'
 
 const MS = 1000
@@ -328,13 +327,4 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     group: msg('Disks'),
     rule: null,
   },
-]
-
-/** The network settings that can be overridden for a single server-to-server link. */
-export const NETWORK_LINK_SETTING_KEYS: readonly (keyof NetworkLinkSettings)[] = [
-  'latencyMin',
-  'latencyMax',
-  'loss',
-  'duplicate',
-  'reorder',
 ]

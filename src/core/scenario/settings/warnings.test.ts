@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest'
 import { BUG_IDS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
+import { NETWORK_LINK_SETTING_KEYS } from '../../simulation/cluster/network.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from './all-definitions.ts'
-import { NETWORK_LINK_SETTING_KEYS } from './table.ts'
 import { findSettingsWarnings } from './warnings.ts'
 
 const warningsFor = (changed: object, clocks?: readonly number[]) =>

@@ -84,69 +84,66 @@ function listWarnings(
   clocks: readonly number[],
   clientLatency: number,
 ): SettingsWarning[] {
-  const found = [
+  return [
+    ...unsafeWarnings(settings, clocks),
     ...rangeWarnings(settings),
     ...electionWarnings(settings),
     ...timeoutWarnings(settings, clientLatency),
-  ]
-  return [
-    ...unsafeWarnings(settings, clocks),
-    ...found,
     ...lossWarnings(settings),
-    ...extensionWarnings(settings),
+    ...memberWarnings(settings),
+    ...snapshotWarnings(settings),
+    ...clientWarnings(settings),
+    ...diskWarnings(settings),
   ]
 }
 
-function rangeWarnings(settings: Settings): SettingsWarning[] {
+function* rangeWarnings(settings: Settings): Generator<SettingsWarning> {
   const { electionTimeoutMin, electionTimeoutMax, latencyMin, latencyMax } = settings
-  const found: SettingsWarning[] = []
   if (electionTimeoutMin > electionTimeoutMax) {
-    found.push({
+    yield {
       keys: ['electionTimeoutMin', 'electionTimeoutMax'],
       sentence: t(
         'The shortest election timeout ({min}) is longer than the longest ({max}). Every server waits exactly {min}.',
         { min: ms(electionTimeoutMin), max: ms(electionTimeoutMax) },
       ),
-    })
+    }
   }
   if (latencyMin > latencyMax) {
-    found.push({
+    yield {
       keys: ['latencyMin', 'latencyMax'],
       sentence: t(
         'The shortest latency ({min}) is longer than the longest ({max}). Every message takes {min} to arrive.',
         { min: ms(latencyMin), max: ms(latencyMax) },
       ),
-    })
+    }
   }
-  return found
 }
 
 /**
  * Returns warnings about timings that prevent a stable leader, which needs broadcastTime ≪ electionTimeout
  * (§5.6).
  */
-function electionWarnings(settings: Settings): SettingsWarning[] {
+function* electionWarnings(settings: Settings): Generator<SettingsWarning> {
   const { electionTimeoutMin: shortest, heartbeatInterval: heartbeat } = settings
   const longest = Math.max(shortest, settings.electionTimeoutMax)
   const latency = maxLatency(settings)
   const jitter = latency - settings.latencyMin
-  const found: SettingsWarning[] = []
   if (heartbeat >= shortest) {
-    found.push({
+    yield {
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
       sentence: t(
         /* id: slowHeartbeatWarning */ 'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers are likely to depose a healthy leader.',
         { interval: ms(heartbeat), timeout: ms(shortest) },
       ),
-    })
+    }
   } else if (heartbeat + jitter >= shortest) {
-    found.push({
+    yield {
       keys: ['heartbeatInterval', 'latencyMax', 'electionTimeoutMin'],
       sentence: t(
         'Heartbeats can arrive {gap} apart, but the shortest election timeout is {timeout}. Sometimes a follower will depose a healthy leader.',
         { gap: ms(heartbeat + jitter), timeout: ms(shortest) },
       ),
-    })
+    }
   }
   if (longest - shortest < latency) {
     const cause =
@@ -163,51 +160,49 @@ function electionWarnings(settings: Settings): SettingsWarning[] {
               latency: ms(latency),
             },
           )
-    found.push({
+    yield {
       keys: ['electionTimeoutMin', 'electionTimeoutMax', 'latencyMax'],
       sentence: joinSentences(
         cause,
         t('Servers start elections together and split the vote, perhaps forever.'),
       ),
-    })
+    }
   }
   const round = 2 * latency
   if (round >= shortest) {
-    found.push({
+    yield {
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
         /* id: slowVoteWarning */ 'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. An election can time out before any candidate wins.',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
-    })
+    }
   } else if (3 * round > shortest) {
-    found.push({
+    yield {
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
         'A round trip can take {roundTrip}. The shortest election timeout is {timeout}, but it should be several times the round-trip time (§5.6).',
         { roundTrip: ms(round), timeout: ms(shortest) },
       ),
-    })
+    }
   }
-  return found
 }
 
-function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWarning[] {
+function* timeoutWarnings(settings: Settings, clientLatency: number): Generator<SettingsWarning> {
   const { rpcTimeout, clientTimeout, clientPatience, diskLatency, sessions } = settings
   const round = 2 * maxLatency(settings)
-  const found: SettingsWarning[] = []
   if (rpcTimeout < round + diskLatency) {
-    found.push({
+    yield {
       keys: diskLatency > 0 ? ['rpcTimeout', 'latencyMax', 'diskLatency'] : ['rpcTimeout', 'latencyMax'],
       sentence: t(
         'Requests are resent after {timeout}, but a reply can take {duration}. Many requests are sent twice unnecessarily.',
         { timeout: ms(rpcTimeout), duration: ms(round + diskLatency) },
       ),
-    })
+    }
   }
   const command = round + 2 * clientLatency
   if (clientTimeout < command) {
-    found.push({
+    yield {
       keys: ['clientTimeout', 'latencyMax'],
       sentence: joinSentences(
         t('Clients try another server after {timeout}, but a command can take {duration} to complete.', {
@@ -216,42 +211,29 @@ function timeoutWarnings(settings: Settings, clientLatency: number): SettingsWar
         }),
         sessions ? t('Some commands are sent twice unnecessarily.') : t('Some commands are applied twice.'),
       ),
-    })
+    }
   }
   if (clientPatience < clientTimeout) {
-    found.push({
+    yield {
       keys: ['clientPatience', 'clientTimeout'],
       sentence: t(
         'Clients give up on a command after {patience}, before the {timeout} client timeout expires. They never retry a request that gets no reply.',
         { patience: ms(clientPatience), timeout: ms(clientTimeout) },
       ),
-    })
+    }
   }
-  return found
 }
 
 function lossWarnings({ loss }: Settings): SettingsWarning[] {
   if (loss < 300_000) return []
-  const keys = ['loss'] as const
-  if (loss >= 1_000_000) {
-    return [
-      {
-        keys,
-        sentence: t(
-          /* id: totalLossWarning */ 'Every message is lost, so no server can get votes from others.',
-        ),
-      },
-    ]
-  }
-  return [
-    {
-      keys,
-      sentence: t(
-        '{percent}% of all messages are lost. Healthy leaders are often deposed because their heartbeats do not arrive.',
-        { percent: loss / 10_000 },
-      ),
-    },
-  ]
+  const sentence =
+    loss >= 1_000_000
+      ? t(/* id: totalLossWarning */ 'Every message is lost, so no server can get votes from others.')
+      : t(
+          '{percent}% of all messages are lost. Healthy leaders are often deposed because their heartbeats do not arrive.',
+          { percent: loss / 10_000 },
+        )
+  return [{ keys: ['loss'], sentence }]
 }
 
 const maxLatency = ({ latencyMin, latencyMax }: Settings): number => Math.max(latencyMin, latencyMax)
@@ -332,16 +314,6 @@ function leaseSentence(clocks: readonly number[]): string {
   )
 }
 
-/** Returns warnings about risky membership, snapshot, client and disk settings. */
-function extensionWarnings(settings: Settings): SettingsWarning[] {
-  return [
-    ...memberWarnings(settings),
-    ...snapshotWarnings(settings),
-    ...clientWarnings(settings),
-    ...diskWarnings(settings),
-  ]
-}
-
 function memberWarnings({ catchUp }: Settings): SettingsWarning[] {
   if (catchUp) return []
   const sentence = t(
@@ -359,47 +331,44 @@ function snapshotWarnings({ snapshotAt }: Settings): SettingsWarning[] {
   return [{ keys: ['snapshotAt'], sentence }]
 }
 
-function clientWarnings(settings: Settings): SettingsWarning[] {
+function* clientWarnings(settings: Settings): Generator<SettingsWarning> {
   const { sessions, mostSessions, clientRate, reads, noOp, batchDelay, clientTimeout } = settings
-  const found: SettingsWarning[] = []
   if (sessions && mostSessions === 1 && clientRate > 0) {
     const sentence = t(
       'C1 and C2 compete for a single session. Each keeps evicting the other’s session, so commands are abandoned.',
     )
-    found.push({ keys: ['clientRate', 'mostSessions'], sentence })
+    yield { keys: ['clientRate', 'mostSessions'], sentence }
   }
   if (!noOp && (reads === 'readIndex' || reads === 'lease')) {
     const sentence = t(
       'Without a no-op, a new leader does not know which entries are committed. Reads wait until the first command of its term is committed.',
     )
-    found.push({ keys: ['noOp', 'reads'], sentence })
+    yield { keys: ['noOp', 'reads'], sentence }
   } else if (!noOp && settings.followerReads === 'readIndex') {
     const sentence = t(
       'Without a no-op, a new leader cannot provide a readIndex. Follower reads wait until the first command of the leader’s term is committed.',
     )
-    found.push({ keys: ['noOp', 'followerReads'], sentence })
+    yield { keys: ['noOp', 'followerReads'], sentence }
   }
   if (batchDelay >= clientTimeout) {
     const sentence = t(
       'Commands are batched for {delay}, but clients time out after {timeout}. Clients try another server before the batch is sent.',
       { delay: ms(batchDelay), timeout: ms(clientTimeout) },
     )
-    found.push({ keys: ['clientTimeout', 'batchDelay'], sentence })
+    yield { keys: ['clientTimeout', 'batchDelay'], sentence }
   }
-  return found
 }
 
 function diskWarnings(settings: Settings): SettingsWarning[] {
-  const { diskLatency, heartbeatInterval, parallelWrite } = settings
+  const { diskLatency, electionTimeoutMin, heartbeatInterval, parallelWrite } = settings
   if (diskLatency === 0) {
     const sentence = t(
       'Disk writes take no time, so writing in parallel has no effect unless a server has a slower disk.',
     )
     return parallelWrite ? [{ keys: ['diskLatency', 'parallelWrite'], sentence }] : []
   }
-  const { electionTimeoutMin, latencyMin, latencyMax } = settings
   // The candidate and the voter each write their vote to disk before sending (Figure 2).
-  const election = 2 * (diskLatency + Math.max(latencyMin, latencyMax))
+  const election = 2 * (diskLatency + maxLatency(settings))
   if (election >= electionTimeoutMin) {
     const sentence = t(
       'Writing a vote to disk takes {latency}, so an election can take {duration}. The shortest election timeout is {timeout}, so an election can time out before any candidate wins.',

@@ -54,15 +54,15 @@ export type SimulationEventTrigger =
 /** Receives the events, facts and messages of a running `World`, which keeps no record of them itself. */
 export interface SimulationObserver {
   /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
-  event(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void
-  fact(fact: Fact): void
+  event?(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void
+  fact?(fact: Fact): void
   /** Called before a server handles an input. Returns the reporter for the rules that it evaluates. */
   step?(server: ServerId, input: ServerInput): RuleReporter
-  sent(flight: InFlightMessage): void
+  sent?(flight: InFlightMessage): void
   /** Called when a message is delivered or lost. */
-  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void
+  ended?(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void
   /** Called when an intervention may have changed the arrival time or outcome of in-flight messages. */
-  redirected(): void
+  redirected?(): void
 }
 
 /** Records when and why a run stopped permanently. */

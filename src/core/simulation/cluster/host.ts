@@ -156,8 +156,7 @@ function diskOf(initial: InitialServerState): PersistentState {
 
 /** Recomputes `host.wakeAt` from the server's timers and the pending disk write. */
 export function scheduleNextHostEvent(host: Host, now: Micros): void {
-  const isRunning = host.up && !host.paused
-  const timer = isRunning
+  const timer = isHostRunning(host)
     ? hostClockToSimulationTime(host.clock, nextServerTimerDeadline(host.server))
     : NEVER
   host.wakeAt = Math.max(now, Math.min(timer, nextDiskEventTime(host))) as Micros
@@ -407,3 +406,6 @@ export function hostClockToSimulationTime(clock: HostClock, local: Micros): Micr
 export function withClockRate(clock: HostClock, now: Micros, rate: number): HostClock {
   return { local: simulationTimeToHostClock(clock, now), global: now, rate }
 }
+
+/** Whether a server handles inputs: it is neither down nor paused. */
+export const isHostRunning = ({ up, paused }: Host): boolean => up && !paused

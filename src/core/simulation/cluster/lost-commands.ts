@@ -2,12 +2,11 @@
 // entry of each command that was sent only once, and reports when that command is lost for good.
 
 import type { LogIndex } from '../../base/ids.ts'
-import { entriesBetween, type Log, type LogEntry, lastIndex } from '../../raft/model/log.ts'
+import { type EntryId, entriesBetween, type Log, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
 import { type ClientOperation, MANUAL_CLIENT_ID } from './clients.ts'
 import type { SimulationEventContext } from './event-context.ts'
-
-type EntryId = NonNullable<ClientOperation['entry']>
+import { committedTermAt } from './world-state.ts'
 
 /**
  * Updates `entry` and `lostIn` of the unanswered commands that were sent once, and emits a `CommandLost` fact for
@@ -68,9 +67,9 @@ function canBeAppendedAgain({ network, hosts }: SimulationEventContext, operatio
  * Whether the committed log rules an entry out: it has another entry at that index, or has reached a later term
  * before it. Every future leader has the committed log (§5.4.3), so none can have the entry.
  */
-function isOverruled({ committed, committedTerms }: SimulationEventContext, entry: EntryId): boolean {
-  const term = committedTerms.findLast(({ index }) => index <= entry.index)?.term ?? 0
-  return committed >= entry.index ? term !== entry.term : term > entry.term
+function isOverruled(world: SimulationEventContext, entry: EntryId): boolean {
+  const term = committedTermAt(world, entry.index)
+  return world.committed >= entry.index ? term !== entry.term : term > entry.term
 }
 
 /** Whether any server still has the command, in memory or on disk, at `index` or later. */

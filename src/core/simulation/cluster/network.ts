@@ -24,7 +24,8 @@ import {
 const LINK_MATRIX_SIZE = 17
 const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
-const LINK_SETTINGS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
+/** The settings that a single link can override. State hashes depend on their order. */
+export const NETWORK_LINK_SETTING_KEYS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
 
 /** A message in flight, and its copy if the network duplicated it. */
 export interface NetworkSendResult {
@@ -84,7 +85,7 @@ export class Network {
         .number(this.sent[link] as number)
         .number(this.lastArrival[link] as number)
       hash.number(this.cuts[link] as number)
-      if (own !== null) for (const key of LINK_SETTINGS) hash.number(own[key])
+      if (own !== null) for (const key of NETWORK_LINK_SETTING_KEYS) hash.number(own[key])
     }
   }
 

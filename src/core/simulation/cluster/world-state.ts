@@ -3,8 +3,10 @@ import { type Log, termAt } from '../../raft/model/log.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Settings } from '../model/settings.ts'
 import type { Client } from './clients.ts'
+import { copyClient } from './clients.ts'
 import type { RunHalt } from './event-context.ts'
 import type { Host } from './host.ts'
+import { copyHost } from './host.ts'
 import type { Network } from './network.ts'
 import type { StaleReadDetector } from './stale-reads.ts'
 
@@ -75,10 +77,38 @@ const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
 /** Returns the index of the last entry in `log` that has been committed, whether or not the log's server knows it. */
 export function lastCommittedIndexIn(
   log: Log,
-  { committed, committedTerms }: Pick<WorldState, 'committed' | 'committedTerms'>,
+  run: Pick<WorldState, 'committed' | 'committedTerms'>,
 ): LogIndex {
-  const committedTermAt = (at: number) => committedTerms.findLast(({ index }) => index <= at)?.term ?? 0
-  let index = logIndex(Math.min(committed, log.length))
-  while (index > log.base && termAt(log, index) !== committedTermAt(index)) index = logIndex(index - 1)
+  let index = logIndex(Math.min(run.committed, log.length))
+  while (index > log.base && termAt(log, index) !== committedTermAt(run, index)) index = logIndex(index - 1)
   return index
+}
+
+/** Returns the term of the last committed entry at or before `index`, or 0 if there is none. */
+export const committedTermAt = (
+  { committedTerms }: Pick<WorldState, 'committedTerms'>,
+  index: LogIndex,
+): number => committedTerms.findLast((first) => first.index <= index)?.term ?? 0
+
+/** Returns a copy of the state that shares nothing mutable with it. */
+export function copyWorldState(from: WorldState): WorldState {
+  const { now, events, eventsNow, committed, scriptDone, entries, terms, settings, halted } = from
+  return {
+    now,
+    events,
+    eventsNow,
+    committed,
+    committedTerms: from.committedTerms,
+    scriptDone,
+    entries,
+    terms,
+    skippedTerms: from.skippedTerms,
+    settings,
+    hosts: from.hosts.map(copyHost),
+    clients: from.clients.map(copyClient),
+    network: from.network.copy(),
+    halted,
+    acked: new Map(from.acked),
+    staleReads: from.staleReads.copy(),
+  }
 }

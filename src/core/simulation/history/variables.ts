@@ -23,7 +23,6 @@ export type VariableChange = { readonly server: ServerId } & (
 /** An immutable copy of a server's variables and key-value store. A crashed server has no volatile ones. */
 export interface ServerVariables extends Readonly<Record<ServerVariableName, number | null>> {
   readonly id: ServerId
-  readonly role: Host['server']['role']
   /** Empty unless the server is a leader. */
   readonly followers: readonly (Readonly<Record<LeaderVariableName, LogIndex>> & { readonly id: ServerId })[]
   readonly store: ReadonlyMap<string, string>
@@ -75,7 +74,6 @@ function diffVariables(old: ServerVariables, current: ServerVariables): Variable
 function copyVariables({ id, server, up }: Host): ServerVariables {
   return {
     id,
-    role: server.role,
     currentTerm: server.currentTerm,
     votedFor: server.votedFor,
     commitIndex: up ? server.commitIndex : null,

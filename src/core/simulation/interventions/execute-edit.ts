@@ -281,5 +281,5 @@ function editMessageEntries(
 
 function replaceMessage(world: SimulationEventContext, flight: InFlightMessage, message: Message): void {
   world.network.replace(flight, { ...flight, message })
-  world.observer?.redirected()
+  world.observer?.redirected?.()
 }

@@ -1,8 +1,9 @@
-import { type LogIndex, logIndex, type ServerId, type Term, term } from '../../base/ids.ts'
+import { type LogIndex, logIndex, type ServerId, term } from '../../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
-import { entryAt, type Log, lastTerm, termAt } from '../../raft/model/log.ts'
+import { entryAt, type Log, lastTerm } from '../../raft/model/log.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import type { Host } from '../cluster/host.ts'
+import { committedTermAt, lastCommittedIndexIn } from '../cluster/world-state.ts'
 import type { InterventionNoEffectReason, MissingCommittedEntries } from '../model/facts.ts'
 
 /**
@@ -67,8 +68,7 @@ export function previewForcedConfiguration(
 function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCommittedEntries | null {
   const { committed: last, acked } = world
   // By Log Matching (§5.3), a log that has a committed entry also has all the earlier ones.
-  let kept = logIndex(Math.min(log.length, last))
-  while (kept > log.base && termAt(log, kept) !== committedTermAt(world, kept)) kept = logIndex(kept - 1)
+  const kept = lastCommittedIndexIn(log, world)
   if (kept === last) return null
   const writes = [...acked]
     .filter(([, index]) => index > kept)
@@ -76,9 +76,6 @@ function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCom
     .map(([key, index]) => ({ index, key, command: findCommittedCommand(world, index) }))
   return { first: logIndex(kept + 1), last, writes }
 }
-
-const committedTermAt = ({ committedTerms }: CommitHistory, index: LogIndex): Term | undefined =>
-  committedTerms.findLast((first) => first.index <= index)?.term
 
 function findCommittedCommand(world: CommitHistory, index: LogIndex): KeyValueCommand | null {
   for (const { server } of world.hosts) {

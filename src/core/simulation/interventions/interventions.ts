@@ -307,7 +307,7 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
   const setCuts = (isCut: (from: NodeId, to: NodeId) => boolean) => {
     endSiteDisconnections(network, intervention)
     network.setCuts(isCut, world.ids(), world.now)
-    world.observer?.redirected()
+    world.observer?.redirected?.()
   }
   switch (intervention.kind) {
     case 'Partition': {
@@ -370,12 +370,12 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
       return world.lose(flight, 'Dropped')
     case 'Delay':
       network.delay(flight, intervention.by, world.now)
-      world.observer?.redirected()
+      world.observer?.redirected?.()
       return world.fact({ kind: 'MessageDelayed', from, to, message, by: intervention.by })
     case 'Expedite': {
       const by = Math.min(intervention.by, flight.arrivesAt - world.now) as Micros
       network.delay(flight, -by as Micros, world.now)
-      world.observer?.redirected()
+      world.observer?.redirected?.()
       return world.fact({ kind: 'MessageHurried', from, to, message, by })
     }
     case 'Duplicate': {
@@ -384,7 +384,7 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
       const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
       for (const host of world.hosts)
         host.inbox = host.inbox.map((other) => withMessageDuplicateCount(other, duplicate))
-      world.observer?.sent(duplicate)
+      world.observer?.sent?.(duplicate)
       return world.fact({ kind: 'MessageDuplicated', from, to, message, byHand: true })
     }
     case 'Deliver':
@@ -400,7 +400,7 @@ function deliverNow(world: SimulationEventContext, flight: InFlightMessage): voi
   world.fact({ kind: 'MessageHurried', from, to, message })
   world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
   // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
-  world.observer?.redirected()
+  world.observer?.redirected?.()
 }
 
 const noSuchMessage = ({ from, to }: MessageId): InterventionNoEffectReason => ({

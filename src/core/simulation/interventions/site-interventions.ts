@@ -134,5 +134,5 @@ function changeTopology(world: SimulationEventContext, changes: Partial<Topology
     world.ids(),
     world.now,
   )
-  world.observer?.redirected()
+  world.observer?.redirected?.()
 }

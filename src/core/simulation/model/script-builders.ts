@@ -4,7 +4,6 @@
 import { millis, type NodeId, type ServerId, serverId, term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
 import type { InitialServerState, Intervention, ScriptItem } from './script.ts'
-import type { Settings } from './settings.ts'
 
 /** Builds a script item that applies an intervention `time` milliseconds into the run. */
 export const scriptItemAtMs = (time: number, act: Intervention): ScriptItem => ({
@@ -30,27 +29,6 @@ export const isolateServer = on('Isolate')
 /** The intervention that restores all cut network links. */
 export const HEAL_NETWORK: Intervention = { kind: 'Heal' }
 
-/** Builds an intervention that restarts a server without its vote, or with an empty disk. */
-export const restartWithDataLoss = (server: number, loses: 'vote' | 'disk'): Intervention => ({
-  kind: 'RestartWithout',
-  server: serverId(server),
-  loses,
-})
-
-/** Builds an intervention that restarts a server without the last `count` entries on its disk. */
-export const restartWithoutTail = (server: number, count: number): Intervention => ({
-  kind: 'RestartWithoutTail',
-  server: serverId(server),
-  count,
-})
-
-/** Builds an intervention that stalls one server's disk for `duration` milliseconds. */
-export const stallDisk = (server: number, duration: number): Intervention => ({
-  kind: 'StallDisk',
-  server: serverId(server),
-  duration: millis(duration),
-})
-
 /** Builds an intervention that cuts the link between two servers in one direction. */
 export const cutLink = (from: number, to: number): Intervention => ({
   kind: 'Cut',
@@ -72,28 +50,6 @@ export const membershipChange = (add: readonly number[], remove: readonly number
   remove: ids(remove),
 })
 
-/** Builds an intervention that requests adding a server as a permanent learner (Thesis §4.2.1). */
-export const addLearner = (server: number): Intervention => ({ kind: 'AddLearner', server: serverId(server) })
-
-/** Builds an intervention that requests making a learner a voter. */
-export const promoteLearner = (server: number): Intervention => ({
-  kind: 'PromoteLearner',
-  server: serverId(server),
-})
-
-/** Builds an intervention that makes the given running servers the whole configuration, without a quorum. */
-export const forceSurvivors = (...survivors: readonly number[]): Intervention => ({
-  kind: 'ForceConfiguration',
-  survivors: ids(survivors),
-})
-
-/** Builds an intervention that sets one server's disk write latency, in milliseconds. */
-export const setDiskLatency = (server: number, latency: number): Intervention => ({
-  kind: 'SetDisk',
-  server: serverId(server),
-  latency: millis(latency),
-})
-
 /** Builds an intervention that sets a server's clock rate. 1000 is normal speed, and 500 is half speed. */
 export const setClockRate = (server: number, rate: number): Intervention => ({
   kind: 'SetClock',
@@ -101,16 +57,17 @@ export const setClockRate = (server: number, rate: number): Intervention => ({
   rate,
 })
 
-/** Builds an intervention that changes the given settings during a run. */
-export const changeSettingsIntervention = (settings: Partial<Settings>): Intervention => ({
-  kind: 'Change',
-  settings,
-})
-
 /** Builds an intervention that drops the nth message (counting from 1) sent from one node to another. */
 export const dropNthMessage = (from: number, to: NodeId | number, n: number): Intervention => ({
   kind: 'Drop',
   message: { from, to, n, copy: 0 },
+})
+
+/** Builds an intervention that delays the nth message (counting from 1) from one server to another by `ms`. */
+export const delayNthMessage = (from: number, to: number, n: number, ms: number): Intervention => ({
+  kind: 'Delay',
+  message: { from, to, n, copy: 0 },
+  by: millis(ms),
 })
 
 /** Builds an intervention that splits the servers into groups. Unlisted servers form one more group. */

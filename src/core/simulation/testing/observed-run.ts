@@ -175,8 +175,6 @@ export class RecordingTestSimulation implements SimulationObserver {
   ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void {
     this.ends.push({ at: micros(this.world.now), flight, how })
   }
-
-  redirected(): void {}
 }
 
 function isOf<Kind extends Fact['kind']>(fact: Fact, kind: Kind): fact is Fact & { kind: Kind } {

@@ -5,7 +5,7 @@ import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulatio
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../../trace/model/index.ts'
 import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
-import { findBrokenTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
+import { findViolatedTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
 import { CallJournal } from './cluster/call-journal.ts'
 import { type HandlerStep, ProgramCluster } from './cluster/program-cluster.ts'
 import type { HandlerName } from './sandbox/handler-call.ts'
@@ -148,7 +148,7 @@ export class ProgramRun {
   /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier violation. */
   finish(): ProgramFailure | null {
     this.writer.end()
-    const broken = findBrokenTraceRule(this.calls, this.stage)
+    const broken = findViolatedTraceRule(this.calls, this.stage)
     const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
     return broken === null || isSameCall ? this.failure : { kind: 'trace', ...broken }
   }

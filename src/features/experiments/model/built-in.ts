@@ -1,7 +1,7 @@
 import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { clientId, millis, serverId } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
-import { buildScenario, buildScenarioViewState, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
+import { buildScenario, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import {
@@ -34,7 +34,6 @@ const ledByS1 = (
   buildScenario({
     name,
     seed: 1,
-    view: buildScenarioViewState(0),
     servers: logs.length,
     initial: logs.map((log, i) => ({
       ...initialDiskState(term, 1, log),

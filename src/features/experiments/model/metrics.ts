@@ -5,7 +5,6 @@ import { isServer, type Micros } from '#core/base/ids.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
-import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { isFault } from '#core/simulation/interventions/intervention-traits.ts'
@@ -50,14 +49,6 @@ export type MetricId = keyof typeof METRICS
 
 /** The time up to which a run that has no further events before `limit` was observed. */
 const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at ?? limit
-
-const IGNORING_OBSERVER: SimulationObserver = {
-  event() {},
-  fact() {},
-  sent() {},
-  ended() {},
-  redirected() {},
-}
 
 /**
  * Adds up the time without a leader that can exchange messages with a quorum.
@@ -105,7 +96,6 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
 function countElections(world: World, limit: Micros): Measurement {
   const terms = new Set<number>()
   world.observer = {
-    ...IGNORING_OBSERVER,
     fact(fact) {
       if (fact.kind === 'BecameCandidate') terms.add(fact.term)
     },
@@ -165,7 +155,6 @@ function observeCommands(world: World, limit: Micros) {
   let messages = 0
   let finishedSteady = 0
   world.observer = {
-    ...IGNORING_OBSERVER,
     fact(fact) {
       if (!('client' in fact && 'command' in fact) || fact.command.kind === 'OpenSession') return
       if (fact.kind === 'ClientAnswered') answered.push(fact.took)

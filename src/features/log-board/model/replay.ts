@@ -297,12 +297,7 @@ class ReplayBuilder {
 export function listVotersByTerm({ setup, end }: LeaderHistoryReplay): Map<Term, readonly ServerId[]> {
   const votersByTerm = new Map<Term, readonly ServerId[]>()
   const world = new World(setup)
-  const ignore = () => undefined
   world.observer = {
-    event: ignore,
-    sent: ignore,
-    ended: ignore,
-    redirected: ignore,
     fact(fact) {
       if (fact.kind === 'BecameLeader')
         votersByTerm.set(

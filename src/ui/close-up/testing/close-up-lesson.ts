@@ -1,5 +1,5 @@
 import { millis, serverId } from '#core/base/ids.ts'
-import { buildScenario, buildScenarioViewState, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
+import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget, PictureId, Step } from '#core/scenario/step.ts'
 import {
@@ -36,7 +36,6 @@ export const stepAt = (ms: number, shows: PictureId[], ...targets: HighlightTarg
 export const TWO_WRITES = buildScenario({
   name: 'Two writes',
   seed: 4,
-  view: buildScenarioViewState(0),
   servers: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [

@@ -1,7 +1,7 @@
 // Runs that show what the figures are for.
 
 import { millis } from '#core/base/ids.ts'
-import { buildScenario, buildScenarioViewState, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
+import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import {
@@ -26,7 +26,6 @@ export const buildRun = (
   buildScenario({
     name: 'Figure',
     seed: 4,
-    view: buildScenarioViewState(0),
     servers,
     settings: { ...LONG_CLIENT_TIMEOUTS, latencyMin: millis(10), latencyMax: millis(10), ...settings },
     script: script.map(([ms, act]) => scriptItemAtMs(ms, act)),

@@ -7,13 +7,13 @@ import { formatClaim } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import {
-  changeSettingsIntervention,
   cutLink,
   expireElectionTimer,
   scriptItemAtMs,
   setClockRate,
 } from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { changeSettingsIntervention } from '#core/simulation/testing/intervention-builders.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'

@@ -6,7 +6,6 @@ import { getUpcomingEventInfo, isSameUpcomingEvent, upcomingEventKey } from './u
 const arrival = (serial: number, at: number): UpcomingSimulationEvent => ({
   kind: 'Arrival',
   at: at as Micros,
-  cause: 1,
   flight: {
     at: at as Micros,
     seq: serial,
@@ -42,19 +41,19 @@ test('a delayed message keeps its key but compares as changed', () => {
 })
 
 test('two timers of one server have different keys', () => {
-  const [at, cause, server] = [5 as Micros, 0, serverId(1)]
+  const [at, server] = [5 as Micros, serverId(1)]
   const keys = [
-    upcomingEventKey({ kind: 'Heartbeat', at, cause, server, to: [serverId(2)] }),
-    upcomingEventKey({ kind: 'Heartbeat', at, cause, server, to: [serverId(3)] }),
-    upcomingEventKey({ kind: 'Retry', at, cause, server, peer: serverId(2) }),
-    upcomingEventKey({ kind: 'Election', at, cause, server }),
+    upcomingEventKey({ kind: 'Heartbeat', at, server, to: [serverId(2)] }),
+    upcomingEventKey({ kind: 'Heartbeat', at, server, to: [serverId(3)] }),
+    upcomingEventKey({ kind: 'Retry', at, server, peer: serverId(2) }),
+    upcomingEventKey({ kind: 'Election', at, server }),
   ]
   expect(new Set(keys).size).toBe(4)
 })
 
 test('an intervention that was removed from the script resolves to null', () => {
   const act = { kind: 'Crash', server: serverId(4) } as const
-  const next: UpcomingSimulationEvent = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
+  const next: UpcomingSimulationEvent = { kind: 'Act', at: 9 as Micros, index: 0 }
   expect(getUpcomingEventInfo(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
   expect(getUpcomingEventInfo(next, [])).toBeNull()
 })

@@ -70,7 +70,7 @@ export interface TracedFinding {
 }
 
 /** Returns the first violation in a run of a rule up to `stage`, or `null`. */
-export function findBrokenTraceRule(calls: readonly TracedCall[], stage: number): TracedFinding | null {
+export function findViolatedTraceRule(calls: readonly TracedCall[], stage: number): TracedFinding | null {
   const parser = new TraceParser({ ...DEFAULT_TRACE_CONVENTIONS, splitRuns: false })
   for (const { output } of calls) parser.take(output)
   const trace = parser.end()

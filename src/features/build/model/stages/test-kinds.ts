@@ -1,11 +1,11 @@
 // The three kinds of test that a stage consists of: directed runs, library scenarios and random runs.
 
 import { planCounterexampleSearchRun } from '#analysis/search/plan.ts'
-import { CounterexampleSearchRng } from '#analysis/search/random-actions.ts'
 import { executeSearchPlan } from '#analysis/search/search.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { assert } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { t } from '#core/i18n/translate.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import type { StageTest } from '../failed-run.ts'
@@ -72,7 +72,7 @@ export const randomTest = (number: number): StageTest => ({
   name: t('Random faults, run {number}', { number }),
   isRandom: true,
   play(start) {
-    const random = new CounterexampleSearchRng(SEARCH_SEED, number)
+    const random = new RandomSequence(SEARCH_SEED, RandomPurpose.Search, number)
     const plan = planCounterexampleSearchRun(random, BASIC_CLUSTER_SETTINGS, SEARCH_TARGETS)
     return executeSearchPlan(plan, random, start)
   },

@@ -68,7 +68,6 @@ export class TraceWriter implements SimulationObserver {
   }
 
   fact(_fact: Fact): void {}
-  redirected(): void {}
 
   /** Flushes the lines of the most recent event. Must be called after the run. */
   end(): void {

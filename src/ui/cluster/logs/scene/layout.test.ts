@@ -1,8 +1,9 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { messages } from '#content/locales/zh-CN.po'
+import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
-import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { NO_SUBJECT } from '../../scene/subject.ts'
@@ -171,7 +172,7 @@ test.for([
 /** Builds the first scene of servers that all start with the same log. */
 function buildFirstScene(servers: number, terms: string, options: Partial<LogsSceneOptions>) {
   const initial = Array.from({ length: servers }, () => initialDiskState(1, null, terms))
-  const view = buildScenarioViewState(0)
+  const view = { at: millis(0), skip: null, selection: null }
   const scenario = buildScenario({ name: '', seed: 1, servers, initial, script: [], view })
   return buildRunScene({ name: '', scenario }, new HeadlessPlayback(scenario).momentAt(0), options)
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { buildScenario, buildScenarioViewState } from '#core/scenario/build-scenario.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
 import {
   expireElectionTimer,
   initialDiskState,
@@ -111,7 +111,6 @@ test('a follower above its leader gets the request from below, and its erased en
       servers: 3,
       initial,
       script,
-      view: buildScenarioViewState(0),
     }),
   }
   const sides = watchScenes(run, (scene) => {
