@@ -11,7 +11,7 @@ const DOCUMENTS = [
 ]
 const SCRIPTS = Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).scripts)
 
-const readProse = (path: string) => readFileSync(path, 'utf8').replace(/^ *(`{3,})[^]*?^ *\1$/gm, '')
+const readProse = (path: string) => readFileSync(path, 'utf8').replace(/^ *(`{3,}).*?^ *\1$/gms, '')
 
 const listMatches = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, it = '']) => it)
 

@@ -76,7 +76,7 @@ export const buildContentSecurityPolicy = (html: string, { isSingleFile = false 
 /** Returns space-separated CSP hash sources for the inline `tag` elements in `html`. */
 function hashSources(tag: 'script' | 'style', html: string): string {
   // One pass over both kinds, because a script can contain the text of a style tag.
-  return [...html.matchAll(/<(script|style)[^>]*>([^]*?)<\/\1>/g)]
+  return [...html.matchAll(/<(script|style)[^>]*>(.*?)<\/\1>/gs)]
     .flatMap(([, name, text]) => (name === tag && text ? [text] : []))
     .map((text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`)
     .join(' ')
