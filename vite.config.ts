@@ -5,7 +5,7 @@ import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
-import { createLicensePlugins } from './src/tooling/vite/license-plugin.ts'
+import { createLicensePlugins, FONT_PACKAGES } from './src/tooling/vite/license-plugin.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
 import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
 import {
@@ -27,10 +27,8 @@ const STATELESS_TESTS = [
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
-const licenses = createLicensePlugins({
-  packages: ['workbox-precaching', 'workbox-routing'], // The service worker is built afterward.
-  files: ['src/ui/fonts/OFL.txt'],
-})
+// Workbox is in the service worker, which is built afterward.
+const licenses = createLicensePlugins([...FONT_PACKAGES, 'workbox-precaching', 'workbox-routing'])
 
 export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.

@@ -26,6 +26,15 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   await press(page, 's')
   await expect(page.getByAltText('Export preview')).toBeVisible()
   await press(page, 'Escape')
+  await press(page, '?')
+  const opening = page.waitForEvent('popup')
+  await page.getByRole('link', { name: 'Licenses' }).click()
+  const licenses = await opening
+  // The first is bundled only in a worker.
+  for (const text of [/quickjs-emscripten-core \d/, /mediabunny [\d.]+\s+License: MPL-2.0/, 'SIL OPEN FONT'])
+    await expect(licenses.locator('body')).toContainText(text)
+  await licenses.close()
+  await press(page, 'Escape')
   await page.goto(`${url}#/board`)
   await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)

@@ -34,7 +34,7 @@ test.for(DOCUMENTS)('the links, paths and commands in %s exist', (path) => {
     },
   )
   const missingPaths = listMatches(prose, /`((?:src|e2e|docs)\/[\w./-]+)`/g).filter((it) => !existsSync(it))
-  const unknownScripts = listMatches(readFileSync(path, 'utf8'), /npm run ([\w:-]+)/g).filter(
+  const unknownScripts = listMatches(readFileSync(path, 'utf8'), /npm run (\w[\w:-]*)/g).filter(
     (name) => !SCRIPTS.includes(name),
   )
   expect([...brokenLinks, ...missingPaths, ...unknownScripts]).toEqual([])

@@ -6,6 +6,9 @@ import type { Rolldown } from 'vite'
 /** The name of the file that `createLicensePlugins` emits. */
 export const LICENSES_FILE = 'licenses.txt'
 
+/** The packages from which the page's fonts are cut. */
+export const FONT_PACKAGES = ['inter-ui', '@fontsource-variable/jetbrains-mono']
+
 const PACKAGE_FOLDER = /^(?!\0).*\/node_modules\/(@[^/]+\/)?[^/]+/
 const LICENSE_FILE = /^(licen[cs]e|copying|notice)/i
 const SEPARATOR = `\n\n${'-'.repeat(80)}\n\n`
@@ -25,10 +28,10 @@ interface Manifest {
 /**
  * Returns two plugins that together emit `LICENSES_FILE`, with Whitewater's license and that of every bundled package.
  * `emit` belongs in the main build, and `collect` in the builds of its workers.
- * @param extra What the bundler does not see: the names of packages, and the paths of further license files.
+ * @param otherPackages The names of packages that ship too, although the bundler does not see them.
  */
-export function createLicensePlugins(extra: { packages?: string[]; files?: string[] } = {}) {
-  const folders = new Set(extra.packages?.map((name) => resolve('node_modules', name)))
+export function createLicensePlugins(otherPackages: readonly string[] = []) {
+  const folders = new Set(otherPackages.map((name) => resolve('node_modules', name)))
   const addPackages = (bundle: Rolldown.OutputBundle) => {
     for (const id of Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []))) {
       const [folder] = PACKAGE_FOLDER.exec(id.replaceAll('\\', '/')) ?? []
@@ -45,7 +48,7 @@ export function createLicensePlugins(extra: { packages?: string[]; files?: strin
       addPackages(bundle)
       const texts = [
         describePackage('.'),
-        ...(extra.files ?? []).map(readText),
+
         ...withDependencies(folders).map(describePackage).sort(),
       ]
       const source = `${BYTE_ORDER_MARK}${[...new Set(texts)].join(SEPARATOR)}\n`

@@ -4,7 +4,7 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite'
 import { compiledContentPlugin } from '#cli/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
-import { createLicensePlugins, LICENSES_FILE } from './license-plugin.ts'
+import { createLicensePlugins, FONT_PACKAGES, LICENSES_FILE } from './license-plugin.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
 import { browserSupportPlugin, WORKER_CONSTRUCTOR } from './script-plugins.ts'
 
@@ -79,7 +79,7 @@ function textOf(file: Rolldown.OutputBundle[string] | undefined): string {
   return file.type === 'chunk' ? file.code : `${file.source}`
 }
 
-const licenses = createLicensePlugins({ files: ['src/ui/fonts/OFL.txt'] })
+const licenses = createLicensePlugins(FONT_PACKAGES)
 
 /** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
 export default defineConfig({
