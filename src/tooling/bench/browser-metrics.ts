@@ -39,7 +39,7 @@ export async function measureSlowStartupMs(page: Page, url: string): Promise<num
       }
     }
     const check = () => {
-      const hasServer = document.querySelector('[aria-label^="S1,"]') !== null
+      const hasServer = document.querySelector('[aria-label^="S1,"], [aria-label^="S1，"]') !== null
       // The first reply only acknowledges the scenario. The timeout fires after this frame is painted.
       if (replies >= 2 && hasServer && document.querySelector('[aria-busy=true]') === null)
         setTimeout(() => console.info(performance.now()))
