@@ -32,7 +32,7 @@ test('Save and Copy are disabled until the preview is ready', async () => {
       <ExportPanel />
     </RunContext>,
   )
-  expect(listDisabled()).toEqual(['Save', 'Copy'])
+  expect(listDisabled()).toEqual(['Copy', 'Save'])
   while (screen.queryByAltText('Export preview') === null) await act(() => port.respondToAll())
   expect(listDisabled()).toEqual([])
   run.close()
