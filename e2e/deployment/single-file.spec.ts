@@ -26,7 +26,8 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   await press(page, 's')
   await expect(page.getByAltText('Export preview')).toBeVisible()
   await press(page, 'Escape')
-  await press(page, '?')
+  await page.getByRole('button', { name: 'Tools' }).click()
+  await page.getByRole('menuitem', { name: 'Help' }).click()
   const opening = page.waitForEvent('popup')
   await page.getByRole('link', { name: 'Licenses' }).click()
   const licenses = await opening
