@@ -19,7 +19,7 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import { showProgramFailure } from '../support/build-raft-smoke.ts'
 import { expect, test } from '../support/test.ts'
 
-const PANELS = ['Algorithm', 'Queue', 'Details', 'Safety', 'Clients'] as const
+const PANELS = ['Algorithm', 'Messages', 'Details', 'Safety', 'Clients'] as const
 
 test.describe('no axe violations in either theme', () => {
   test('on the main screen and in presentation mode', async ({ page }) => {

@@ -79,7 +79,7 @@ test.describe('on a small phone', () => {
     await expect(actionBar(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
     await actionBar(page).getByRole('button', { name: 'Close the tool' }).tap()
 
-    for (const panel of ['Queue', 'Ask', 'Details', 'Clients', 'Safety', 'Events']) {
+    for (const panel of ['Messages', 'Ask', 'Details', 'Clients', 'Safety', 'Events']) {
       await openPanelTab(page, panel)
       await expectFitsWidth(page, width)
     }

@@ -124,7 +124,7 @@ export const WALKS: Readonly<Record<string, (walker: ScreenWalker) => Promise<vo
     await walker.press('1', 'server')
     await walker.tabs('server')
     await walker.menus('server')
-    await walker.command('Queue')
+    await walker.command('Messages in flight')
     await walker.command('Safety')
     await walker.press('d', 'without the debugger')
     await walker.press('m', 'members')

@@ -239,24 +239,23 @@ export async function openDebugger(page: Page): Promise<void> {
 
 /** The tabs that hold the panels without a tab of their own. A trace has its Safety panel in the Trace tab. */
 const TAB_BY_PANEL: Readonly<Record<string, RegExp>> = {
-  Queue: /^Events/,
+  Messages: /^Inspect/,
   Details: /^Inspect/,
   Ask: /^Inspect/,
   Safety: /^(Inspect|Trace)/,
 }
 
-/** Locates the content of the debugger's tab that holds a panel, such as Events, Queue, Safety or Clients. */
+/** Locates the content of the debugger's tab that holds a panel, such as Events, Messages, Safety or Clients. */
 export const debuggerPanel = (page: Page, name: string): Locator =>
   page.getByRole('tabpanel', { name: TAB_BY_PANEL[name] ?? name })
 
-/** Opens the debugger at a panel, such as Events, Queue, Details, Ask, Safety or Clients, and waits for it. */
+/** Opens the debugger at a panel, such as Events, Messages, Details, Ask, Safety or Clients, and waits for it. */
 export async function openPanelTab(page: Page, name: string): Promise<void> {
   await openDebugger(page)
   await click(page.getByRole('tab', { name: TAB_BY_PANEL[name] ?? name }))
   const panel = debuggerPanel(page, name)
-  const opener = panel.getByRole('button', { name: name === 'Queue' ? 'Queue' : 'Cluster', exact: true })
-  const isClosed = name === 'Queue' && (await opener.getAttribute('aria-expanded')) === 'false'
-  if (isClosed || (['Ask', 'Safety'].includes(name) && (await opener.count()) > 0)) await click(opener)
+  const opener = panel.getByRole('button', { name: name === 'Messages' ? name : 'Cluster', exact: true })
+  if (['Messages', 'Ask', 'Safety'].includes(name) && (await opener.count()) > 0) await click(opener)
 }
 
 /** Chooses an item, such as "Settings" or "What if…", from the menu beside the scenario's name. */

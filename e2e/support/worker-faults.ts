@@ -14,7 +14,6 @@ self.postMessage = (reply) => {
     frame.violation = violation
     frame.safety = { ...frame.safety, heldPropertyCount: 4, notes: [violation], violatedProperties: [violation.kind] }
     frame.end = { event, at: frame.at, fact: null, violation }
-    frame.upcoming = []
   }
   post(reply)
 }`

@@ -265,6 +265,23 @@ describe('faults', () => {
     )
   })
 
+  test('a leader sends heartbeats on demand, and one of them can be picked from the list and dropped', async () => {
+    const run = await renderDebugger(FRESH_SCENARIO, 1000, 'messages')
+    const leader =
+      run.state.getState().frame?.servers.find(({ role }) => role === 'leader') ?? expect.unreachable()
+    const listed = () => readTexts('.message-list li')
+    const before = listed().length
+    await click(server(leader.id))
+    await chooseFromMenu(`More for S${leader.id}`, 'Send heartbeats now')
+    await clickButton('Messages')
+    expect(listed()).toHaveLength(before + 4)
+    expect(listed().at(-1)).toMatch(new RegExp(`^S${leader.id} → S\\d AppendEntries Heartbeat`))
+    await click(row('Heartbeat').querySelector('button') ?? expect.unreachable())
+    await clickButton('Drop')
+    await clickButton('Messages')
+    expect(listed()).toHaveLength(before + 3)
+  })
+
   test('a drawn partition cuts the links between its sides, which count only running servers', async () => {
     await renderDebugger(FRESH_SCENARIO, 50, 'events')
     await chooseFromMenu('More actions', /^Draw a partition/)

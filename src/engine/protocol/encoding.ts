@@ -4,7 +4,6 @@ import type {
   ClientViewModel,
   Frame,
   ServerViewModel,
-  UpcomingSimulationEvent,
   WorkerResponseEnvelope,
   WorkerResponseMap,
 } from './protocol.ts'
@@ -18,18 +17,13 @@ type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
   : InternedId<Part>
 
 type EncodedServer = Partial<WithInternedIds<ServerViewModel, 'entries' | 'waiting'>>
-type EncodedUpcomingEvent = WithInternedIds<UpcomingSimulationEvent, 'flight' | 'operation'>
 /** The fields of a `Frame` that rarely change, and so are sent only when they do. */
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links' | 'topology' | 'changes'> {
   readonly clients: readonly WithInternedIds<ClientViewModel, 'open' | 'done'>[]
 }
-type EncodedFrame = Omit<
-  WithInternedIds<Frame, 'inFlightMessages'>,
-  'servers' | 'upcoming' | keyof StableFields
-> &
+type EncodedFrame = Omit<WithInternedIds<Frame, 'inFlightMessages'>, 'servers' | keyof StableFields> &
   Partial<StableFields> & {
     readonly servers: readonly EncodedServer[]
-    readonly upcoming: readonly EncodedUpcomingEvent[]
     readonly internUpdate: InternTableUpdate
   }
 
@@ -78,10 +72,6 @@ export class WorkerResponseEncoder {
           this.servers[i] ?? {},
         ),
       ),
-      upcoming: frame.upcoming.map((event) => {
-        if ('flight' in event) return { ...event, flight: intern(event.flight) }
-        return 'operation' in event ? { ...event, operation: intern(event.operation) } : event
-      }),
       internUpdate: this.interner.flush(),
     }
   }
@@ -127,10 +117,6 @@ export class WorkerResponseDecoder {
         last?.clients,
       inFlightMessages: frame.inFlightMessages.map(get),
       servers: frame.servers.map((changes, i) => this.decodeServer(last?.servers[i], changes)),
-      upcoming: frame.upcoming.map((event) => {
-        if ('flight' in event) return { ...event, flight: get(event.flight) }
-        return 'operation' in event ? { ...event, operation: get(event.operation) } : event
-      }),
     } as Frame
     return this.last
   }

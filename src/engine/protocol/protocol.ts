@@ -192,7 +192,6 @@ export interface Frame {
   readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */
   readonly changes: readonly VariableChange[]
-  readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */
@@ -372,33 +371,6 @@ export interface PeerViewModel {
 export type ClientViewModel = Readonly<
   Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
 >
-
-/** A scheduled simulation event. */
-export type UpcomingSimulationEvent = {
-  readonly at: Micros
-  /** Whether the messages that this event sends may have to wait for a disk write. */
-  readonly mayWaitForDisk?: boolean
-} & (
-  | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
-  | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
-  | { readonly kind: 'Election'; readonly server: ServerId }
-  | { readonly kind: 'Heartbeat'; readonly server: ServerId; readonly to: readonly ServerId[] }
-  | { readonly kind: 'Retry'; readonly server: ServerId; readonly peer: ServerId }
-  /** A disk write completes. */
-  | { readonly kind: 'Written' | 'DiskRecovery'; readonly server: ServerId }
-  /** The server compacts its log (§7). */
-  | { readonly kind: 'Snapshot'; readonly server: ServerId }
-  /** The leader checks that it can still reach a majority (Thesis §6.2). */
-  | { readonly kind: 'QuorumCheck'; readonly server: ServerId }
-  /** The leader sends the log entries that it has been batching (Thesis §10.2.2). */
-  | { readonly kind: 'Batch'; readonly server: ServerId }
-  /** A leadership transfer (Thesis §3.10) or the catch-up of new servers (Thesis §4.2.1) times out. */
-  | { readonly kind: 'TransferEnd'; readonly server: ServerId; readonly to: ServerId }
-  | { readonly kind: 'CatchUpEnd'; readonly server: ServerId; readonly learners: readonly ServerId[] }
-  | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: ClientOperation }
-  | { readonly kind: 'ClientCommand'; readonly client: ClientId }
-  | { readonly kind: 'Act'; readonly index: number }
-)
 
 /**
  * The new messages, facts and status changes that the worker sends with a frame to update `RunRecordsCache`.

@@ -32,7 +32,6 @@ import type {
   ServerViewModel,
   SnapshotViewModel,
 } from '../protocol/protocol.ts'
-import { listUpcomingEvents } from './upcoming.ts'
 
 const MAX_MESSAGES_PER_FRAME = 600
 
@@ -74,7 +73,6 @@ export function buildFrame(
     firstLogIndex: first,
     lastEvent: history.lastEvent,
     changes: history.listLastChanges(),
-    upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
     end: isEnd ? history.end : null,
     violation,
     ...(hasFailed && {

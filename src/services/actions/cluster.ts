@@ -140,16 +140,21 @@ export function healAllLinks(run: Run): void {
   })
 }
 
+/** Returns a message explaining that a server is not a running leader, or `null` if it is one. */
+export function whyCannotActAsLeader({ id, state, role }: ServerViewModel): string | null {
+  const server = formatNodeName(id)
+  if (state !== 'up') return describeUnavailableServer(server, state)
+  return role === 'leader' ? null : t(/* id: actionNeedsLeader */ '{server} is not the leader.', { server })
+}
+
 /** Returns a message explaining why a server cannot transfer leadership, or `null` if it can. */
 export function whyCannotTransferLeadership(server: ServerViewModel): string | null {
-  const { id, state, role, leaderState } = server
-  const name = formatNodeName(id)
-  if (state !== 'up') return describeUnavailableServer(name, state)
-  if (role !== 'leader' || leaderState === null)
-    return t(/* id: actionNeedsLeader */ '{server} is not the leader.', { server: name })
+  const { id, leaderState } = server
+  const reason = whyCannotActAsLeader(server)
+  if (reason !== null || leaderState === null) return reason
   if (leaderState.transfer !== null)
     return t('{server} is already transferring leadership to {target}.', {
-      server: name,
+      server: formatNodeName(id),
       target: formatNodeName(leaderState.transfer.to),
     })
   return listLeadershipTransferTargets(server).length === 0 ? t('There is no other member.') : null

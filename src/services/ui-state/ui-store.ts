@@ -15,8 +15,8 @@ export interface ToastMessage {
   readonly action: { readonly label: string; readonly run: () => void } | null
 }
 
-/** Identifies a tab of the side panel, or a part of one: Events has `queue`, and Inspect has `ask` and `safety`. */
-export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
+/** Identifies a tab of the side panel, or a part of one: Inspect has `messages`, `ask` and `safety`. */
+export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'details' | 'messages' | 'ask' | 'safety'
 /** Identifies a tab below the logs. */
 export type StateTabId = 'variables' | 'roles' | 'clients'
 /** Identifies a dialog; `null` means that none is open. */

@@ -14,8 +14,8 @@ interface PanelName<Id> {
 export const SIDE_PANELS: readonly PanelName<SidePanelId>[] = [
   { id: 'algorithm', label: t('Algorithm') },
   { id: 'events', label: t('Events') },
-  { id: 'queue', label: t('Queue') },
   { id: 'details', label: t('Inspect'), keywords: [t('Details'), t('State machines'), t('key-value store')] },
+  { id: 'messages', label: t('Messages in flight') },
   { id: 'ask', label: t('Ask') },
   { id: 'safety', label: t('Safety') },
 ]

@@ -1,14 +1,13 @@
-import { ChevronDown, ChevronUp } from 'lucide-react'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { selectSidePanelTab, useUiState } from '#services/ui-state/ui-store.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
 import { EventListPanel } from '../cluster/events/EventListPanel.tsx'
+import { MessageList } from '../cluster/inspector/MessageList.tsx'
 import { MessagePanel } from '../cluster/inspector/MessagePanel.tsx'
 import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
 import { SafetyPanel } from '../cluster/safety/SafetyPanel.tsx'
-import { UpcomingEventsPanel } from '../cluster/upcoming/UpcomingEventsPanel.tsx'
 import { Button } from '../components/Button.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
@@ -17,52 +16,23 @@ import { PageWithSafety, type SidePanelTabs } from './SidePanel.tsx'
 /** The side panel's tabs in a simulation. */
 export const SIMULATION_TABS: SidePanelTabs = [
   { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
-  { id: 'events', label: t('Events'), Body: EventsTab, parts: ['queue'] },
-  { id: 'details', label: t('Inspect'), Body: InspectTab, parts: ['ask', 'safety'] },
+  { id: 'events', label: t('Events'), Body: EventListPanel },
+  { id: 'details', label: t('Inspect'), Body: InspectTab, parts: ['messages', 'ask', 'safety'] },
 ]
 
-/** What has happened and, unfolding below it, what is about to. */
-function EventsTab() {
-  const hasQueue = useUiState((state) => state.panel === 'queue')
-  return (
-    <div className="events-tab">
-      <EventListPanel />
-      <button
-        type="button"
-        className="queue-toggle"
-        aria-label={t('Queue')}
-        aria-expanded={hasQueue}
-        onClick={() => selectSidePanelTab(hasQueue ? 'events' : 'queue')}
-      >
-        <b>{t('Queue')}</b> <span>{t('what happens next')}</span>
-        {hasQueue ? <ChevronDown aria-hidden="true" /> : <ChevronUp aria-hidden="true" />}
-      </button>
-      {hasQueue && (
-        <div className="queue">
-          <UpcomingEventsPanel />
-        </div>
-      )}
-    </div>
-  )
-}
-
-/** Shows the selected server or message, or else questions about the whole cluster and its safety. */
+/** Shows the selected server or message, the messages in flight, or else questions about the whole cluster and its safety. */
 function InspectTab() {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const selection = useRunState((state) => state.selection)
-  const showsSelection = useUiState((state) => state.panel === 'details')
+  const panel = useUiState((state) => state.panel)
   const isSelectionGone = selection?.kind === 'server' && selection.server > servers
-  const subject = showsSelection && !isSelectionGone ? selection : null
+  const subject = panel === 'details' && !isSelectionGone ? selection : null
+  const showsCluster = subject === null && panel !== 'messages'
   return (
     <div className="inspect-tab">
       <fieldset className="inspect-subjects" aria-label={t('What to inspect')}>
-        <Button
-          small
-          variant="quiet"
-          aria-pressed={subject === null}
-          onClick={() => selectSidePanelTab('ask')}
-        >
+        <Button small variant="quiet" aria-pressed={showsCluster} onClick={() => selectSidePanelTab('ask')}>
           {t('Cluster')}
         </Button>
         {Array.from({ length: servers }, (_, i) => serverId(i + 1)).map((server) => (
@@ -76,10 +46,19 @@ function InspectTab() {
             {formatNodeName(server)}
           </Button>
         ))}
+        <Button
+          small
+          variant="quiet"
+          aria-pressed={panel === 'messages' || subject?.kind === 'message'}
+          onClick={() => selectSidePanelTab('messages')}
+        >
+          {t('Messages')}
+        </Button>
       </fieldset>
+      {panel === 'messages' && <MessageList />}
       {subject?.kind === 'server' && <ServerPanel />}
       {subject?.kind === 'message' && <MessagePanel />}
-      {subject === null && (
+      {showsCluster && (
         <PageWithSafety safety={<SafetyPanel />}>
           <FeatureSlot name="clusterQuestions" />
         </PageWithSafety>

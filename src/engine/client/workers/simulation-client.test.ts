@@ -99,7 +99,7 @@ test('stopping rejects pending requests without reporting a failure', async () =
   expect(failures).toEqual([])
 })
 
-const EMPTY = { inFlightMessages: [], servers: [], upcoming: [], internUpdate: { added: [], dropped: [] } }
+const EMPTY = { inFlightMessages: [], servers: [], internUpdate: { added: [], dropped: [] } }
 const frameReply = (fields: object) => ({ id: 1, kind: 'response', response: { ...EMPTY, ...fields } })
 
 test.for([

@@ -142,7 +142,6 @@ export class TraceReplaySession implements TraceWorkerApi {
               facts,
             },
       changes: listRecordedChanges(replay, events - 1),
-      upcoming: [],
       end: null,
       violation: null,
       safety: NO_SAFETY_SUMMARY,

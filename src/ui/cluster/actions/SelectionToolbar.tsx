@@ -61,7 +61,7 @@ export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage
   const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
   return (
     <SelectionToolbar label={t('Message')} title={title} hasDetails={hasDetails}>
-      <MessageActions message={flight.name} showLabels />
+      <MessageActions message={flight.name} />
       {'term' in flight.message && !hasProgram && (
         <CommandButton command="edit.message" variant="quiet">
           {t('Edit')}

@@ -14,6 +14,7 @@ import {
   requestMembershipChange,
   toggleServerIsolation,
   triggerElectionTimeout,
+  whyCannotActAsLeader,
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
   whyCannotTriggerElectionTimeout,
@@ -92,6 +93,12 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
         ? null
         : t('It has no messages in flight.'),
       onSelect: () => crashServerAndDropMessages(run, id),
+    },
+    {
+      kind: 'heartbeat',
+      label: t('Send heartbeats now'),
+      disabledReason: whyCannotActAsLeader(server),
+      onSelect: () => addIntervention(run, { kind: 'Heartbeat', server: id }),
     },
     {
       kind: 'transfer',

@@ -7,8 +7,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { type EventSentence, splitLeadingName } from '#content/narration/sentence.ts'
-import { describeUpcomingEvent } from '#content/narration/upcoming.ts'
+import { splitLeadingName } from '#content/narration/sentence.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
@@ -20,10 +19,8 @@ import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { DueIn } from '../panels/Countdown.tsx'
 import { PanelNotice } from '../panels/panel-parts.tsx'
 import { ServerFilterButton, useServerFilter } from '../panels/ServerFilter.tsx'
-import { getUpcomingEventInfo } from '../upcoming/upcoming-events.ts'
 import {
   buildEventListSlice,
   type EventListFilter,
@@ -35,14 +32,12 @@ import {
 import { useAutoScroll } from './use-auto-scroll.ts'
 import './event-list.css'
 
-/** Number of scheduled events shown after the last recorded one. */
-const PREVIEW_ROW_COUNT = 3
 /** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40
 
 type Importance = EventListFilter['importance']
 
-/** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
+/** Side panel that lists the run's events as sentences, and marks the current one. */
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const [importance, setImportance] = useState<Importance>('all')
@@ -94,31 +89,19 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     isLoading,
     pastRows,
   )
-  const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.isTruncated
-  const hasAllServers = filter.server === null
-  if (list.rows.length === 0 && !isLoading && hasAllServers) return <EmptyState frame={frame} />
-  return (
-    <ScrollingRows
-      list={list}
-      frame={frame}
-      playing={playing}
-      hasPreview={atFrontier && hasAllServers}
-      setPinnedAt={setPinnedAt}
-    />
-  )
+  if (list.rows.length === 0 && !isLoading && filter.server === null) return <EmptyState frame={frame} />
+  return <ScrollingRows list={list} frame={frame} playing={playing} setPinnedAt={setPinnedAt} />
 }
 
 interface ScrollingRowsProps {
   readonly list: EventListSlice
   readonly frame: Frame
   readonly playing: boolean
-  /** Whether scheduled events follow the last row. */
-  readonly hasPreview: boolean
   readonly setPinnedAt: Dispatch<SetStateAction<number | null>>
 }
 
 /** The past and future rows, as two lists in one scroll container. */
-function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: ScrollingRowsProps) {
+function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { evicted } = run.records
   const { rows, first, hasEarlier, hasGap, isTruncated } = list
@@ -174,15 +157,10 @@ function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: Scroll
             )}
             {rows.slice(pastStart, pastEnd).map(renderRow)}
           </ol>
-          <ol
-            className="events-list"
-            aria-label={t('Later events')}
-            hidden={pastEnd === rows.length && !hasPreview}
-          >
+          <ol className="events-list" aria-label={t('Later events')} hidden={pastEnd === rows.length}>
             {rows
               .slice(pastEnd, playing && !isScrolledAway ? pastEnd + inView.ahead : undefined)
               .map(renderRow)}
-            {hasPreview && <UpcomingPreview frame={frame} />}
           </ol>
         </div>
       </div>
@@ -193,20 +171,6 @@ function ScrollingRows({ list, frame, playing, hasPreview, setPinnedAt }: Scroll
       )}
     </>
   )
-}
-
-function UpcomingPreview({ frame }: { frame: Frame }) {
-  const script = useThrottledRunState((state) => state.scenario.script)
-  const playing = useThrottledRunState((state) => state.playing)
-  if (playing)
-    return <li className="events-more events-hint">{t('Pause playback to see upcoming events.')}</li>
-  // Keyed by position, because updating text is cheaper than remounting rows at each step.
-  return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
-    const upcomingEvent = getUpcomingEventInfo(next, script)
-    return (
-      upcomingEvent && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(upcomingEvent)} />
-    )
-  })
 }
 
 function EmptyState({ frame }: { frame: Frame }) {
@@ -283,22 +247,6 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
       {sentence.rule !== null && (
         <PaperSectionLink className="events-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
       )}
-    </li>
-  )
-})
-
-/** A scheduled event with a countdown. */
-const PreviewRow = memo(function PreviewRow({ at, sentence }: { at: number; sentence: EventSentence }) {
-  const { name, rest } = splitLeadingName(sentence)
-  return (
-    <li className="events-row" data-tense="ahead">
-      <time>
-        <DueIn at={at} />
-      </time>
-      <span className="events-actor">{name}</span>
-      <span className="events-text">
-        <NarrationSentenceText parts={rest} />
-      </span>
     </li>
   )
 })

@@ -1,4 +1,4 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
@@ -7,9 +7,10 @@ import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
-import type { Frame, UpcomingSimulationEvent } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { pausePlayback, seekToEvent, seekToTime } from '#services/actions/playback.ts'
 import { setSelection } from '#services/selection/selection.ts'
+import { selectSidePanelTab } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
@@ -19,15 +20,14 @@ import { EditableArrival } from '../editing/EditableArrival.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
 import { PanelNotice } from '../panels/panel-parts.tsx'
 import { findVoteRefusal } from '../ring/scene/recent-facts.ts'
-import { isSameMessageId, listUndelivered, messageProgressFraction } from '../selectors/messages.ts'
-import { MessageIcon } from '../upcoming/MessageIcon.tsx'
-import { UpcomingEventRow } from '../upcoming/UpcomingEventsPanel.tsx'
+import { isSameMessageId, listUndelivered } from '../selectors/messages.ts'
 import { MessageContents } from './MessageContents.tsx'
-import '../upcoming/upcoming.css'
+import { MessageIcon } from './MessageIcon.tsx'
+import { MessageList } from './MessageList.tsx'
 import './inspector.css'
 
 /**
- * Side panel with the selected message's progress and fields. Without a selection, it lists the
+ * Side panel with the selected message's times and fields. Without a selection, it lists the
  * in-flight messages.
  */
 export function MessagePanel() {
@@ -38,8 +38,12 @@ export function MessagePanel() {
   )
   // A message is still shown after its delivery.
   const [lastSeen, setLastSeen] = useState<InFlightMessage | null>(null)
+  const showList = () => {
+    setSelection(run, null)
+    selectSidePanelTab('messages')
+  }
   if (frame === null) return null
-  if (name === null) return <MessagePicker frame={frame} />
+  if (name === null) return <MessageList />
   const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, name)) ?? null
   if (flight !== null && flight !== lastSeen) setLastSeen(flight)
   const lastKnown = lastSeen !== null && isSameMessageId(lastSeen.name, name) ? lastSeen : null
@@ -56,7 +60,7 @@ export function MessagePanel() {
             {t('Go to the moment it was sent')}
           </button>
         )}
-        <button type="button" className="text-button" onClick={() => setSelection(run, null)}>
+        <button type="button" className="text-button" onClick={showList}>
           {t('Choose another message')}
         </button>
       </div>
@@ -79,7 +83,7 @@ function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Fr
         </p>
       ) : (
         <>
-          <MessageProgress flight={flight} />
+          <p className="message-schedule">{describeSchedule(flight)}</p>
           <span className="button-row">
             <FeatureSlot name="messageActions" message={flight.name} compact={false} />
           </span>
@@ -170,63 +174,6 @@ function SeekButtons({ record }: { record: MessageRecord }) {
 
 const formatEndpoints = ({ from, to }: MessageId): string =>
   t('Message {from} → {to}', { from: formatNodeName(from as NodeId), to: formatNodeName(to as NodeId) })
-
-function MessagePicker({ frame }: { frame: Frame }) {
-  const script = useThrottledRunState((state) => state.scenario.script)
-  const messages = frame.upcoming.filter(
-    (next): next is UpcomingSimulationEvent & { flight: InFlightMessage } => 'flight' in next,
-  )
-  if (messages.length === 0) {
-    return (
-      <div className="panel">
-        <p className="panel-empty">{t('No messages are in flight. Step forward until one is sent.')}</p>
-      </div>
-    )
-  }
-  return (
-    <div className="inspector-choice">
-      <p>{t('Select a message here or in the diagram.')}</p>
-      <ol className="upcoming-list" aria-label={t('Messages in flight')}>
-        {messages.map((next) => (
-          <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />
-        ))}
-      </ol>
-    </div>
-  )
-}
-
-/** A progress bar from sender to receiver, updated outside React on every animation frame. */
-function MessageProgress({ flight }: { flight: InFlightMessage }) {
-  const run = useRun()
-  const bar = useRef<HTMLDivElement>(null)
-  useLayoutEffect(
-    () =>
-      run.player.onTick((now) => {
-        bar.current?.style.setProperty('scale', `${messageProgressFraction(flight, now).toFixed(4)} 1`)
-      }),
-    [flight, run.player.onTick],
-  )
-  const { message, at, lost } = flight
-  return (
-    <div className="message-progress">
-      <span className="mono">{formatNodeName(message.from)}</span>
-      <div className="message-track" data-lost={lost === null ? undefined : ''}>
-        <div ref={bar} className="message-bar" />
-        {lost !== null && (
-          <span
-            className="message-loss"
-            style={{ left: `${messageProgressFraction(flight, at) * 100}%` }}
-            aria-hidden="true"
-          >
-            ×
-          </span>
-        )}
-      </div>
-      <span className="mono">{formatNodeName(message.to)}</span>
-      <p>{describeSchedule(flight)}</p>
-    </div>
-  )
-}
 
 function describeSchedule(flight: InFlightMessage): ReactNode {
   const { sentAt, at, lost } = flight

@@ -2,7 +2,6 @@ import { memo, useLayoutEffect, useRef } from 'react'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
-import { tRich } from '../../components/rich-message.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -19,13 +18,6 @@ export const Countdown = memo(function Countdown({ at }: Props) {
 export const ElapsedTime = memo(function ElapsedTime({ at }: Props) {
   return <LiveDuration at={at} sign={-1} />
 })
-
-/** A `Countdown` in a list of events, as in “in 12 ms”. A narrow panel leaves out the word. */
-export const DueIn = ({ at }: Props) =>
-  tRich('<affix>in </affix>{countdown}', {
-    affix: (text) => <span className="due-in">{text}</span>,
-    countdown: <Countdown at={at} />,
-  })
 
 function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
   const run = useRun()

@@ -163,7 +163,7 @@ function GoalControls({ question, frame }: ControlsProps) {
       </SelectionToolbar>
     ) : flight !== undefined ? (
       <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
-        <MessageActions message={flight.name} showLabels isOffered={(kind) => allowsKind(question, kind)} />
+        <MessageActions message={flight.name} isOffered={(kind) => allowsKind(question, kind)} />
       </SelectionToolbar>
     ) : null
   // The buttons keep their room while a choice covers them, so that the picture does not move.
