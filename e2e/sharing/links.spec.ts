@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
@@ -108,20 +107,6 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
   const download = page.waitForEvent('download')
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Save to file' }).click()
   expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
-})
-
-test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
-  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('figure-8'), 200))
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await dialogByTitle(page, 'Share').getByText('Export the event history').click()
-  for (const [name, text] of [
-    ['Text', sourcePattern('wasElectedByOthers', { server: 'S1', term: 2 })],
-    ['Mermaid diagram', /S1->>S2: RequestVote/],
-  ] as const) {
-    const saved = page.waitForEvent('download')
-    await page.getByRole('button', { name }).click()
-    expect(await readFile(await (await saved).path(), 'utf8')).toMatch(text)
-  }
 })
 
 test('a link shows its title and note, and plays up to its moment', async ({ page, newIsolatedPage }) => {

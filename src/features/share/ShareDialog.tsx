@@ -1,12 +1,9 @@
 import { Check, Copy, Download, GalleryVerticalEnd, QrCode } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
-import { formatNodeName, serverId } from '#core/base/ids.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
-import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
-import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import {
@@ -20,13 +17,12 @@ import { canOpenDialog, showToast, uiStore } from '#services/ui-state/ui-store.t
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { formatInteger, formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
+import { formatInteger } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { Tabs } from '#ui/components/Tabs.tsx'
 import { listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { downloadRunHistory } from './history-file.ts'
 import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
 import './share-dialog.css'
 
@@ -89,11 +85,9 @@ function LinkPanel() {
       <LinkIntroductionFields draft={draft} onChange={setDraft} />
       <LinkField link={link} />
       {link !== null && !link.fits && <LongLinkWarning link={link} />}
-      <LinkSummary />
       {run.state.getState().scenario.steps.length > 0 && (
         <FeatureSlot name="slideExport" getSource={() => SIMULATOR_URL_FRAGMENT} />
       )}
-      <HistoryExportSection />
       {/* Other sites cannot embed a local file. */}
       {link !== null && location.protocol !== 'file:' && <EmbedSection url={link.url} />}
     </>
@@ -167,65 +161,6 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
         { length: formatInteger(link.url.length) },
       )}
     </p>
-  )
-}
-
-/** Shows what the share link contains: the scenario, playback time, speed and selection. */
-function LinkSummary() {
-  const run = useRun()
-  // No subscription is needed, because the dialog pauses playback.
-  const { scenario, selection, autoRate } = run.state.getState()
-  const { servers, script } = scenario
-  return (
-    <dl className="dialog-section share-contents">
-      <dt>{t('Scenario')}</dt>
-      <dd>
-        {tRich(
-          '<b>{name}</b>, {servers, plural, one {# server} other {# servers}}, {interventions, plural, one {# intervention} other {# interventions}}',
-          { name: formatScenarioTitle(scenario.name), servers, interventions: script.length },
-        )}
-      </dd>
-      <dt>{t('Time')}</dt>
-      <dd className="tabular">
-        {t('{time} ms, at {speed} speed', {
-          time: formatMillisWithoutUnit(run.player.now),
-          speed: formatPlaybackSpeed(autoRate),
-        })}
-      </dd>
-      <dt>{t('Selected')}</dt>
-      <dd>{describeSelection(selection)}</dd>
-    </dl>
-  )
-}
-
-function describeSelection(selection: SelectedServerOrMessage | null): string {
-  if (selection === null) return tInContext('selection', 'nothing')
-  if (selection.kind === 'server') return formatNodeName(selection.server)
-  const { from, to } = selection.message
-  return t('a message from {from} to {to}', {
-    from: formatNodeName(serverId(from)),
-    to: formatNodeName(serverId(to)),
-  })
-}
-
-/** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
-function HistoryExportSection() {
-  const run = useRun()
-  return (
-    <details className="dialog-section share-more">
-      <summary>{t('Export the event history')}</summary>
-      <div className="button-row">
-        <Button onClick={() => downloadRunHistory(run, 'text')}>
-          <Download aria-hidden="true" /> {t('Text')}
-        </Button>
-        <Button onClick={() => downloadRunHistory(run, 'mermaid')}>
-          <Download aria-hidden="true" /> {t('Mermaid diagram')}
-        </Button>
-        <Button onClick={() => downloadRunHistory(run, 'json')}>
-          <Download aria-hidden="true" /> JSON
-        </Button>
-      </div>
-    </details>
   )
 }
 
