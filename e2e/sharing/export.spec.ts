@@ -49,10 +49,8 @@ test('the current view exports as self-contained images', async ({ page }) => {
   expect([...light.matchAll(/https?:[^"]*/g)].map(String)).toEqual(['http://www.w3.org/2000/svg'])
   expect(light).toContain('<title>S5, candidate, term 2, log ends at 1, known to be committed to 1</title>')
 
-  await exportDialog.getByRole('checkbox', { name: 'Timeline' }).check()
   await exportDialog.getByRole('radio', { name: 'Black on white' }).check()
   const black = await download(page)
-  expect(black.toString()).toContain('clipPath')
   const colors = new Set([...black.toString().matchAll(/#([0-9a-f]{6})/g)].map(([, color = '']) => color))
   expect([...colors].filter((color) => !/^(..)\1\1$/.test(color))).toEqual([])
 

@@ -7,6 +7,7 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
+import { useIsAtRest, useSubject } from '#ui/cluster/scene/use-subject.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { Segments } from '#ui/components/Segments.tsx'
@@ -22,13 +23,13 @@ import {
   type ExportImageTheme,
   ImageRenderer,
   layOutExportImage,
-} from './image/image-renderer.tsx'
+} from './image-renderer.tsx'
 import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
 import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './video-range.ts'
 import './export-panel.css'
 
-const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs'), timeline: t('Timeline') } as const
+const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs') } as const
 const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
 const FORMATS = ['svg', 'png', 'video', 'gif'] as const
 const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
@@ -204,6 +205,8 @@ function useRenderedImage(
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
+  const subject = useSubject()
+  const isAtRest = useIsAtRest()
   useLayoutEffect(() => {
     if (moment === null) return
     setOutdated(true)
@@ -214,12 +217,14 @@ function useRenderedImage(
         name: formatScenarioTitle(run.state.getState().scenario.name),
         time: formatMillisWithoutUnit(moment.now),
       })
-      setImage(renderer.render(layOutExportImage(sections, moment.frame), moment, { title }))
+      setImage(
+        renderer.render(layOutExportImage(sections, moment.frame), moment, title, { subject, isAtRest }),
+      )
       setOutdated(false)
       renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, moment, sections, theme])
+  }, [run, moment, sections, theme, subject, isAtRest])
   return { image, isOutdated }
 }
 

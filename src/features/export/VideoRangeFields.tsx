@@ -7,7 +7,7 @@ import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
 import { formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { EXPORT_LOG_WINDOW } from './image/image-renderer.tsx'
+import { EXPORT_LOG_WINDOW } from './image-renderer.tsx'
 import {
   getEpisodeRange,
   getVideoDurationSeconds,

@@ -10,8 +10,7 @@ import {
   type ExportImageTheme,
   ImageRenderer,
   layOutExportImage,
-} from './image/image-renderer.tsx'
-import { timelineViewportBetween } from './image/timeline-image.ts'
+} from './image-renderer.tsx'
 import { getVideoDurationSeconds, getViewingTimeInVideo, type VideoRange } from './video-range.ts'
 
 /** The time range, content and file format of a video export. */
@@ -51,8 +50,6 @@ export async function renderVideo(
   }
   const layout = layOutExportImage(sections, await fetchFrame(to))
   let frame = await fetchFrame(from)
-  const { width } = layout.boxes.find(({ section }) => section === 'timeline') ?? layout
-  const view = timelineViewportBetween(from, to, width)
   // Video codecs require even dimensions.
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
   canvas.width = 2 * Math.round((layout.width * scale) / 2)
@@ -69,7 +66,7 @@ export async function renderVideo(
       const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, frame)
       if (moment === null) throw new Error('the simulation does not answer')
       frame = moment.frame
-      await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { view }))
+      await drawSvgOnCanvas(canvas, renderer.render(layout, moment))
       await encoder.addFrame(i)
       if (signal.aborted) return null
       onProgress((i + 1) / count)

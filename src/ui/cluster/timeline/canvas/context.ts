@@ -1,7 +1,7 @@
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
-/** The context that the timeline draws on. An export passes a stand-in that records the calls as SVG. */
+/** The context that the timeline draws on. */
 export type Context2D = CanvasRenderingContext2D
 
 /** What every part of the timeline is drawn with: a context, and the range of time that it shows. */
@@ -31,15 +31,3 @@ export function strokeSegments(context: Context2D, segments: readonly Segment[])
  */
 export const getContext2D = (canvas: HTMLCanvasElement): Context2D | null =>
   canvas.getContext('2d', { willReadFrequently: true })
-
-const svgPathData = new WeakMap<Path2D, string>()
-
-/** Creates a `Path2D` from SVG path data, and remembers the data for SVG export. */
-export function createSvgExportablePath2D(data: string): Path2D {
-  const path = new Path2D(data)
-  svgPathData.set(path, data)
-  return path
-}
-
-/** Returns the SVG path data of a path from `createSvgExportablePath2D`, or an empty string for any other path. */
-export const getSvgPathData = (path: Path2D): string => svgPathData.get(path) ?? ''

@@ -8,7 +8,7 @@ import {
 } from '../model/lane-indexes.ts'
 import { serverLaneY, timeToViewportX } from '../model/layout.ts'
 import type { TimelineSurface } from './context.ts'
-import { type Context2D, createSvgExportablePath2D, strokeSegments } from './context.ts'
+import { type Context2D, strokeSegments } from './context.ts'
 import type { TimelinePalette } from './palette.ts'
 import { timelineTermColor } from './palette.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
@@ -173,11 +173,11 @@ function drawIcons(
 
 function drawIcon(context: Context2D, kind: ShapedIconKind, palette: TimelinePalette): void {
   const [outline, inside] = SHAPES[kind]
-  const edge = createSvgExportablePath2D(outline)
+  const edge = new Path2D(outline)
   context.lineWidth = 1.3
   context.fillStyle = palette.surface
   context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
   context.fill(edge)
   context.stroke(edge)
-  context.stroke(createSvgExportablePath2D(inside))
+  context.stroke(new Path2D(inside))
 }

@@ -10,16 +10,14 @@ import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
 import { RingDrawing } from '#ui/cluster/ring/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
-import type { TimelineViewport } from '#ui/cluster/timeline/model/layout.ts'
+import type { Subject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
-import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt } from './timeline-image.ts'
 import '#ui/images/offscreen.css'
 import '#ui/images/black-theme.css'
 
 /** The views that an exported image can include, in layout order. */
-export const EXPORT_IMAGE_SECTIONS = ['ring', 'logs', 'timeline'] as const
-/** A view that an exported image or video can include. */
+export const EXPORT_IMAGE_SECTIONS = ['ring', 'logs'] as const
 export type ExportImageSection = (typeof EXPORT_IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
 export const EXPORT_IMAGE_THEMES = ['light', 'dark', 'black'] as const
@@ -30,7 +28,7 @@ export type ExportImageTheme = (typeof EXPORT_IMAGE_THEMES)[number]
 export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 
 const MARGIN_PX = 16
-/** Width of the ring, logs or timeline when nothing is placed beside it. */
+/** Width of the ring or the logs when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
 const SIDE_BY_SIDE_WIDTHS_PX = { ring: 460, logs: 620 }
 /** Exports end up on slides, where they are seen from afar or scaled down. */
@@ -39,7 +37,6 @@ const MIN_FONT_SIZE_PX = 12
 interface SectionBox {
   readonly section: ExportImageSection
   readonly x: number
-  readonly y: number
   readonly width: number
   readonly height: number
 }
@@ -51,16 +48,21 @@ interface ImageLayout {
   readonly height: number
 }
 
+/** What a still image is about, as on the page. A video has no single subject. */
+export interface ImageFocus {
+  readonly subject: Subject
+  /** Whether the run rests on a step, where every mark is whole or absent. */
+  readonly isAtRest: boolean
+}
+
 /** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
 export class ImageRenderer {
   private readonly run: Run
-  private readonly timeline: TimelineImageRenderer
   private readonly container = document.createElement('div')
   private readonly root: Root
 
   constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
-    this.timeline = new TimelineImageRenderer(run)
     this.container.className = 'export-offscreen'
     this.container.dataset['theme'] = theme
     this.container.inert = true
@@ -74,64 +76,52 @@ export class ImageRenderer {
     this.container.remove()
   }
 
-  /** @param options.view The timeline's range. By default it ends at the moment. */
   render(
     { boxes, width, height }: ImageLayout,
     moment: PlaybackMoment,
-    { title = '', view }: { readonly title?: string; readonly view?: TimelineViewport },
+    title = '',
+    focus?: ImageFocus,
   ): SvgImage {
-    flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} run={this.run} />))
+    flushSync(() => this.root.render(<Drawings {...{ boxes, moment, focus }} run={this.run} />))
     const background = getComputedStyle(this.container).getPropertyValue('--bg')
-    const groups = boxes.map((box, i) => {
-      const drawing = this.container.children[i]
-      const inside =
-        drawing === undefined ? this.drawTimeline(box, moment, view) : serializeSvgElement(drawing)
-      return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
-    })
+    const groups = [...this.container.children].map(
+      (drawing, i) =>
+        `<g transform="translate(${boxes[i]?.x} ${MARGIN_PX})">${serializeSvgElement(drawing)}</g>`,
+    )
     return toSvgImage(groups, { width, height, title, background })
-  }
-
-  private drawTimeline(
-    { width, height }: SectionBox,
-    { now, frame }: PlaybackMoment,
-    view = timelineViewportEndingAt(now, width),
-  ): string {
-    return this.timeline.draw(now, frame.servers.length, { view, height }, this.container)
   }
 }
 
+interface DrawingsProps extends Pick<ImageLayout, 'boxes'> {
+  readonly moment: PlaybackMoment
+  readonly focus: ImageFocus | undefined
+  readonly run: Run
+}
+
 /** Draws the ring and the logs as the page does, with one SVG element for each of their boxes. */
-function Drawings({ boxes, moment, run }: Pick<ImageLayout, 'boxes'> & { moment: PlaybackMoment; run: Run }) {
+function Drawings({ boxes, moment, focus, run }: DrawingsProps) {
   const showsLogs = !boxes.some(({ section }) => section === 'logs')
   return boxes.map(({ section, width, height }) => {
-    const size = { width, height, minFontSize: MIN_FONT_SIZE_PX }
-    if (section === 'timeline') return null
+    const options = { width, height, minFontSize: MIN_FONT_SIZE_PX, ...focus }
     return section === 'ring' ? (
-      <RingDrawing key={section} scene={buildRingScene(moment, { ...size, showsLogs })} />
+      <RingDrawing key={section} scene={buildRingScene(moment, { ...options, showsLogs })} />
     ) : (
-      <LogsDrawing key={section} scene={buildLogsScene(moment, { ...size, ...getRunLogsOptions(run) })} />
+      <LogsDrawing key={section} scene={buildLogsScene(moment, { ...options, ...getRunLogsOptions(run) })} />
     )
   })
 }
 
-/** Lays out the selected sections of an exported image: the ring and logs side by side, with the timeline below. */
+/** Lays out the selected sections of an exported image side by side. */
 export function layOutExportImage(sections: readonly ExportImageSection[], frame: Frame): ImageLayout {
-  const servers = frame.servers.length
-  const row = sections.filter((section) => section !== 'timeline')
+  const height = sections.includes('logs') ? Math.max(360, 220 + 40 * frame.servers.length) : 560
   const boxes: SectionBox[] = []
-  let [x, y] = [MARGIN_PX, MARGIN_PX]
-  for (const section of row) {
-    const width = row.length > 1 ? SIDE_BY_SIDE_WIDTHS_PX[section] : FULL_WIDTH_PX
-    const height = row.includes('logs') ? Math.max(360, 220 + 40 * servers) : 560
-    boxes.push({ section, x, y: MARGIN_PX, width, height })
+  let x = MARGIN_PX
+  for (const section of sections) {
+    const width = sections.length > 1 ? SIDE_BY_SIDE_WIDTHS_PX[section] : FULL_WIDTH_PX
+    boxes.push({ section, x, width, height })
     x += width + MARGIN_PX
-    y = height + 2 * MARGIN_PX
   }
-  const width = Math.max(x, FULL_WIDTH_PX + 2 * MARGIN_PX)
-  if (!sections.includes('timeline')) return { boxes, width, height: y }
-  const height = getTimelineImageHeight(servers)
-  boxes.push({ section: 'timeline', x: MARGIN_PX, y, width: width - 2 * MARGIN_PX, height })
-  return { boxes, width, height: y + height + MARGIN_PX }
+  return { boxes, width: x, height: height + 2 * MARGIN_PX }
 }
 
 /** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */
