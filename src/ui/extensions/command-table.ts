@@ -58,7 +58,7 @@ const GLOBAL_COMMANDS: readonly UiCommandId[] = [
   ...LANGUAGES.map(({ locale }) => `language.${locale}` as const),
 ]
 
-/** A command as a menu or the command palette shows it. Plain data, which can be sent to another window. */
+/** A command as a menu or the command palette shows it. */
 export interface UiCommandState extends Pick<UiCommand, 'id' | 'label'> {
   readonly keywords: readonly string[]
   /** The command's first shortcut in the current view, formatted for display. */

@@ -1,4 +1,4 @@
-import { ChevronLeft, ChevronRight, ListTree, MonitorOff } from 'lucide-react'
+import { ChevronLeft, ChevronRight, ListTree, MonitorOff, Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { activeCatalog, t, tInContext } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -19,7 +19,6 @@ import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
 import { mirrorPresentation } from './mirror.ts'
 import { SpeakerActions } from './SpeakerActions.tsx'
-import { runsInSpeakerWindow, SpeakerCommands } from './SpeakerCommands.tsx'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
 import './speaker.css'
 
@@ -65,7 +64,6 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
             </div>
             <SpeakerActions send={channel.send} />
           </WithServerNames>
-          <SpeakerCommands commands={status.commands} />
         </main>
         <div className="speaker-side" data-side-dialog-container>
           <aside className="speaker-notes" aria-label={t('Notes')}>
@@ -119,6 +117,13 @@ function SpeakerClock() {
   )
 }
 
+/**
+ * Whether a command runs in the speaker window instead of the audience window. These are the commands that
+ * need further input from the speaker. The edits that they make are forwarded.
+ */
+const runsInSpeakerWindow = (id: UiCommandId): boolean =>
+  /^(tool\.|cluster\.|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
+
 /** Buttons and keys with which the speaker window controls the presentation in the audience window. */
 function SpeakerControls({
   status,
@@ -137,7 +142,7 @@ function SpeakerControls({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
-      ...status.commands.filter(({ id }) => !runsInSpeakerWindow(id)).map(({ id }) => remote(id)),
+      ...status.commands.filter((id) => !runsInSpeakerWindow(id)).map(remote),
       { id: 'dialog.outline', enabled: () => stepCount > 0, run: () => openDialog('outline') },
     ],
   })
@@ -157,6 +162,9 @@ function SpeakerControls({
           <ListTree aria-hidden="true" /> {t('Outline')}
         </CommandButton>
       )}
+      <CommandButton command="dialog.palette">
+        <Search aria-hidden="true" /> {t('Search')}
+      </CommandButton>
       {hasDialog && (
         <Button onClick={() => send({ kind: 'closeDialog' })}>
           {t('Close the dialog on the projector')}

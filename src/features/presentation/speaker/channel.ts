@@ -3,7 +3,6 @@ import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
-import type { UiCommandState } from '#ui/extensions/command-table.ts'
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -21,8 +20,8 @@ export interface PresentationStatus {
   readonly isSuspended: boolean
   readonly isBlank: boolean
   readonly hasDialog: boolean
-  /** The commands that work in the audience window. */
-  readonly commands: readonly UiCommandState[]
+  /** The commands that can run in the audience window now. */
+  readonly commands: readonly UiCommandId[]
 }
 
 /** The message that the audience window sends on connecting. An open speaker window replies with `hello`. */

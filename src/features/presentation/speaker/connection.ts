@@ -140,6 +140,6 @@ function getStatus(run: Run, position: Status['position']): Status {
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,
-    commands: listUiCommandStates(run),
+    commands: listUiCommandStates(run).flatMap(({ id, isEnabled }) => (isEnabled ? [id] : [])),
   }
 }
