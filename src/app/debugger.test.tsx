@@ -248,10 +248,12 @@ describe('faults', () => {
       10,
       'events',
     )
-    await click(screen.getByRole('tab', { name: 'Clients' }))
+    await chooseFromMenu('Cluster options', 'Settings')
+    await click(screen.getByRole('tab', { name: 'Sites' }))
     await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Location of C1' }), 'next to S2')
-    await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Send to' }), 'S4')
-    await click(screen.getByRole('textbox', { name: 'Command for the cluster' }))
+    await press('{Escape}')
+    await click(server(4))
+    await clickButton('Send a command to S4')
     // An empty box sends the command that it suggests.
     await press('{Enter}')
     await seekTo(run, 50)

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
+import type { ClientId } from '#core/base/ids.ts'
 import { formatNodeName, type Micros, micros } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -8,7 +9,7 @@ import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { CLIENT_IDS, findSiteIndex, MAX_SITE_LATENCY } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { ClientPlaceSelect } from '#ui/cluster/clients/ClientPlaceSelect.tsx'
+import { formatClientPlace, listClientPlaces } from '#services/actions/sites.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import './sites-page.css'
@@ -63,7 +64,7 @@ export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }
           {CLIENT_IDS.map((client) => (
             <div key={client}>
               {formatNodeName(client)}
-              <ClientPlaceSelect frame={frame} client={client} className="field" />
+              <ClientPlaceSelect frame={frame} client={client} />
             </div>
           ))}
         </div>
@@ -178,5 +179,28 @@ function ServerSites({ frame: { servers, topology } }: { frame: Frame }) {
         ))}
       </div>
     </section>
+  )
+}
+
+/** Chooses where a client is: outside the cluster's network, in a site, or next to a server. */
+function ClientPlaceSelect({ frame, client }: { frame: Frame; client: ClientId }) {
+  const run = useRun()
+  const places = listClientPlaces(frame, client)
+  const choose = (index: number) => {
+    const chosen = places[index]
+    if (chosen !== undefined) addIntervention(run, chosen.intervention)
+  }
+  return (
+    <select
+      className="field"
+      aria-label={t('Location of {client}', { client: formatNodeName(client) })}
+      disabled={frame.end !== null}
+      value={formatClientPlace(frame.topology.clients[client] ?? null)}
+      onChange={({ target }) => choose(target.selectedIndex)}
+    >
+      {places.map(({ label }) => (
+        <option key={label}>{label}</option>
+      ))}
+    </select>
   )
 }
