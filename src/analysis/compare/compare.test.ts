@@ -14,11 +14,7 @@ import { listNetworkLinkOverrides } from '../queries/world.ts'
 import { findRunDifferences } from './run-diff.ts'
 import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from './script-diff.ts'
 import { type ComparedClusterState, diffClusterStates } from './state-diff.ts'
-import {
-  findLastLeaderAgreementTime,
-  findServerStatusDiffIntervals,
-  summarizeLeadership,
-} from './status-diff.ts'
+import { findLastLeaderAgreementTime, summarizeLeadership } from './status-diff.ts'
 
 const crash = (server: number, ms: number): ScriptItem => ({
   at: millis(ms),
@@ -209,11 +205,6 @@ test('measures leaderless time and the intervals in which leadership differs', (
   })
   expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ leaderlessMicros: 0 })
   const stable = conditions.slice(0, 3)
-  expect(findServerStatusDiffIntervals(conditions, stable, millis(500))).toEqual([
-    { server: 1, from: millis(200), to: millis(500) },
-    { server: 2, from: millis(350), to: millis(500) },
-  ])
-  expect(findServerStatusDiffIntervals(stable, stable, millis(500))).toEqual([])
   expect(findLastLeaderAgreementTime(conditions, stable, millis(500))).toBe(millis(200))
   expect(findLastLeaderAgreementTime(stable, stable, millis(500))).toBe(millis(500))
   expect(findLastLeaderAgreementTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))

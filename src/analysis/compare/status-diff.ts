@@ -2,43 +2,6 @@ import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { currentLeader } from '../queries/cluster.ts'
 
-/** A time interval during which a server's role, term or process state differed between two runs. */
-export interface ServerStatusDiffInterval {
-  readonly server: ServerId
-  readonly from: Micros
-  readonly to: Micros
-}
-
-/**
- * Returns the intervals in which a server had a different role, term or process state in two runs.
- * @param to The time at which the comparison ends.
- */
-export function findServerStatusDiffIntervals(
-  a: readonly ServerStatusChange[],
-  b: readonly ServerStatusChange[],
-  to: Micros,
-): readonly ServerStatusDiffInterval[] {
-  const all = [...a.map((change) => ({ change, side: 0 })), ...b.map((change) => ({ change, side: 1 }))]
-    .filter(({ change }) => change.at <= to)
-    .sort((x, y) => x.change.at - y.change.at)
-  const latest = [new Map<ServerId, string>(), new Map<ServerId, string>()] as const
-  const since = new Map<ServerId, Micros>()
-  const found: ServerStatusDiffInterval[] = []
-  const end = (server: ServerId, at: Micros) => {
-    const from = since.get(server)
-    since.delete(server)
-    if (from !== undefined && from < at) found.push({ server, from, to: at })
-  }
-  for (const { change, side } of all) {
-    const { server, role, term, state, at } = change
-    latest[side as 0 | 1].set(server, `${role} ${term} ${state}`)
-    if (latest[0].get(server) === latest[1].get(server)) end(server, at)
-    else if (!since.has(server)) since.set(server, at)
-  }
-  for (const server of [...since.keys()]) end(server, to)
-  return found
-}
-
 interface LeaderAndTerm {
   readonly server: ServerId
   readonly term: number

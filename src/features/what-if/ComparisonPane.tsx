@@ -23,9 +23,9 @@ import {
   useRunDifferences,
   useWhatIfChangeSummary,
 } from './hooks.ts'
+import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
 import { keepWhatIfScenario } from './state/actions.ts'
-import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
 interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
   /** 0 for the original run, 1 for the what-if run. */
@@ -107,10 +107,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
         {(shows === 'timeline' || shows === 'both') && (
           <div className="what-if-time">
             <PanelErrorBoundary name={t('The timeline')}>
-              <Timeline label={labels.timeline}>
-                <TimelineDifferenceMarkers />
-                {isVariant && <InterventionDragHandles />}
-              </Timeline>
+              <Timeline label={labels.timeline}>{isVariant && <InterventionDragHandles />}</Timeline>
             </PanelErrorBoundary>
           </div>
         )}

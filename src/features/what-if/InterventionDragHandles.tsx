@@ -1,88 +1,14 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
-import {
-  findServerStatusDiffIntervals,
-  type ServerStatusDiffInterval,
-} from '#analysis/compare/status-diff.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
-import { requestRedraw } from '#engine/client/run/frame-loop.ts'
-import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
-import { computeTimelineLayout, serverLaneY } from '#ui/cluster/timeline/model/layout.ts'
 import { useTimelineMarkerPositions } from '#ui/cluster/timeline/use-marker-positions.ts'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
-import { useElementSize } from '#ui/hooks/browser.ts'
-import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
-import { useComparedRunsSelector, useRunComparison, useWhatIfChangeSummary } from './hooks.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { useWhatIfChangeSummary } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
-import type { RunComparison } from './state/comparison.ts'
-
-/** The width that a ≠ sign needs on the timeline. Narrower difference markers omit the sign. */
-const SIGN_WIDTH_PX = 13
-
-/** Underlines each server's timeline lane wherever its status differs between the two runs. */
-export function TimelineDifferenceMarkers() {
-  const comparison = useRunComparison()
-  const run = useRun()
-  const presenting = useUiState(isPresenting)
-  const servers = useThrottledRunState(({ frame }) => frame?.servers.length ?? 0)
-  const divergent = useComparedRunsSelector(() => findDivergentIntervals(comparison))
-  const box = useRef<HTMLDivElement>(null)
-  const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX
-  // Any render may add marks that have no position yet.
-  useEffect(requestRedraw)
-  useEffect(
-    () =>
-      run.player.onTick((now) => {
-        for (const line of box.current?.children ?? []) {
-          if (!(line instanceof HTMLElement)) continue
-          const [stroke, sign] = line.children
-          if (!(stroke instanceof HTMLElement && sign instanceof HTMLElement)) continue
-          const { from, to } = line.dataset
-          const left = Math.max(0, timelineCamera.xOf(Number(from)))
-          const right = Math.min(timelineCamera.width, timelineCamera.xOf(Math.min(Number(to), now)))
-          line.hidden = right <= left
-          line.style.transform = `translateX(${left}px)`
-          stroke.style.transform = `scaleX(${Math.max(0, right - left)})`
-          sign.hidden = right - left < signWidth
-        }
-      }),
-    [run.player.onTick, signWidth],
-  )
-  const { height } = useElementSize(box, { height: 190 })
-  const layout = computeTimelineLayout(height, servers, presenting)
-  // A server that exists only in the other run has no lane here.
-  const intervals = divergent.filter(({ server }) => server <= servers)
-  return (
-    <div className="what-if-lanes" ref={box}>
-      {intervals.map(({ server, from, to }) => (
-        <div
-          key={`${server} ${from}`}
-          data-from={from}
-          data-to={to}
-          style={{ top: serverLaneY(layout, server) + 5 }}
-        >
-          <i />
-          <b>≠</b>
-        </div>
-      ))}
-    </div>
-  )
-}
-
-/** Returns the intervals, up to the playhead, in which a server's status differs between the two runs. */
-const findDivergentIntervals = ({ original, variant }: RunComparison): readonly ServerStatusDiffInterval[] =>
-  // The variant has no records until its worker first responds.
-  variant.records.statusChanges.length === 0
-    ? []
-    : findServerStatusDiffIntervals(
-        original.records.statusChanges,
-        variant.records.statusChanges,
-        Math.floor(original.player.now) as Micros,
-      )
 
 const KEY_STEP_MICROS = 1000
 
