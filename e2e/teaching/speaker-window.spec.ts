@@ -3,10 +3,12 @@ import { findQuestionStep } from '#content/lessons/testing/lesson-text.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
+  click,
   logGrid,
   openApp,
   openPaused,
   playheadSlider,
+  runCommand,
   scenarioWithServers,
   serverButton,
   stepPanel,

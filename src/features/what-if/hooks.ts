@@ -41,7 +41,7 @@ export function useRunDifferences<T>(selector: (differences: RunDifferencesSoFar
 }
 
 /** Returns a value computed from the two compared runs. Re-renders at a limited rate when it changes. */
-export function useComparedRunsSelector<T>(selector: () => T): T {
+function useComparedRunsSelector<T>(selector: () => T): T {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, useDeep(selector))
   return useStore(getThrottledRunStores(variant).throttled, useDeep(selector))

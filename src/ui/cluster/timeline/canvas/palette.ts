@@ -24,9 +24,9 @@ const CSS_VARIABLES = [
 /** The theme's colors and font, resolved from CSS custom properties for use on the timeline canvas. */
 export type TimelinePalette = Readonly<Record<(typeof CSS_VARIABLES)[number], string>>
 
-/** Reads the timeline's colors and font from the computed style of `element`. */
-export function readTimelinePalette(element: Element = document.documentElement): TimelinePalette {
-  const style = getComputedStyle(element)
+/** Reads the timeline's colors and font from the page's computed style. */
+export function readTimelinePalette(): TimelinePalette {
+  const style = getComputedStyle(document.documentElement)
   const entries = CSS_VARIABLES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()] as const)
   return Object.fromEntries(entries) as TimelinePalette
 }
