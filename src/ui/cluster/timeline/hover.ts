@@ -1,32 +1,13 @@
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
-import { msg, t } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
-import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
-import type {
-  TimelineEventIcon,
-  TimelineEventIconIndex,
-  TimelineEventIconKind,
-} from './model/lane-indexes.ts'
-import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
-import { serverLaneY } from './model/layout.ts'
+import type { TimelineLayout } from './model/layout.ts'
 import type { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, distanceToMessageLine, passesServerFilter } from './model/message-lines.ts'
-
-const ICON_MESSAGES: Readonly<Record<TimelineEventIconKind, string>> = {
-  snapshot: msg('{server} has a new snapshot'),
-  configuration: msg('{server} adopted a new configuration'),
-  rolledBack: msg('{server} reverted to an earlier configuration'),
-  transfer: msg('{server} started a leadership transfer'),
-  transferAbandoned: msg('{server} abandoned the leadership transfer'),
-  steppedDown: msg('{server} stepped down on its own'),
-  caughtUp: msg('{server} finished a catch-up round'),
-  written: msg('{server} wrote to its disk'),
-  storageLost: msg('{server} lost data from its disk'),
-  stale: msg('{server} served a stale read'),
-}
 
 /** Notes added to a message's tooltip when an imported trace does not record its sending or its arrival. */
 const UNSEEN_NOTES = {
@@ -34,19 +15,14 @@ const UNSEEN_NOTES = {
   arrival: t('the trace does not show it arriving'),
 }
 
-/**
- * Describes the intervention, icon or message under the pointer. If there is none, returns the time there.
- */
+/** Describes the intervention or message under the pointer. If there is none, returns the time there. */
 export function formatTimelineTooltip(
   time: number,
   mark: TimelineInterventionMark | null,
-  icon: TimelineEventIcon | null,
   record: MessageRecord | undefined,
 ): string {
-  const text = `${formatMillisWithoutUnit(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
+  const text = `${formatMillisWithoutUnit(Math.max(0, mark?.at ?? time))} ms`
   if (mark !== null) return `${text}  ${mark.text}`
-  if (icon !== null)
-    return `${text}  ${t(ICON_MESSAGES[icon.kind], { server: formatServerName(icon.server) })}`
   return record === undefined ? text : `${text}  ${describeMessage(record)}`
 }
 
@@ -62,29 +38,6 @@ function describeMessage({ kind, tone, from, to, lost, unseen }: MessageRecord):
     `${title} ${formatNodeName(from)} → ${formatNodeName(to)}`,
     lost ? t('lost') : unseen !== undefined && UNSEEN_NOTES[unseen],
   )
-}
-
-const ICON_HIT_RADIUS_PX = 6
-
-/** Returns the lane icon nearest to (x, y) in CSS pixels, or `null` if none is close. */
-export function findTimelineEventIconAt(
-  icons: TimelineEventIconIndex,
-  layout: TimelineLayout,
-  { start, microsPerPixel }: Pick<TimelineViewport, 'start' | 'microsPerPixel'>,
-  x: number,
-  y: number,
-): TimelineEventIcon | null {
-  const time = start + x * microsPerPixel
-  let minDistance = ICON_HIT_RADIUS_PX * microsPerPixel
-  let best: TimelineEventIcon | null = null
-  for (const icon of icons.within(time - minDistance, time + minDistance)) {
-    const distance = Math.abs(icon.at - time)
-    if (distance > minDistance || Math.abs(y - serverLaneY(layout, icon.server)) > ICON_HIT_RADIUS_PX)
-      continue
-    minDistance = distance
-    best = icon
-  }
-  return best
 }
 
 /**

@@ -15,12 +15,11 @@ import { drawLaneGuides, drawLanes } from './canvas/draw-lanes.ts'
 import { drawHighlightedMessageLine, drawMessageLines } from './canvas/draw-messages.ts'
 import type { TimelinePalette } from './canvas/palette.ts'
 import { TileLayer, type TileScale } from './canvas/tile-layer.ts'
-import { ServerStatusHistory, TimelineEventIconIndex } from './model/lane-indexes.ts'
-import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
+import { ServerStatusHistory } from './model/lane-indexes.ts'
+import type { TimelineLayout } from './model/layout.ts'
 import { isSameTimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import { listMessageLines, placeMessageLine } from './model/message-lines.ts'
-import { TIMELINE_TILE_OVERHANG_PX } from './model/tiles.ts'
 
 const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
@@ -52,7 +51,6 @@ export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()
   readonly statuses = new ServerStatusHistory()
-  readonly icons = new TimelineEventIconIndex()
   private readonly canvas = document.createElement('canvas')
   private readonly layers = {
     messages: new TileLayer(),
@@ -78,10 +76,6 @@ export class TimelineCanvas {
     this.messages.update(this.run.records, (from, to) => messages.invalidate(from, to))
     const changedFrom = this.statuses.update(this.run.records.statusChanges)
     if (changedFrom < Infinity) lanes.invalidate(changedFrom, Infinity, true)
-    // Icons are frequent and not urgent, so their redraw is throttled.
-    const iconsFrom =
-      this.icons.update(this.run.records.facts) - TIMELINE_TILE_OVERHANG_PX * timelineCamera.microsPerPixel
-    if (iconsFrom < Infinity) lanes.invalidate(iconsFrom, Infinity)
   }
 
   /** Paints what the camera sees, unless it is unchanged. `time` is the wall-clock time in milliseconds. */
@@ -122,19 +116,13 @@ export class TimelineCanvas {
         drawInterventionMarks(surface, marks)
         drawTimeAxis(surface)
       }),
-      redraw(lanes, (surface) => drawLanes(surface, this.getLaneData(surface.view, layout.servers))),
+      redraw(lanes, (surface) => {
+        const { start, width, microsPerPixel } = surface.view
+        drawLanes(surface, this.statuses.within(start, start + width * microsPerPixel, layout.servers))
+      }),
     ]
-    if (messages.hasPending || lanes.hasPending) requestRedraw()
+    if (messages.hasPending) requestRedraw()
     return drawn.includes(true)
-  }
-
-  private getLaneData({ start, width, microsPerPixel }: TimelineViewport, servers: number) {
-    const end = start + width * microsPerPixel
-    const overhang = TIMELINE_TILE_OVERHANG_PX * microsPerPixel
-    return {
-      ...this.statuses.within(start, end, servers),
-      icons: this.icons.within(start - overhang, end + overhang),
-    }
   }
 
   private paint(context: Context2D, { height, layout, palette }: Appearance, overlay: Overlay): void {

@@ -17,14 +17,8 @@ import type { TimelinePalette } from './canvas/palette.ts'
 import { onThemeChange, readTimelinePalette } from './canvas/palette.ts'
 import { StickyTermLabel } from './canvas/term-label.ts'
 import { attachTimelineGestures } from './gestures.ts'
-import {
-  findMessageLineAt,
-  findTimelineEventIconAt,
-  formatTimelineTooltip,
-  showTimelineTooltip,
-} from './hover.ts'
+import { findMessageLineAt, formatTimelineTooltip, showTimelineTooltip } from './hover.ts'
 import { findInterventionMarkAt, layOutInterventionMarks } from './intervention-marks.ts'
-import type { TimelineEventIcon } from './model/lane-indexes.ts'
 import type { TimelineLayout } from './model/layout.ts'
 import { computeTimelineLayout } from './model/layout.ts'
 import { getPlayheadX, PlayheadSlider } from './playhead.ts'
@@ -149,7 +143,7 @@ export class TimelineController {
   }
 
   private click(x: number, y: number): void {
-    const marker = this.markAt(x, y) ?? this.iconAt(x, y)
+    const marker = this.markAt(x, y)
     const message = marker === null ? this.messageNear(x, y) : -1
     if (message >= 0) return this.activateMessage(message)
     timelineCamera.follow(true)
@@ -213,8 +207,7 @@ export class TimelineController {
   private updateHighlights({ inFlightMessages }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
-    const canHoverMessage = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
-    this.hovered = canHoverMessage ? this.messageNear(pointer.x, pointer.y) : -1
+    this.hovered = pointer === null ? -1 : this.messageNear(pointer.x, pointer.y)
     // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
     if (selection?.kind !== 'message') this.selected = -1
     else
@@ -256,23 +249,17 @@ export class TimelineController {
     if (tooltip.hidden !== hidden) tooltip.hidden = hidden
     if (pointer === null) return
     const mark = this.markAt(pointer.x, pointer.y)
-    const icon = this.iconAt(pointer.x, pointer.y)
     const text = formatTimelineTooltip(
       timelineCamera.timeAt(pointer.x),
       mark,
-      icon,
       this.run.records.message(this.hovered),
     )
-    plot.style.cursor = this.hovered >= 0 || mark !== null || icon !== null ? 'pointer' : 'default'
+    plot.style.cursor = this.hovered >= 0 || mark !== null ? 'pointer' : 'default'
     showTimelineTooltip(tooltip, pointer, text, timelineCamera.width, height)
   }
 
   private markAt(x: number, y: number): TimelineInterventionMark | null {
     return findInterventionMarkAt(this.marks, this.layout, timelineCamera, x, y)
-  }
-
-  private iconAt(x: number, y: number): TimelineEventIcon | null {
-    return findTimelineEventIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
   }
 }
 

@@ -1,15 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { clientId, logIndex, micros, type ServerId, serverId, term } from '#core/base/ids.ts'
-import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
+import { micros, type ServerId, serverId } from '#core/base/ids.ts'
+import type { MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import { TimelineCamera } from './camera.ts'
 import { computeAxisTicks } from './canvas/draw-annotations.ts'
-import { findMessageLineAt, findTimelineEventIconAt, formatTimelineTooltip } from './hover.ts'
+import { findMessageLineAt, formatTimelineTooltip } from './hover.ts'
 import { assignTimelineLabelsToRows } from './intervention-marks.ts'
-import {
-  findLastIndexAtOrBeforeTime,
-  ServerStatusHistory,
-  TimelineEventIconIndex,
-} from './model/lane-indexes.ts'
+import { findLastIndexAtOrBeforeTime, ServerStatusHistory } from './model/lane-indexes.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import {
@@ -251,98 +247,6 @@ describe('server status index', () => {
     const list = [{ at: 0 }, { at: 10 }, { at: 20 }]
     expect([-5, 0, 9, 10, 99].map((time) => findLastIndexAtOrBeforeTime(list, time))).toEqual([0, 0, 0, 1, 2])
   })
-})
-
-describe('lane icons', () => {
-  const fact = (at: number, more: FactRecord['fact']): FactRecord => ({
-    event: at,
-    at: micros(at),
-    cause: -1,
-    fact: more,
-  })
-  const s2 = serverId(2)
-  const taken = fact(10, {
-    kind: 'SnapshotTaken',
-    server: s2,
-    rule: '§7',
-    first: logIndex(1),
-    last: logIndex(4),
-    bytes: 40,
-  })
-  const crashed = fact(20, { kind: 'ServerCrashed', server: s2, lastIndex: logIndex(4), unwritten: 0 })
-  const transfer = fact(30, {
-    kind: 'TransferStarted',
-    server: s2,
-    rule: 'Thesis §3.10',
-    to: serverId(1),
-    behind: false,
-  })
-
-  test('appear on the lane of the affected server and can be hovered', () => {
-    const of = { server: s2, rule: 'Thesis §6.2' } as const
-    const answered = (stale: boolean): FactRecord['fact'] => ({
-      kind: 'ClientAnswered',
-      client: clientId(11),
-      command: { kind: 'Get', key: 'x' },
-      server: s2,
-      result: { kind: 'Found', value: null },
-      took: micros(9),
-      stale,
-    })
-    const round = { round: 1, took: micros(5), fast: true, learners: [serverId(4), serverId(5)] }
-    const index = new TimelineEventIconIndex()
-    index.update([
-      fact(1, { ...of, kind: 'WriteDone', upTo: logIndex(2) }),
-      fact(2, { ...of, kind: 'CatchUpRoundDone', ...round }),
-      fact(3, { kind: 'StorageLost', server: s2, what: 'vote' }),
-      fact(4, { ...of, kind: 'SteppedDown', term: term(1), why: { kind: 'Removed' } }),
-      fact(5, answered(false)),
-      fact(6, answered(true)),
-    ])
-    expect(index.within(0, 100)).toEqual([
-      { at: 1, server: 2, kind: 'written' },
-      { at: 2, server: 4, kind: 'caughtUp' },
-      { at: 2, server: 5, kind: 'caughtUp' },
-      { at: 3, server: 2, kind: 'storageLost' },
-      { at: 4, server: 2, kind: 'steppedDown' },
-      { at: 6, server: 2, kind: 'stale' },
-    ])
-    const layout = computeTimelineLayout(190, 5)
-    const near = (x: number, server: number, below = 0) =>
-      findTimelineEventIconAt(
-        index,
-        layout,
-        { start: 0, microsPerPixel: 1 },
-        x,
-        serverLaneY(layout, server) + below,
-      )?.kind
-    expect([near(3.4, 2), near(2, 5, 5), near(7, 2), near(12, 2)]).toEqual([
-      'storageLost',
-      'caughtUp',
-      'stale',
-      'stale',
-    ])
-    expect([near(13, 2), near(2, 3), near(2, 5, 7)]).toEqual([undefined, undefined, undefined])
-    const stale = { at: 6000, server: 2, kind: 'stale' } as const
-    expect(formatTimelineTooltip(0, null, stale, undefined)).toBe('6.0 ms  S2 served a stale read')
-  })
-
-  test('are created for snapshots and transfers, but not for crashes', () => {
-    const index = new TimelineEventIconIndex()
-    expect(index.update([taken, crashed, transfer])).toBe(10)
-    expect(index.within(0, 100).map(({ at, kind }) => [at, kind])).toEqual([
-      [10, 'snapshot'],
-      [30, 'transfer'],
-    ])
-    expect(index.update([taken, crashed, transfer])).toBe(Infinity)
-  })
-
-  test('are rebuilt after the records are truncated', () => {
-    const index = new TimelineEventIconIndex()
-    index.update([taken, crashed, transfer])
-    expect(index.update([taken, crashed])).toBe(0)
-    expect(index.within(0, 100)).toHaveLength(1)
-  })
 
   test('the lane count includes servers that join later', () => {
     const index = new ServerStatusHistory()
@@ -451,7 +355,7 @@ describe('message lines', () => {
         y2: middle,
       },
     )
-    expect(formatTimelineTooltip(0, null, null, unsent)).toContain('the trace does not show it being sent')
+    expect(formatTimelineTooltip(0, null, unsent)).toContain('the trace does not show it being sent')
   })
 
   test('a client’s message is a stub at the server’s lane', () => {

@@ -1,8 +1,6 @@
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import {
   findLastIndexAtOrBeforeTime,
-  type TimelineEventIcon,
-  type TimelineEventIconKind,
   type TimelineLaneData,
   type TimelineTermStart,
 } from '../model/lane-indexes.ts'
@@ -14,13 +12,12 @@ import { timelineTermColor } from './palette.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
 
 /**
- * Draws the lanes, the term band and the icons. The last status and term extend to the right edge, so the caller must
+ * Draws the lanes and the term band. The last status and term extend to the right edge, so the caller must
  * clip them.
  */
-export function drawLanes(surface: TimelineSurface, { lanes, termStarts, icons }: TimelineLaneData): void {
+export function drawLanes(surface: TimelineSurface, { lanes, termStarts }: TimelineLaneData): void {
   for (const [i, statuses] of lanes.entries()) drawLane(surface, statuses, serverLaneY(surface.layout, i + 1))
   drawTermBand(surface, termStarts)
-  drawIcons(surface, icons)
 }
 
 /** Draws a server's role, term and state over time. */
@@ -123,61 +120,4 @@ function drawTermBand(surface: TimelineSurface, termStarts: readonly TimelineTer
     const text = fitTermLabel(context, start, to - from - TERM_LABEL_INSET_PX - 5)
     if (text !== '') context.fillText(text, from + TERM_LABEL_INSET_PX, bandTop + bandHeight / 2 + 0.5)
   }
-}
-
-type ShapedIconKind = Exclude<TimelineEventIconKind, 'written'>
-
-const RING = 'M4.2 0A4.2 4.2 0 1 1 4.2-.01z'
-const CROWN = 'M-5 4-6-4-2.5-.5 0-5.5 2.5-.5 6-4 5 4z'
-const CROSS = 'M-2-2 2 2M2-2-2 2'
-
-/** SVG path data for each icon. */
-const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside: string]>> = {
-  snapshot: ['M-4.2-4.2h8.4v8.4h-8.4z', 'M-2-1.2h4M-2 1.6h4'],
-  configuration: [RING, 'M1 0A1 1 0 1 1 1-.01z'],
-  rolledBack: [RING, CROSS],
-  caughtUp: [RING, 'M0 2.4V-2M-2 .2 0-2 2 .2'],
-  transfer: [CROWN, ''],
-  transferAbandoned: [CROWN, 'M-2.2-.4 2.2 3.2M2.2-.4-2.2 3.2'],
-  steppedDown: [CROWN, 'M-6.5 5.5 6.5-5.5'],
-  storageLost: ['M-4.8-4.8h9.6v9.6h-9.6z', CROSS],
-  stale: ['M0-6 6 4.6H-6z', 'M0-2.4V.9M0 2.1v1'],
-}
-
-const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
-
-/** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
-function drawIcons(
-  { context, layout, palette, view }: TimelineSurface,
-  icons: readonly TimelineEventIcon[],
-): void {
-  context.lineJoin = 'round'
-  const lastTick: number[] = []
-  for (const isTick of [true, false]) {
-    for (const { at, server, kind } of icons) {
-      const x = timeToViewportX(view, at)
-      const shows = server <= layout.servers && x >= -ICON_RADIUS_PX && x <= view.width + ICON_RADIUS_PX
-      if (!shows || (kind === 'written') !== isTick) continue
-      context.save()
-      context.translate(x, serverLaneY(layout, server))
-      if (kind !== 'written') drawIcon(context, kind, palette)
-      else if (x - (lastTick[server] ?? -Infinity) >= MIN_TICK_GAP_PX) {
-        lastTick[server] = x
-        context.fillStyle = palette['ink-2']
-        context.fillRect(-0.8, 4.5, 1.6, 4)
-      }
-      context.restore()
-    }
-  }
-}
-
-function drawIcon(context: Context2D, kind: ShapedIconKind, palette: TimelinePalette): void {
-  const [outline, inside] = SHAPES[kind]
-  const edge = new Path2D(outline)
-  context.lineWidth = 1.3
-  context.fillStyle = palette.surface
-  context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
-  context.fill(edge)
-  context.stroke(edge)
-  context.stroke(new Path2D(inside))
 }

@@ -1,28 +1,5 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
-
-/** The kinds of events that get an icon on a server's timeline lane. */
-export type TimelineEventIconKind =
-  | 'snapshot'
-  | 'configuration'
-  | 'rolledBack'
-  | 'transfer'
-  | 'transferAbandoned'
-  | 'steppedDown'
-  | 'caughtUp'
-  | 'written'
-  | 'storageLost'
-  | 'stale'
-
-/**
- * An icon on a server's timeline lane, for an event such as a snapshot or a configuration change. `at` is in
- * µs.
- */
-export interface TimelineEventIcon {
-  readonly at: number
-  readonly server: number
-  readonly kind: TimelineEventIconKind
-}
+import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
 /** The time (µs) at which `term` became the highest term in the cluster. */
 export interface TimelineTermStart {
@@ -35,7 +12,6 @@ export interface TimelineLaneData {
   /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TimelineTermStart[]
-  readonly icons: readonly TimelineEventIcon[]
 }
 
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
@@ -58,7 +34,7 @@ export class ServerStatusHistory {
   /**
    * Returns the servers' status changes during a period (µs), plus the nearest change on either side of it.
    */
-  within(from: number, to: number, servers: number): Omit<TimelineLaneData, 'icons'> {
+  within(from: number, to: number, servers: number): TimelineLaneData {
     const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
       list.slice(findLastIndexAtOrBeforeTime(list, from), findLastIndexAtOrBeforeTime(list, to) + 2)
     const lanes = Array.from({ length: servers }, (_, i) => cut(this.forServer(i + 1)))
@@ -97,61 +73,4 @@ export class ServerStatusHistory {
 /** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
 export function findLastIndexAtOrBeforeTime(list: readonly { readonly at: number }[], time: number): number {
   return Math.max(0, countLeadingMatches(list, ({ at }) => at <= time) - 1)
-}
-
-const ICON_KINDS: Partial<Readonly<Record<FactRecord['fact']['kind'], TimelineEventIconKind>>> = {
-  SnapshotTaken: 'snapshot',
-  SnapshotInstalled: 'snapshot',
-  ConfigurationAppended: 'configuration',
-  ConfigurationAdopted: 'configuration',
-  ConfigurationRolledBack: 'rolledBack',
-  TransferStarted: 'transfer',
-  TransferAbandoned: 'transferAbandoned',
-  SteppedDown: 'steppedDown',
-  CatchUpRoundDone: 'caughtUp',
-  WriteDone: 'written',
-  CacheFlushed: 'written',
-  StorageLost: 'storageLost',
-  LogTailLost: 'storageLost',
-}
-
-const iconKindOf = ({ fact }: FactRecord): TimelineEventIconKind | null =>
-  fact.kind === 'ClientAnswered' && fact.stale ? 'stale' : (ICON_KINDS[fact.kind] ?? null)
-
-/** Returns the IDs of the servers on whose timeline lanes an event's icon is drawn. */
-function lanesOf({ fact }: FactRecord): readonly number[] {
-  if ('learners' in fact) return fact.learners
-  return 'server' in fact ? [fact.server] : []
-}
-
-/** Incrementally derives the timeline's lane icons from a run's facts. */
-export class TimelineEventIconIndex {
-  private readonly icons: TimelineEventIcon[] = []
-  private count = 0
-  private last: FactRecord | undefined
-
-  /** Returns the timeline icons in a period (µs). The result may also include one icon just outside it. */
-  within(from: number, to: number): readonly TimelineEventIcon[] {
-    return this.icons.slice(
-      findLastIndexAtOrBeforeTime(this.icons, from),
-      findLastIndexAtOrBeforeTime(this.icons, to) + 1,
-    )
-  }
-
-  /** Indexes new facts. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
-  update(facts: readonly FactRecord[]): number {
-    // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
-    const wasTruncated = this.count > 0 && facts[this.count - 1] !== this.last
-    let changedFrom = wasTruncated && this.icons.length > 0 ? 0 : Infinity
-    if (wasTruncated) this.icons.length = this.count = 0
-    for (; this.count < facts.length; this.count++) {
-      const record = facts[this.count] as FactRecord
-      const kind = iconKindOf(record)
-      if (kind === null) continue
-      for (const server of lanesOf(record)) this.icons.push({ at: record.at, server, kind })
-      changedFrom = Math.min(changedFrom, record.at)
-    }
-    this.last = facts[this.count - 1]
-    return changedFrom
-  }
 }

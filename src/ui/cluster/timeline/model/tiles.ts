@@ -3,8 +3,8 @@
  * tiles.
  */
 export const TIMELINE_TILE_WIDTH_PX = 512
-/** How far a message line or icon can extend beyond its time range into a neighboring tile. */
-export const TIMELINE_TILE_OVERHANG_PX = 8
+/** How far a message line can extend beyond its time range into a neighboring tile. */
+const TIMELINE_TILE_OVERHANG_PX = 8
 
 /**
  * Returns the indexes of the first and last tile in a viewport that begins at `start` (µs) and is `width`
