@@ -39,7 +39,7 @@ import { readTexts } from './testing/simulator.ts'
 const INTRODUCTION = 'raft-in-ten-minutes'
 const FIGURE_8 = getLesson('is-a-majority-enough')
 
-const step = () => region(/^(Current step|LessonState)$/)
+const step = () => region('Current step')
 const speedUp = () => press(']]')
 const goalBar = () =>
   document.querySelector<HTMLElement>('.goal-bar') ?? expect.unreachable('There is no goal.')

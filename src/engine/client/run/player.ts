@@ -368,7 +368,7 @@ export class Player {
     const step = follower.sync(
       playhead.isSettledAt(frame) ? frame : null,
       playhead.epoch,
-      this.clock.getHeldEvents(),
+      this.clock.getPoint()?.events ?? null,
     )
     if (step === null) return
     if ('now' in step) this.now = step.now

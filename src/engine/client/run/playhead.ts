@@ -265,6 +265,12 @@ export class Playhead {
       this.pending = { ...request, position: toSeekPosition(point) }
       return
     }
+    const ownPoint = this.playback.isFollowing() && request === this.pending ? this.clock.getPoint() : null
+    // The shared clock moved before this run's records showed a hold on the way, so it must catch up at its own pace.
+    if (ownPoint !== null && isFramePast(frame, ownPoint)) {
+      this.pending = { ...request, position: toSeekPosition(ownPoint) }
+      return
+    }
     if (request.kind === 'playback') {
       const stop = findPlaybackStop(frame, {
         fromEvents: (this.state.getState().frame ?? frame).events,

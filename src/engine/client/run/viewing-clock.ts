@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { SchedulePoint } from '../schedule/schedule.ts'
 import { PlaybackSchedule } from '../schedule/schedule.ts'
 import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
@@ -42,10 +43,10 @@ export class ViewingClock {
     return this.displayedMs ?? schedule.viewingTimeOf({ at: now, events: frame.events })
   }
 
-  /** Returns the number of events that have happened if time stands still at the displayed viewing time. */
-  getHeldEvents(): number | null {
+  /** Returns the point of the schedule that playback has reached, or `null` if the position came from a seek. */
+  getPoint(): SchedulePoint | null {
     const { schedule, displayedMs } = this
-    return displayedMs === null ? null : schedule.pointAt(displayedMs).events
+    return displayedMs === null ? null : schedule.pointAt(displayedMs)
   }
 
   getMoment(frame: Frame, now: number): PlaybackMoment {

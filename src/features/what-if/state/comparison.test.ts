@@ -129,6 +129,23 @@ test('wherever playback is paused, the marked entries are those of the two frame
   }
 })
 
+test('the what-if run never shows an event and then takes it back, even if frames are far apart', async () => {
+  const { original, variant } = await compareWithS1Isolated({
+    ...DEFAULT_SCENARIO,
+    settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
+    script: ELECT_S1_SCRIPT,
+  })
+  const shown: number[] = []
+  variant.state.subscribe(({ frame }) => shown.push(frame?.events ?? 0))
+  original.state.setState({ autoRate: 4 })
+  togglePlayback(original)
+  for (let i = 0; i < 60; i++) await settle(100)
+  togglePlayback(original)
+  await settle()
+  expect(variant.state.getState().frame?.servers.map(({ currentTerm }) => currentTerm)).toContain(2)
+  expect(shown).toEqual(shown.toSorted((a, b) => a - b))
+})
+
 test('replaying a repair of the what-if run plays both runs through it, and pauses them', async () => {
   const withRepair = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO
   const original = await runOf({ ...withRepair, script: [], steps: [] })
