@@ -140,7 +140,10 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
 
 /** Lets the English originals of translated labels and keywords find an item too. */
 function withEnglishKeywords(items: readonly PaletteItem[]): PaletteItem[] {
-  const originals = new Map(Object.entries(activeCatalog().messages).map(([key, text]) => [text, key]))
+  // Several messages can share a translation, as a singular and its plural do in Chinese.
+  const originals = new Map<string, string[]>()
+  for (const [key, text] of Object.entries(activeCatalog().messages))
+    originals.set(text, [...(originals.get(text) ?? []), key])
   return items.map((item) => {
     const { label, keywords = [] } = item
     return {

@@ -4,6 +4,7 @@ const messages = {
   'Assign homework': '布置作业',
   'Grade homework': '批改作业',
   'result files': '结果文件',
+  'Grade an assignment': '批改作业',
   Page: '页面',
 }
 
