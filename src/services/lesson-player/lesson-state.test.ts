@@ -312,6 +312,18 @@ test('a lesson moves forward and backward across scenes', async () => {
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
 })
 
+test.for([
+  [['logs'], 30_000],
+  [['stages'], 8000],
+] as const)('the way to a step that shows %j takes at most %i ms', async ([shows, maxMs]) => {
+  void startLesson(run, joinScenes({ ...scenarioWithSteps, steps: [stepAt(100), stepAt(400, { shows })] }), 0)
+  await settle()
+  const playTo = vi.spyOn(run.player, 'playTo')
+  goToAdjacentStep(run, 1)
+  await settle()
+  expect(playTo).toHaveBeenCalledExactlyOnceWith(expect.anything(), { maxMs })
+})
+
 test('a new scene that opens with a task plays only its lead-in', async () => {
   const lesson = findLesson('is-a-majority-enough') ?? expect.fail()
   const { steps } = lesson

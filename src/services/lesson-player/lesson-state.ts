@@ -141,6 +141,8 @@ function createScenarioState(
 
 /** The longest that a lesson plays from one step to the next, in milliseconds. A longer way is sped up. */
 const MAX_STEP_ANIMATION_MS = 30_000
+/** The same for the stages of Figure 8 alone. They show no messages, so they stand still during an election. */
+const MAX_STAGE_ANIMATION_MS = 8000
 /** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
 const TASK_LEAD_IN_MICROS = 100_000
 
@@ -312,7 +314,8 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
-  await run.player.playTo(getStepPosition(step), { maxMs: MAX_STEP_ANIMATION_MS })
+  const maxMs = step.shows.join() === 'stages' ? MAX_STAGE_ANIMATION_MS : MAX_STEP_ANIMATION_MS
+  await run.player.playTo(getStepPosition(step), { maxMs })
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
 }
 
