@@ -249,7 +249,7 @@ describe('faults', () => {
       'events',
     )
     await chooseFromMenu('Cluster options', 'Settings')
-    await click(screen.getByRole('tab', { name: 'Sites' }))
+    await clickButton('Sites')
     await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Location of C1' }), 'next to S2')
     await press('{Escape}')
     await click(server(4))
