@@ -14,9 +14,8 @@ if (!rejectOldBrowser()) trackWork(start()).catch(() => showAppLoadError(t))
 
 /** The page preloads all of these scripts at once. Each step runs while those of the later steps still download. */
 async function start(): Promise<void> {
-  await loadLanguage()
-  loadLocaleData()
-  const { createAppRoot } = await import('./root.tsx')
+  // React has no text, so it need not wait for a catalog.
+  const [, { createAppRoot }] = await Promise.all([loadLanguage().then(loadLocaleData), import('./root.tsx')])
   const container = document.getElementById('root')
   if (container === null) return
   const root = createAppRoot(container)
