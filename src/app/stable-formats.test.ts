@@ -1,5 +1,6 @@
 // @vitest-environment jsdom
 // What version 1.0 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -15,6 +16,7 @@ import { loadExperimentSource } from '#features/experiments/model/experiment-sou
 import { decodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { gradeFile } from '#features/homework/data/grading.ts'
 import { decodeClusterLogsFromUrl } from '#features/log-board/model/notation/board-url.ts'
+import { checkTrace, TraceParser } from '#features/trace/model/index.ts'
 import { parseRoute, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
@@ -93,6 +95,13 @@ test('a link to Build Raft holds its stage, code and scenario', async () => {
     await decodeBuildLink(parseAs('build', LINKS.build).source ?? ''),
   )
   expect([stage, source, replay(scenario)]).toEqual([3, '// Mine\n', STATE_HASH])
+})
+
+test('a trace is read, and its second vote in one term is found', () => {
+  const parser = new TraceParser()
+  parser.write(read('trace.ndjson'))
+  const { findings } = checkTrace(parser.end())
+  expect(findings).toContainEqual(expect.objectContaining({ rule: 'VotesOncePerTerm', line: 19 }))
 })
 
 test('every built-in lesson, scenario and experiment keeps its address', async () => {
