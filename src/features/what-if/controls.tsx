@@ -24,10 +24,13 @@ export function tryWhatIf(run: Run, intervention?: Intervention): void {
   })
 }
 
-/** A button that compares the run with a copy in which `message` is dropped. Hidden during a comparison. */
+/** One comparison is open at a time, and the speaker window cannot show any. */
+const canStartComparison = (): boolean => activeComparison() === null && currentRoute().kind !== 'speaker'
+
+/** A button that compares the run with a copy in which `message` is dropped. Hidden if no comparison can start. */
 export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['messageActions']) {
   const run = useRun()
-  if (useUiState(activeComparison) !== null) return null
+  if (!useUiState(canStartComparison)) return null
   const label = t('What if it is lost?')
   return (
     <Button
@@ -41,9 +44,9 @@ export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['
   )
 }
 
-/** Returns the "What if it …" submenu of faults to try on `server`, or an empty list during a comparison. */
+/** Returns the "What if it …" submenu of faults to try on `server`, or an empty list if no comparison can start. */
 export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): readonly ServerAction[] {
-  if (activeComparison() !== null) return []
+  if (!canStartComparison()) return []
   const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({
     label,
     checked: null,

@@ -17,9 +17,10 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { undoEdit } from '#services/actions/edit.ts'
 import { seekToTime, togglePlayback } from '#services/actions/playback.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
+import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
-import { tryWhatIf } from '../controls.tsx'
+import { listWhatIfActionsForServer, tryWhatIf } from '../controls.tsx'
 import { keepWhatIfScenario } from './actions.ts'
 import { hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
 import { describeComparisonOutcomes } from './outcome.ts'
@@ -325,6 +326,15 @@ test('a comparison that waits for a seek does not open on another page', async (
   await settle()
   expect([original.player.now, activeComparison()]).toEqual([millis(1000), null])
   original.close()
+})
+
+test('the speaker window offers no comparison, which the audience would not see', async () => {
+  const run = await runOf(DEFAULT_SCENARIO)
+  const server = run.state.getState().frame?.servers[0] ?? expect.unreachable()
+  expect(listWhatIfActionsForServer(run, server)).toHaveLength(1)
+  location.hash = speakerWindowUrlFragment('abc')
+  expect(listWhatIfActionsForServer(run, server)).toEqual([])
+  run.close()
 })
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
