@@ -22,7 +22,7 @@ const STATELESS_TESTS = [
   'engine/{worker,client/schedule}',
   'features/*/{model,worker}',
   'ui/close-up',
-  'ui/cluster/{caption,inspector,logs,playback,scene,selectors,ring/*,upcoming,variables}',
+  'ui/cluster/{caption,inspector,logs,playback,scene,selectors,ring/*,variables}',
 ].map((folders) => `src/${folders}/**/*.test.ts`)
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'

@@ -11,13 +11,7 @@ export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   const label = listMessageLabels(flight, { servers: [], facts: [] }).at(-1) ?? HEARTBEAT
   const { width, height } = layOutLabel(label, FONT_SIZE_PX)
   return (
-    <svg
-      className="message-icon"
-      viewBox={`${width / 2 - 10} ${height / 2 - 10} 20 20`}
-      width="18"
-      height="18"
-      aria-hidden="true"
-    >
+    <svg viewBox={`${width / 2 - 10} ${height / 2 - 10} 20 20`} width="18" height="18" aria-hidden="true">
       <RingLabelGlyph label={label} fontSize={FONT_SIZE_PX} minFontSize={FONT_SIZE_PX} />
     </svg>
   )

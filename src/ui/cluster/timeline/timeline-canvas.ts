@@ -4,7 +4,7 @@ import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
 import type { TimelineSurface } from './canvas/context.ts'
-import { type Context2D, getContext2D } from './canvas/context.ts'
+import { getContext2D } from './canvas/context.ts'
 import {
   drawInterventionMarks,
   drawPlayhead,
@@ -125,7 +125,11 @@ export class TimelineCanvas {
     return drawn.includes(true)
   }
 
-  private paint(context: Context2D, { height, layout, palette }: Appearance, overlay: Overlay): void {
+  private paint(
+    context: CanvasRenderingContext2D,
+    { height, layout, palette }: Appearance,
+    overlay: Overlay,
+  ): void {
     const { start, width } = timelineCamera
     const surface = { context, layout, palette, view: timelineCamera }
     context.clearRect(0, 0, width + 1, height + 1)

@@ -1,12 +1,9 @@
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
-/** The context that the timeline draws on. */
-export type Context2D = CanvasRenderingContext2D
-
 /** What every part of the timeline is drawn with: a context, and the range of time that it shows. */
 export interface TimelineSurface {
-  readonly context: Context2D
+  readonly context: CanvasRenderingContext2D
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
   readonly view: TimelineViewport
@@ -16,7 +13,7 @@ export interface TimelineSurface {
 export type Segment = readonly [x1: number, y1: number, x2: number, y2: number]
 
 /** Strokes lines as one path, in the context's current style. */
-export function strokeSegments(context: Context2D, segments: readonly Segment[]): void {
+export function strokeSegments(context: CanvasRenderingContext2D, segments: readonly Segment[]): void {
   context.beginPath()
   for (const [x1, y1, x2, y2] of segments) {
     context.moveTo(x1, y1)
@@ -29,5 +26,5 @@ export function strokeSegments(context: Context2D, segments: readonly Segment[])
  * Returns a software-rendered 2D context, or `null` if unavailable. The GPU does not help with small canvases
  * that change every frame.
  */
-export const getContext2D = (canvas: HTMLCanvasElement): Context2D | null =>
+export const getContext2D = (canvas: HTMLCanvasElement): CanvasRenderingContext2D | null =>
   canvas.getContext('2d', { willReadFrequently: true })

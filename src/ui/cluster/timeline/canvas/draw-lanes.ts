@@ -6,7 +6,7 @@ import {
 } from '../model/lane-indexes.ts'
 import { serverLaneY, timeToViewportX } from '../model/layout.ts'
 import type { TimelineSurface } from './context.ts'
-import { type Context2D, strokeSegments } from './context.ts'
+import { strokeSegments } from './context.ts'
 import type { TimelinePalette } from './palette.ts'
 import { timelineTermColor } from './palette.ts'
 import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
@@ -61,7 +61,12 @@ function drawStatus(
 }
 
 /** Draws a period of leadership on a server's timeline lane as a rounded bar from `x1` to `x2`. */
-function drawLeader(context: Context2D, { x1, x2, y }: Stretch, color: string, faint: boolean): void {
+function drawLeader(
+  context: CanvasRenderingContext2D,
+  { x1, x2, y }: Stretch,
+  color: string,
+  faint: boolean,
+): void {
   context.globalAlpha = faint ? 0.35 : 1
   context.fillStyle = color
   context.beginPath()
@@ -71,7 +76,11 @@ function drawLeader(context: Context2D, { x1, x2, y }: Stretch, color: string, f
 }
 
 /** Draws a period in which a server was paused, as a double line that starts with a pause symbol. */
-function drawPaused(context: Context2D, { x1, x2, y }: Stretch, palette: TimelinePalette): void {
+function drawPaused(
+  context: CanvasRenderingContext2D,
+  { x1, x2, y }: Stretch,
+  palette: TimelinePalette,
+): void {
   drawStretch(context, { x1, x2, y: y - 2 }, palette.warn, 1)
   drawStretch(context, { x1, x2, y: y + 2 }, palette.warn, 1)
   if (x2 - x1 < 12) return
@@ -83,7 +92,7 @@ function drawPaused(context: Context2D, { x1, x2, y }: Stretch, palette: Timelin
 }
 
 function drawStretch(
-  context: Context2D,
+  context: CanvasRenderingContext2D,
   { x1, x2, y }: Stretch,
   color: string,
   width: number,

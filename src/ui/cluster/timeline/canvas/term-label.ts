@@ -2,7 +2,7 @@ import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
 import { timeToViewportX } from '../model/layout.ts'
-import type { Context2D, TimelineSurface } from './context.ts'
+import type { TimelineSurface } from './context.ts'
 import { TIMELINE_FUTURE_DIMMING_OPACITY } from './draw-annotations.ts'
 import type { TimelinePalette } from './palette.ts'
 import { timelineTermColor } from './palette.ts'
@@ -24,7 +24,11 @@ const fullLabel = ({ term }: TimelineTermStart): string =>
  * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
  * string.
  */
-export function fitTermLabel(context: Context2D, start: TimelineTermStart, maxWidth: number): string {
+export function fitTermLabel(
+  context: CanvasRenderingContext2D,
+  start: TimelineTermStart,
+  maxWidth: number,
+): string {
   const name = fullLabel(start)
   if (context.measureText(name).width <= maxWidth) return name
   const number = String(displayTerm(start.term))

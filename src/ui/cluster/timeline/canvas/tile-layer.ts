@@ -4,7 +4,7 @@ import {
   TIMELINE_TILE_WIDTH_PX,
   timelineTileOverlapsTimeRange,
 } from '../model/tiles.ts'
-import { type Context2D, getContext2D } from './context.ts'
+import { getContext2D } from './context.ts'
 
 const MIN_REDRAW_INTERVAL_MS = 80
 /** Tiles retained beyond each edge of the viewport. */
@@ -55,7 +55,7 @@ export class TileLayer {
   redraw(
     { start, width }: Pick<TimelineViewport, 'start' | 'width'>,
     time: number,
-    draw: (context: Context2D, view: TimelineViewport) => void,
+    draw: (context: CanvasRenderingContext2D, view: TimelineViewport) => void,
   ): boolean {
     const { microsPerPixel } = this.scale
     const [first, last] = getVisibleTimelineTileRange(start, width, microsPerPixel)
@@ -79,7 +79,7 @@ export class TileLayer {
   }
 
   /** Copies the tiles to a context whose left edge is at `start` (µs), snapped to device pixels to keep lines sharp. */
-  copyTo(context: Context2D, start: number): void {
+  copyTo(context: CanvasRenderingContext2D, start: number): void {
     const { ratio, microsPerPixel } = this.scale
     context.save()
     context.resetTransform()
@@ -92,7 +92,7 @@ export class TileLayer {
     context.restore()
   }
 
-  private clear(canvas: HTMLCanvasElement): Context2D | null {
+  private clear(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
     const { height, ratio } = this.scale
     // Assigning a size clears the canvas.
     canvas.width = Math.ceil(TIMELINE_TILE_WIDTH_PX * ratio)
