@@ -63,6 +63,15 @@ describe('a lesson', () => {
     ])
   })
 
+  test('offers erasing only if the log goes past the entry that is checked', async () => {
+    await renderApp('#/learn/raft-in-90-minutes/mismatch')
+    await waitFor(() => expect(readTexts('.question-option')).toEqual(['Accept', 'Reject']))
+    await renderApp('#/learn/whose-log-is-right/erase')
+    await waitFor(() =>
+      expect(readTexts('.question-option')).toEqual(['Accept, and erase nothing', 'Reject']),
+    )
+  })
+
   test('resumes at its step after a comparison or an example', { tags: 'slow' }, async () => {
     await renderApp('#/learn/two-leaders/2')
     await chooseLessonOption('What if…')

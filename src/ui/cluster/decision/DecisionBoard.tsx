@@ -74,9 +74,11 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   const isPrediction = useLessonState(isPredictionStep)
   const board = buildBoard(decision, { chosen, isRevealed, isPlain, hasAudience })
   const { kind, message, server } = decision
-  // Erasing for a request without entries is a classic bug, but it would only distract a beginner.
-  const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
-  const offersErasing = kind === 'append' && server.log.length > server.log.base && !(isPlain && isHeartbeat)
+  // Only entries after prevLogIndex can be erased. Without any, the question is just the consistency check.
+  const offersErasing =
+    kind === 'append' &&
+    message.kind === 'AppendEntries' &&
+    server.log.length > Math.max(server.log.base, message.prevLogIndex)
   const formatAnswer = (answer: DecisionAnswer) => {
     if (kind === 'commit')
       return answer === server.commitIndex
