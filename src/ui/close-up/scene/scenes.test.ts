@@ -164,6 +164,17 @@ test.for(Object.entries(SIZES))('on a %s, each heading is inside the frame of it
   }
 })
 
+test('the stages stay in place when the last column is erased', () => {
+  const [long, short] = [load(410, []).options, load(0, []).options]
+  const before = long.servers.map((server) => ({ ...server, lastIndex: logIndex(3) }))
+  const listCaptions = (servers: CloseUpOptions['servers']) =>
+    listTexts(buildStagesScene({ ...short, servers }, 'b', [{ name: 'a', servers: before }])).filter(
+      ({ text }) => text.startsWith('('),
+    )
+  expect(listCaptions(before)).toHaveLength(2)
+  expect(listCaptions(short.servers)).toEqual(listCaptions(before))
+})
+
 function findTextProblems(scene: CloseUpScene, { width, height, minFontSize }: Size): string[] {
   const texts = listTexts(scene)
   return texts.flatMap(({ text, box, fontSize }, i) => [

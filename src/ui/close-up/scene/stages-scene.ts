@@ -29,7 +29,8 @@ export function buildStagesScene(
   const { servers, serversAtStep } = options
   const countColumns = (logs: readonly ServerViewModel[]) =>
     clamp(Math.max(...logs.map(({ lastIndex }) => lastIndex)), 2, 8)
-  const columns = countColumns([...servers, ...serversAtStep])
+  // A stage starts with the logs of the one before. It keeps their columns, so that an erasure moves nothing.
+  const columns = countColumns([...servers, ...serversAtStep, ...(earlier.at(-1)?.servers ?? [])])
   const earlierColumns = earlier.reduce((total, stage) => total + countColumns(stage.servers), 0)
   const fixed = WIDTH_EM.names + (earlier.length + 1) * (WIDTH_EM.gutter + WIDTH_EM.gap)
   const wanted = earlierColumns * WIDTH_EM.earlierCell + columns * WIDTH_EM.cell
