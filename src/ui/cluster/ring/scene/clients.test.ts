@@ -3,6 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
 import { BUILT_IN_LESSONS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
+import { layOutLabel } from './label.ts'
 import { formatCommand } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
 
@@ -18,6 +19,14 @@ test('a client names or counts every command that has had no reply', () => {
     mostOpen = Math.max(mostOpen, open.length)
   }
   expect(mostOpen).toBe(3)
+})
+
+test('a client’s name stays beside its command, instead of being pushed against the frame', () => {
+  const [moment] = [...stepThrough(getLibraryScenario('minority-leader'), 260)].slice(-1)
+  const [client] = buildRingScene(moment ?? expect.unreachable(), { width: 620, height: 480 }).clients
+  const [name] = layOutLabel(client?.label ?? expect.unreachable(), 14).parts
+  expect(name?.part).toMatchObject({ text: 'C1' })
+  expect(name?.x).toBeGreaterThan(0)
 })
 
 test('writes to a leader that was deposed are shown to have had no reply', () => {

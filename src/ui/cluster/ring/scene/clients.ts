@@ -142,9 +142,10 @@ function listBoxLabels({ name, title, status, others, frame }: BoxContents): Lab
   const latest = toParts(status)
   const [other] = others
   if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
+  const gap = words('')
   const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
     firsts.flatMap((first) =>
-      seconds.map((second): Label => ({ rows: [[words(name), { kind: 'stretch' }, first], [second]] })),
+      seconds.map((second): Label => ({ rows: [[words(name), gap, first], [second]] })),
     )
   const line = describeOperation(markIfStranded(other, frame), 1, false)
   // Of two commands, each needs its long form, or a bare outcome would be read as the other's.
