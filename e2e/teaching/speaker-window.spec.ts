@@ -8,6 +8,7 @@ import {
   openApp,
   openPaused,
   playheadSlider,
+  press,
   runCommand,
   scenarioWithServers,
   serverButton,
@@ -15,7 +16,7 @@ import {
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
-import { encodeLessonId, openSpeakerWindow, slideCounter } from '../support/presentation.ts'
+import { encodeLessonId, openSpeakerWindow, presentLesson, slideCounter } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 // The speaker window, which controls the presentation in the audience window.
@@ -202,4 +203,17 @@ test('majorities can be picked in the speaker window, completed with the clicker
   await speaker.keyboard.press('PageDown')
   await button(speaker, /^Follow S/).click()
   await expect(button(page, 'Back to the lesson')).toBeVisible()
+})
+
+test('the command palette opens the speaker window, whose controls fit in one row', async ({ page }) => {
+  await presentLesson(page, 'two-leaders')
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'speaker window')])
+  await speaker.setViewportSize({ width: 1000, height: 700 })
+  await expect(speaker.locator('.slide')).toBeVisible()
+  expect((await speaker.locator('.speaker-controls').boundingBox())?.height).toBeLessThan(80)
+
+  await press(speaker, 'Control+k')
+  await speaker.getByRole('combobox').fill('Open the')
+  await expect(speaker.getByRole('option', { name: 'Open the settings' })).toBeVisible()
+  await expect(speaker.getByRole('option', { name: 'Open the speaker window' })).toBeHidden()
 })

@@ -2,12 +2,11 @@ import { ChevronLeft, ChevronRight, ChevronUp, Pause, Play, X } from 'lucide-rea
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { CommandMenuItem, DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
+import { CommandMenuItem, DropdownMenu } from '#ui/components/DropdownMenu.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
@@ -24,8 +23,6 @@ interface Props {
   readonly hasCluster: boolean
   readonly endAction: LessonEndAction | null
 }
-
-const SPEAKER_WINDOW_LABEL = t('Open the speaker window')
 
 /** The presenter's controls, in one row at the foot of the slide. Those on the right never move. */
 export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) {
@@ -58,7 +55,7 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const isAtTitle = useLessonState((state) => state.isAtTitle)
   const isFinished = useLessonState((state) => state.isFinished)
   const detourEndLabel = useDetourEndLabel()
-  if (isAtTitle) return <Button onClick={openNotes}>{SPEAKER_WINDOW_LABEL}</Button>
+  if (isAtTitle) return <Button onClick={openSpeakerWindow}>{t('Open the speaker window')}</Button>
   if (detourEndLabel !== null) return <Button onClick={() => endDetour(run)}>{detourEndLabel}</Button>
   if (isFinished) return endAction && <Button onClick={endAction.onSelect}>{endAction.label}</Button>
   return <QuestionActions onDetour={(scenario) => startDetour(run, scenario)} />
@@ -108,9 +105,7 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
         {hasCluster && <CommandMenuItem command="whatIf.start" label={t('What if…')} />}
         {hasCluster && <CommandMenuItem command="dialog.ask" showsShortcut />}
         <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} showsShortcut />
-        <Menu.Item className="menu-item" onClick={openNotes}>
-          {SPEAKER_WINDOW_LABEL}
-        </Menu.Item>
+        <CommandMenuItem command="presentation.speakerWindow" />
         <CommandMenuItem command="presentation.blank" label={t('Blank the screen')} showsShortcut />
       </DropdownMenu>
       <CommandButton {...quiet} command="presentation.toggle" label={t('Leave present mode')}>
@@ -118,9 +113,4 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
       </CommandButton>
     </div>
   )
-}
-
-function openNotes(): void {
-  if (!openSpeakerWindow())
-    showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
 }

@@ -38,4 +38,5 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     keys: ['b', '.'],
     group,
   },
+  { id: 'presentation.speakerWindow', label: t('Open the speaker window') },
 ]

@@ -15,6 +15,7 @@ import {
   goBackInPresentation,
   goToPresentationStep,
 } from './control/navigation.ts'
+import { openSpeakerWindow } from './speaker/connection.ts'
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
@@ -61,6 +62,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftLesson(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
+      { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       {
         id: 'presentation.goToStep',
         enabled: hasSteps,

@@ -26,7 +26,7 @@ export type UiCommandId =
   | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lesson'}`
   | `debugger.${'algorithm' | 'variables'}`
   | `dialog.${NonNullable<DialogId>}`
-  | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
+  | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank' | 'speakerWindow'}`
 
 /** The headings under which commands are listed, by group. */
 export const UI_COMMAND_GROUP_LABELS = {

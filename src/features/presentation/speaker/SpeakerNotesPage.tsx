@@ -142,7 +142,9 @@ function SpeakerControls({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
-      ...status.commands.filter((id) => !runsInSpeakerWindow(id)).map(remote),
+      ...status.commands
+        .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
+        .map(remote),
       { id: 'dialog.outline', enabled: () => stepCount > 0, run: () => openDialog('outline') },
     ],
   })

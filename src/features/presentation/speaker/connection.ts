@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
@@ -14,7 +15,13 @@ import { createRandomId } from '#services/persistence/random.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { openPopup } from '#services/ui-state/popup.ts'
-import { activeComparison, closeDialog, isScreenBlank, uiStore } from '#services/ui-state/ui-store.ts'
+import {
+  activeComparison,
+  closeDialog,
+  isScreenBlank,
+  showToast,
+  uiStore,
+} from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import {
@@ -53,9 +60,11 @@ function getPresentationId(): string {
   return id
 }
 
-/** Opens the speaker window as a pop-up. Returns false if the browser blocks it. */
-export const openSpeakerWindow = (): boolean =>
-  openPopup(speakerWindowUrlFragment(getPresentationId()), 'whitewater-speaker')
+/** Opens the speaker window as a pop-up. Tells the user if the browser blocks it. */
+export function openSpeakerWindow(): void {
+  if (!openPopup(speakerWindowUrlFragment(getPresentationId()), 'whitewater-speaker'))
+    showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
+}
 
 /** How often to check for a changed presentation status to send to the speaker window. */
 const POLL_INTERVAL_MS = 100
