@@ -85,6 +85,18 @@ test.describe('on a small phone', () => {
     }
   })
 
+  test('a step’s text has the width of the screen while the debugger is open', async ({ page }) => {
+    await openApp(page, '#/scenario/figure-7/2')
+    await openDebugger(page)
+    expect((await page.locator('.step-content').boundingBox())?.width).toBe(width)
+  })
+
+  test('a dialog fills the screen in present mode', async ({ page }) => {
+    await openApp(page, '#/scenario/figure-7/2')
+    await press(page, 'p', 'o')
+    expect(await dialogByTitle(page, 'Outline').boundingBox()).toEqual({ x: 0, y: 0, width, height })
+  })
+
   test('the tabs of Learn and the Build Raft page fit the screen', async ({ page }) => {
     const expectNoOverflow = async () => {
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
