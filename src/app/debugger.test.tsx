@@ -278,6 +278,7 @@ describe('faults', () => {
     await clickButton('Messages')
     expect(listed()).toHaveLength(before + 4)
     expect(listed().at(-1)).toMatch(new RegExp(`^S${leader.id} → S\\d AppendEntries Heartbeat`))
+    expect(listed().at(-1)).toMatch(/in [\d.]+\sms$/)
     await click(row('Heartbeat').querySelector('button') ?? expect.unreachable())
     await clickButton('Drop')
     await clickButton('Messages')

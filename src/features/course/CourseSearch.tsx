@@ -28,7 +28,7 @@ export function CourseSearch() {
         <span className="visually-hidden">{t('Search the lessons')}</span>
         <input
           type="search"
-          placeholder={t('Search for a term, a figure or a question')}
+          placeholder={t('Search terms, figures and questions')}
           value={query}
           onChange={(event) => setQuery(event.target.value)}
         />

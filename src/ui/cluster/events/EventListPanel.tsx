@@ -201,7 +201,7 @@ interface EventRowProps extends Omit<EventListRow, 'key' | 'server'> {
 
   /** Whether this is the last row at or before the playhead. */
   readonly latest: boolean
-  /** Shows the "why?" button, which lists the event's causes. */
+  /** Shows the "Why?" button, which lists the event's causes. */
   readonly showCauseLink: boolean
 }
 
@@ -241,7 +241,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
           title={t('List the causes of this event')}
           onClick={() => openCauseList(run, event)}
         >
-          {t('why?')}
+          {t('Why?')}
         </button>
       )}
       {sentence.rule !== null && (

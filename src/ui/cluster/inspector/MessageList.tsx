@@ -4,6 +4,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
+import { tRich } from '../../components/rich-message.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { MessageIcon } from './MessageIcon.tsx'
@@ -52,7 +53,9 @@ const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessag
           </b>{' '}
           {formatMessageTitle(message.kind)} <small>{describeMessageContents(message)}</small>
         </span>
-        <small>{lost === null ? <Countdown at={at} /> : t('will be lost')}</small>
+        <small>
+          {lost === null ? tRich('in {duration}', { duration: <Countdown at={at} /> }) : t('will be lost')}
+        </small>
       </button>
     </li>
   )
