@@ -258,6 +258,7 @@ describe('faults', () => {
     await press('{Enter}')
     await seekTo(run, 50)
     expect(button(/^Client C1/).ariaLabel).toContain('next to S2')
+    await click(screen.getByRole('tab', { name: 'Events' }))
     await expectText(
       eventList,
       inOrder(
