@@ -434,7 +434,7 @@ test('no sequence of edits, undos and reloads loses anything', { tags: 'sized' }
   }
   fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 10, full: 100, long: 600 }),
+    numRuns: byTestSize({ quick: 10, full: 100, long: 1500 }),
   })
 })
 
@@ -460,6 +460,6 @@ test('whatever is typed into a field is read back as it is shown', { tags: 'size
   }
   fc.assert(fc.property(typedLine, typedText, typedLine, typedText, check), {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 200, full: 3000, long: 15_000 }),
+    numRuns: byTestSize({ quick: 200, full: 3000, long: 30_000 }),
   })
 })
