@@ -69,7 +69,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     scrollOffset: position[0],
     emptyText: hasEnded
       ? t('No entries were appended.')
-      : run.isRecorded
+      : run.isRecorded || comparison !== undefined
         ? t('No entries yet.')
         : t('Send a command to add the first entry.'),
   }
