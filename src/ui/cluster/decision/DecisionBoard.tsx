@@ -78,7 +78,9 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   const offersErasing =
     kind === 'append' &&
     message.kind === 'AppendEntries' &&
-    server.log.length > Math.max(server.log.base, message.prevLogIndex)
+    server.log.length > Math.max(server.log.base, message.prevLogIndex) &&
+    // Erasing for a request without entries is a classic bug, but it would only distract a beginner.
+    !(isPlain && message.entries.length === 0)
   const formatAnswer = (answer: DecisionAnswer) => {
     if (kind === 'commit')
       return answer === server.commitIndex
