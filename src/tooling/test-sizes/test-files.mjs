@@ -4,7 +4,7 @@ const ROOT = new URL('../../../', import.meta.url)
 
 /**
  * The parts of `npm run test:long`, each with the start of its test files' paths. A part should finish within
- * ten minutes on two cores.
+ * 15 minutes on two cores.
  * @type {Readonly<Record<string, string>>}
  */
 export const LONG_TEST_PARTS = {
