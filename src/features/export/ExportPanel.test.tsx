@@ -10,7 +10,7 @@ vi.mock('#ui/images/svg-text.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   loadExportFonts: async () => undefined,
 }))
-vi.mock('./image/image-renderer.tsx', async (importOriginal) => ({
+vi.mock('./image-renderer.tsx', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   ImageRenderer: class {
     render = () => ({ svg: '<svg/>', width: 1, height: 1 })
