@@ -193,7 +193,7 @@ function readSectionText(blocks: readonly Block[]): SectionText {
   for (const block of blocks) {
     const isAsked: boolean = prompt !== null || options.length > 0
     const target = isAsked ? replies : paragraphs
-    if (block.type === 'paragraph') target.push(readParagraph(block.text))
+    if (block.type === 'paragraph') target.push(readParagraph(block.raw.trim()))
     else if (block.type === 'code')
       target.push(
         formatTextBlock({
@@ -248,11 +248,14 @@ function readOption({ text }: Tokens.ListItem) {
 const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
+/** Matches a nested item of a list that was escaped. Its indentation is all that says that it is nested. */
+const ESCAPED_SUBITEM = /^ {2,}\\- /
+
 /** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseMarkup`. */
 const readInline = (text: string): string =>
   text
     .split('\n')
-    .map((line) => line.trim().replace(/^\\(?=\* |[*_][ *_]*\\?$)/, ''))
+    .map((line) => (ESCAPED_SUBITEM.test(line) ? line : line.trim()).replace(/^\\(?=\* |[*_][ *_]*\\?$)/, ''))
     .join('\n')
     .trim()
     .replace(UNSPACED_LINE_BREAK, '')
@@ -261,27 +264,30 @@ const readInline = (text: string): string =>
 /** Finds where stars or underscores would be a list or a rule. Elsewhere, their escapes are left to `parseMarkup`. */
 const STARS_AT_LINE_START = /^(?=\* |[*_][ *_]*$)/
 
-/** Escapes whatever `parseMarkdownDocument` would take for structure in a paragraph. */
+/** Escapes whatever `parseMarkdownDocument` would take for structure in a table's cell, which never starts a line. */
+const escapeCell = (text: string): string =>
+  text
+    .trim()
+    .replace(
+      /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<= )#(?=#*$)|(?<=^\d+)[.)](?= |$)/gi,
+      '\\$&',
+    )
+    .replace(UNQUOTED_FIELD, '$1\\: ')
+
+/** Escapes each line of a paragraph in the same way, and also the stars that start it. */
 const escapeParagraph = (text: string): string =>
   text
     .split('\n')
-    .map((line) =>
-      line
-        .trim()
-        .replace(
-          /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<= )#(?=#*$)|(?<=^\d+)[.)](?= |$)/gi,
-          '\\$&',
-        )
-        .replace(STARS_AT_LINE_START, '\\')
-        .replace(UNQUOTED_FIELD, '$1\\: '),
-    )
+    .map((line) => escapeCell(line).replace(STARS_AT_LINE_START, '\\'))
     .join('\\\n')
 
 /** Formats a step's text as Markdown. A list stays one only if `keepsLists` is set. */
 const escapeText = (text: string, { keepsLists = true } = {}): string =>
   parseTextBlocks(text)
     .map((block) => {
-      if (block.kind === 'list' && !keepsLists) return escapeParagraph(formatTextBlock(block))
+      if (block.kind === 'list' && !keepsLists)
+        return formatTextBlock(block).replace(/\S.*/g, escapeParagraph).replaceAll('\n', '\\\n')
+      if (block.kind === 'table') return formatTextBlock(block, escapeCell)
       const isReserved =
         block.kind === 'code' &&
         RESERVED_LANGUAGES.some((name) => name === block.language || TELLTALE_FIELDS[name].test(block.text))

@@ -460,6 +460,10 @@ test('whatever is typed into a field is read back as it is shown', { tags: 'size
   }
   fc.assert(fc.property(typedLine, typedText, typedLine, typedText, check), {
     seed: FUZZ_SEED,
+    examples: [
+      ['', '', '', '**|\n|-|'],
+      ['', '', '', '1. word\n  - word'],
+    ],
     numRuns: byTestSize({ quick: 200, full: 3000, long: 30_000 }),
   })
 })
