@@ -55,7 +55,7 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: false } },
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
-  optimizeDeps: { entries: ['*.html', 'src/features/build/worker/main.ts'] },
+  optimizeDeps: { entries: ['*.html', 'src/features/build-raft/worker/main.ts'] },
   build: {
     outDir: 'dist',
     sourcemap: false,

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { SOLUTION_PROGRAM } from '#features/build/model/stages/programs.ts'
+import { SOLUTION_PROGRAM } from '#features/build-raft/model/stages/programs.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp, press } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'

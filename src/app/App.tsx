@@ -65,7 +65,7 @@ const TracePage = lazyComponent(() =>
   import('#features/trace/TracePage.tsx').then((module) => module.TracePage),
 )
 const BuildRaftRoute = lazyComponent(() =>
-  import('#features/build/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
+  import('#features/build-raft/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
 )
 const LessonEditorRoute = lazyComponent(() =>
   import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),

@@ -7,9 +7,9 @@ import {
   checkStages,
   type ProgramVerdict,
   type Watchdog,
-} from '#features/build/model/stages/check-program.ts'
-import { describePassedRuns } from '#features/build/model/stages/passed-runs.ts'
-import { BUILD_RAFT_STAGES } from '#features/build/model/stages/stages.ts'
+} from '#features/build-raft/model/stages/check-program.ts'
+import { describePassedRuns } from '#features/build-raft/model/stages/passed-runs.ts'
+import { BUILD_RAFT_STAGES } from '#features/build-raft/model/stages/stages.ts'
 import { messageOf, parseArguments, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: build-raft FILE... [--json]

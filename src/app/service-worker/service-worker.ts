@@ -4,7 +4,7 @@
 // a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
 import { PrecacheController, type PrecacheEntry, PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
-import { CACHE_BUILD_RAFT_MESSAGE, getBuildRaftCacheName } from '#features/build/worker/cache-names.ts'
+import { CACHE_BUILD_RAFT_MESSAGE, getBuildRaftCacheName } from '#features/build-raft/worker/cache-names.ts'
 
 declare const self: ServiceWorkerGlobalScope
 

@@ -10,7 +10,7 @@ import {
   STARTER_PROGRAM,
   useProgramSession,
   useProgramState,
-} from '../build/views/index.ts'
+} from '../build-raft/views/index.ts'
 import type { SubmittedProgram } from './data/program.ts'
 
 interface Props extends Omit<BuildRaftOptions, 'initialSource'> {

@@ -2,9 +2,9 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import type { ProgramVerdict } from '../build/model/stages/check-program.ts'
-import { checkProgramInWorker } from '../build/state/program-workers.ts'
-import { listEarlierPrograms, loadProgram, saveProgram } from '../build/state/saved-programs.ts'
+import type { ProgramVerdict } from '../build-raft/model/stages/check-program.ts'
+import { checkProgramInWorker } from '../build-raft/state/program-workers.ts'
+import { listEarlierPrograms, loadProgram, saveProgram } from '../build-raft/state/saved-programs.ts'
 import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { type GradedFile, gradeFile, readResultFile } from './data/grading.ts'
@@ -13,7 +13,7 @@ import { serializeResultFile } from './data/result-file.ts'
 import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from './report-text.ts'
 import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './storage.ts'
 
-vi.mock('../build/state/program-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
+vi.mock('../build-raft/state/program-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
 
 const choices = { title: 'Lab', lessons: [], practice: [], challenges: [] }
 const assignment = resolveAssignment({ ...choices, lastStage: 5 })

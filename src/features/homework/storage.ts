@@ -9,7 +9,7 @@ import {
   type ProgramVerdict,
   replaceProgram,
   saveProgramStage,
-} from '../build/index.ts'
+} from '../build-raft/index.ts'
 import {
   type Assignment,
   type AssignmentDefinition,

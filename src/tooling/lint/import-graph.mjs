@@ -23,8 +23,8 @@ const FEATURE_MODEL = /^features\/[^/]+\/model\//
  * @type {Readonly<Record<string, string[]>>}
  */
 const FEATURE_DEPENDENCIES = {
-  'features/build': ['features/trace/model/index.ts'],
-  'features/homework': ['features/build/index.ts', 'features/build/views/index.ts'],
+  'features/build-raft': ['features/trace/model/index.ts'],
+  'features/homework': ['features/build-raft/index.ts', 'features/build-raft/views/index.ts'],
   'features/teach': ['features/homework/index.ts'],
 }
 

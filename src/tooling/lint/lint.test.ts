@@ -76,8 +76,8 @@ describe('the import graph check', () => {
     ['Relative import instead of #core/…', { 'ui/x.ts': "import '../core/y.ts'" }],
     ['Subpath import within a layer', { 'ui/x.ts': "import '#ui/y.ts'" }],
     ['Import between features', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
-    ['Import between features', { 'features/homework/x.ts': "import '../build/state/y.ts'" }],
-    ['Import between features', { 'features/a/x.ts': "import '../build/index.ts'" }],
+    ['Import between features', { 'features/homework/x.ts': "import '../build-raft/state/y.ts'" }],
+    ['Import between features', { 'features/a/x.ts': "import '../build-raft/index.ts'" }],
     ['Import from a later layer', { 'features/a/model/x.ts': "import '#engine/y.ts'" }],
     ['Import from a later layer', { 'features/a/model/x.ts': "import '../y.ts'" }],
     ['Import from a later layer', { 'ui/x.ts': "import '#features/a/model/y.ts'" }],
@@ -104,7 +104,7 @@ describe('the import graph check', () => {
     const files = {
       'features/a/x.ts': "import './deep/y.ts'; import('#ui/z.ts')",
       'features/a/x.test.ts': "import './testing/y.ts'",
-      'features/homework/x.ts': "import '../build/index.ts'",
+      'features/homework/x.ts': "import '../build-raft/index.ts'",
       'cli/x.ts': "import '#features/a/model/y.ts'",
       'core/x.test.ts': "import '#content/y.ts'",
     }

@@ -21,7 +21,7 @@ export const LONG_TEST_PARTS = {
   traces: 'src/features/trace/model/correct-runs.',
   mutants: 'src/features/trace/model/mutants.',
   snippets: 'src/features/trace/model/snippets.',
-  build: 'src/features/build/',
+  'build-raft': 'src/features/build-raft/',
   editor: 'src/features/lesson-editor/',
   content: 'src/content/',
   logs: 'src/ui/cluster/logs/',

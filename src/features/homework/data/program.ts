@@ -1,7 +1,7 @@
 // Build Raft as an item of an assignment. Its stages are cumulative, and each is worth one point.
 
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
-import { checkProgramInWorker, type ProgramVerdict } from '../../build/index.ts'
+import { checkProgramInWorker, type ProgramVerdict } from '../../build-raft/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 
 /** A student's code. */
