@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { compiledContentPlugin } from './src/cli/bundle.mjs'
+import { compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
 import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { defineConfig } from 'rolldown'
-import { compiledContentPlugin } from '#cli/bundle.mjs'
+import { compiledContentPlugin } from './bundle/bundle.mjs'
 import { createLicensePlugins } from './vite/license-plugin.ts'
 
 const { name, version, description, license, type, engines } = JSON.parse(

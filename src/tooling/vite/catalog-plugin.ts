@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { Plugin } from 'vite'
-import { importFreshModule, listMarkdownPaths } from '#cli/bundle.mjs'
+import { importFreshModule, listMarkdownPaths } from '../bundle/bundle.mjs'
 import { compileCatalog, listUntranslatedKeys } from '../i18n/catalog.ts'
 import type { ContentMessage } from '../i18n/content-messages.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin, type Rolldown } from 'vite'
-import { compiledContentPlugin } from '#cli/bundle.mjs'
+import { compiledContentPlugin } from '../bundle/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES, LICENSES_FILE } from './license-plugin.ts'
