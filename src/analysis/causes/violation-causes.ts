@@ -10,6 +10,7 @@ import type {
   SafetyViolation,
 } from '#core/check/properties.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
+import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
 import type { EditableVariable, MessageField } from '#core/simulation/model/edit.ts'
@@ -77,69 +78,121 @@ export function findViolationCause(
   return closest ?? direct.at(-1) ?? breaches.at(-1) ?? null
 }
 
+/**
+ * Finds why a client got an impossible reply. A run may have several faults, so the possible causes are tried in order
+ * of how closely the evidence ties them to this reply.
+ */
 function findCauseOfWrongReply(
   facts: Records,
-  { evidence, repeated, event }: LinearizabilityViolation,
+  violation: LinearizabilityViolation,
   notes: readonly NonFatalCheckerFinding[],
   harmless: HarmlessFaults,
 ): ViolationCause | null {
-  const read = evidence.operations.flatMap((operation) => findLaggingRead(facts, operation) ?? []).at(-1)
-  if (repeated !== undefined && (read === undefined || read.fact.index >= repeated.index))
-    return { kind: 'RepeatedWrite', write: repeated, wasRetried: wasRetried(facts, repeated) }
   const breaches = listBreaches(facts, harmless)
-  if (read !== undefined) {
-    const { server, way } = read.fact
-    const shortcut = breaches.findLast(
-      ({ record: { event, fact } }) => event === read.event && canViolate(fact, 'Linearizability', server),
-    )
-    if (shortcut !== undefined) return shortcut
-    const setting = way.kind === 'local' ? 'reads' : way.kind === 'stale' ? 'followerReads' : null
-    if (setting !== null && !harmless.settings.includes(setting))
-      return { kind: 'UnconfirmedRead', record: read }
-    const leader = way.kind === 'follower' ? way.leader : server
-    const bug = breaches.findLast(
-      ({ record: { event, fact } }) => event <= read.event && canViolate(fact, 'Linearizability', leader),
-    )
-    if (bug !== undefined) return bug
+  const laggingRead = violation.evidence.operations
+    .flatMap((operation) => findLaggingRead(facts, operation) ?? [])
+    .at(-1)
+
+  // 1. These account for the very value that was returned, whatever else went wrong.
+  const direct =
+    blameRepeatedWrite(facts, violation, laggingRead) ??
+    (laggingRead && blameReadHandling(breaches, laggingRead, harmless)) ??
+    blameForgedValue(breaches, violation)
+  if (direct !== undefined) return direct
+
+  // 2. Once a committed entry is lost, even a read that is handled correctly can be wrong.
+  const loss = notes.filter(isEntryLoss).findLast(({ event }) => event <= violation.event)
+  if (loss !== undefined) {
+    const factsUntilLoss = facts.filter(({ event }) => event <= loss.event)
+    return findViolationCause(factsUntilLoss, loss, notes, harmless)
   }
-  if (evidence.source === null && evidence.found !== null) {
-    // A value that no client wrote comes from an edited entry.
-    const forgery = breaches.findLast(
-      ({ record: { fact } }) =>
-        (fact.kind === 'LogEdited' && fact.lastIndex >= fact.first) ||
-        (fact.kind === 'MessageEdited' && fact.field === 'entries'),
-    )
-    if (forgery !== undefined) return forgery
-  }
-  const earlier = notes.findLast((note) => note.event <= event && ENTRY_LOSSES.includes(note.kind))
-  if (earlier !== undefined && earlier.kind !== 'UndecidedKey')
-    return findViolationCause(
-      facts.filter((record) => record.event <= earlier.event),
-      earlier,
-      notes,
-      harmless,
-    )
-  const edit = breaches.findLast(({ kind }) => kind === 'UnsafeEdit')
-  if (edit !== undefined) return edit
-  if (read?.fact.way.kind === 'lease') return blameLease(breaches, read)
-  if (read?.fact.way.kind === 'follower') {
-    const { leader } = read.fact.way
-    const grant = facts.findLast(
-      ({ event, fact }) => event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === leader,
-    )
-    if (grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease) return blameLease(breaches, grant)
-  }
-  return breaches.at(-1) ?? null
+
+  // 3. These are blamed by elimination. An edit comes first, because it can make a read lag under a valid lease.
+  return (
+    breaches.findLast(({ kind }) => kind === 'UnsafeEdit') ??
+    (laggingRead && blameLease(facts, breaches, laggingRead)) ??
+    breaches.at(-1) ??
+    null
+  )
 }
 
-/** Blames a lease that outlived its leader on any server's bug in a rule that leases depend on, or else on the clocks. */
-const blameLease = (breaches: readonly Breach[], use: FactRecord): Breach =>
-  breaches.findLast(
+/** Blames a write that was applied twice (§8), unless the read lagged too far behind to see its second copy. */
+function blameRepeatedWrite(
+  facts: Records,
+  { repeated }: LinearizabilityViolation,
+  laggingRead: ReadRecord | undefined,
+): ViolationCause | undefined {
+  if (repeated === undefined) return undefined
+  if (laggingRead !== undefined && laggingRead.fact.index < repeated.index) return undefined
+  return { kind: 'RepeatedWrite', write: repeated, wasRetried: wasRetried(facts, repeated) }
+}
+
+/**
+ * Blames a lagging read on how it was served (Thesis §6.4). Works back from the answer: a bug in that very event, then
+ * a setting that skips the leader's confirmation, then an earlier bug in the leader that confirmed it.
+ */
+function blameReadHandling(
+  breaches: readonly Breach[],
+  read: ReadRecord,
+  harmless: HarmlessFaults,
+): Breach | undefined {
+  const { server, way } = read.fact
+  const leader = way.kind === 'follower' ? way.leader : server
+  const listReadBugs = (id: ServerId) =>
+    breaches.filter(({ record }) => canViolate(record.fact, 'Linearizability', id))
+  return (
+    listReadBugs(server).findLast(({ record }) => record.event === read.event) ??
+    blameUnconfirmedRead(read, harmless) ??
+    listReadBugs(leader).findLast(({ record }) => record.event <= read.event)
+  )
+}
+
+function blameUnconfirmedRead(read: ReadRecord, harmless: HarmlessFaults): Breach | undefined {
+  const { way } = read.fact
+  if (way.kind !== 'local' && way.kind !== 'stale') return undefined
+  const setting = way.kind === 'local' ? 'reads' : 'followerReads'
+  return harmless.settings.includes(setting) ? undefined : { kind: 'UnconfirmedRead', record: read }
+}
+
+/** Blames a value that no client wrote on the last edit that made up entries. */
+function blameForgedValue(
+  breaches: readonly Breach[],
+  { evidence }: LinearizabilityViolation,
+): Breach | undefined {
+  const isForged = evidence.found !== null && evidence.source === null
+  if (!isForged) return undefined
+  return breaches.findLast(
+    ({ record: { fact } }) =>
+      (fact.kind === 'LogEdited' && fact.lastIndex >= fact.first) ||
+      (fact.kind === 'MessageEdited' && fact.field === 'entries'),
+  )
+}
+
+/** If a lagging read relied on a lease, blames any server's bug in a rule that leases depend on, or else the clocks. */
+function blameLease(facts: Records, breaches: readonly Breach[], read: ReadRecord): Breach | undefined {
+  const use = findLeaseUse(facts, read)
+  if (use === undefined) return undefined
+  const bug = breaches.findLast(
     ({ record: { event, fact } }) =>
       event <= use.event && fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].needs === 'lease',
-  ) ?? { kind: 'OutlivedLease', record: use }
+  )
+  return bug ?? { kind: 'OutlivedLease', record: use }
+}
 
-const ENTRY_LOSSES: readonly NonFatalCheckerFinding['kind'][] = ['LeaderCompleteness', 'StateMachineSafety']
+/** Finds where a leader relied on its lease for a read: in answering it, or in granting a follower's read index. */
+function findLeaseUse(facts: Records, read: ReadRecord): FactRecord | undefined {
+  const { way } = read.fact
+  if (way.kind === 'lease') return read
+  if (way.kind !== 'follower') return undefined
+  const grant = facts.findLast(
+    ({ event, fact }) =>
+      event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === way.leader,
+  )
+  return grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease ? grant : undefined
+}
+
+const isEntryLoss = (note: NonFatalCheckerFinding) =>
+  note.kind === 'LeaderCompleteness' || note.kind === 'StateMachineSafety'
 
 type ReadRecord = FactRecord & { readonly fact: Extract<Fact, { kind: 'ReadAnswered' }> }
 
@@ -195,27 +248,42 @@ function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
   const leadersWithoutCommit = new Set<ServerId>()
   for (const record of facts) {
     const { fact } = record
-    const assumption = findBrokenAssumption(fact)
-    if (assumption !== null) breaches.push({ kind: assumption, record })
-    else if (fact.kind === 'BecameLeader') leadersWithoutCommit.add(fact.server)
-    else if (fact.kind === 'Committed') leadersWithoutCommit.delete(fact.server)
-    else if (listViolable(fact).length > 0) breaches.push({ kind: 'Bug', record })
-    else if (fact.kind === 'ConfigurationAppended' && breaches.at(-1)?.record.event !== record.event) {
-      const { was, configuration: now } = fact
-      if (was.next !== null || now.next !== null) continue
-      const changed = [...was.voters, ...now.voters].filter(
-        (id) => was.voters.includes(id) !== now.voters.includes(id),
-      )
-      if (changed.length > 1) breaches.push({ kind: 'ConfigurationJump', record })
-      else if (changed.length === 1 && leadersWithoutCommit.has(fact.server))
-        breaches.push({ kind: 'EarlyConfigurationChange', record })
-    }
+    if (fact.kind === 'BecameLeader') leadersWithoutCommit.add(fact.server)
+    if (fact.kind === 'Committed') leadersWithoutCommit.delete(fact.server)
+    // If a bug let a configuration change through, the bug is the breach.
+    if (fact.kind === 'ConfigurationAppended' && breaches.at(-1)?.record.event === record.event) continue
+    const kind = classifyBreach(fact, leadersWithoutCommit)
+    if (kind !== null) breaches.push({ kind, record })
   }
-  return breaches.filter(({ kind, record }) => {
-    if (kind === 'ConfigurationJump') return !harmless.settings.includes('membership')
-    if (kind === 'EarlyConfigurationChange') return !harmless.settings.includes('changeAfterOwnEntry')
-    return !isHarmless(record, harmless)
-  })
+  return breaches.filter((breach) => !isHarmlessBreach(breach, harmless))
+}
+
+/** @param leadersWithoutCommit The servers that have committed nothing since they were last elected. */
+function classifyBreach(fact: Fact, leadersWithoutCommit: ReadonlySet<ServerId>): BreachKind | null {
+  if (fact.kind === 'ConfigurationAppended')
+    return classifyConfigurationChange(fact.was, fact.configuration, !leadersWithoutCommit.has(fact.server))
+  return listViolable(fact).length > 0 ? 'Bug' : findBrokenAssumption(fact)
+}
+
+/** Without joint consensus, a leader may change only one voter (Thesis §4.1), and only after a commit in its term. */
+function classifyConfigurationChange(
+  before: Configuration,
+  after: Configuration,
+  hasCommittedInTerm: boolean,
+): BreachKind | null {
+  const usesJointConsensus = before.next !== null || after.next !== null
+  if (usesJointConsensus) return null
+  const changedVoters = [...before.voters, ...after.voters].filter(
+    (id) => before.voters.includes(id) !== after.voters.includes(id),
+  )
+  if (changedVoters.length > 1) return 'ConfigurationJump'
+  return changedVoters.length === 1 && !hasCommittedInTerm ? 'EarlyConfigurationChange' : null
+}
+
+function isHarmlessBreach({ kind, record }: Breach, harmless: HarmlessFaults): boolean {
+  if (kind === 'ConfigurationJump') return harmless.settings.includes('membership')
+  if (kind === 'EarlyConfigurationChange') return harmless.settings.includes('changeAfterOwnEntry')
+  return isHarmless(record, harmless)
 }
 
 /** Whether a breach can produce this violation by itself, rather than by way of another violation. */
