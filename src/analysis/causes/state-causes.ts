@@ -8,7 +8,7 @@ import { entriesBetween, firstIndex, termAt } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost, isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
@@ -242,7 +242,7 @@ function explainMissingEntry(
 function explainStaleRead(
   history: History,
   { cause: answered }: ExecutedEvent,
-  { server, command }: Extract<Fact, { kind: 'ClientAnswered' }>,
+  { server, command }: FactOfKind<'ClientAnswered'>,
 ): StateCause[] {
   const { acked, hosts } = worldAfter(history, answered)
   const index = isKeyValueCommand(command) ? acked.get(command.key) : undefined
@@ -265,7 +265,7 @@ function explainStaleRead(
 function findRepeatedWrite(
   history: History,
   { cause: answered }: ExecutedEvent,
-  { server, command, result }: Extract<Fact, { kind: 'ClientAnswered' }>,
+  { server, command, result }: FactOfKind<'ClientAnswered'>,
 ): { cause: StateCause; appended: number } | null {
   if (!isKeyValueCommand(command) || !('value' in result)) return null
   const world = worldAfter(history, answered)

@@ -14,7 +14,12 @@ import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { findBrokenAssumption } from '#core/simulation/interventions/broken-assumptions.ts'
 import type { EditableVariable, MessageField } from '#core/simulation/model/edit.ts'
-import { type BrokenAssumption, type Fact, isLogTailLoss } from '#core/simulation/model/facts.ts'
+import {
+  type BrokenAssumption,
+  type Fact,
+  type FactOfKind,
+  isLogTailLoss,
+} from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 
 /** What a safety violation is blamed on. */
@@ -194,7 +199,7 @@ function findLeaseUse(facts: Records, read: ReadRecord): FactRecord | undefined 
 const isEntryLoss = (note: NonFatalCheckerFinding) =>
   note.kind === 'LeaderCompleteness' || note.kind === 'StateMachineSafety'
 
-type ReadRecord = FactRecord & { readonly fact: Extract<Fact, { kind: 'ReadAnswered' }> }
+type ReadRecord = FactRecord & { readonly fact: FactOfKind<'ReadAnswered'> }
 
 /** Finds the answer to a read that bypassed the log, if it lacked entries that had been committed by then. */
 function findLaggingRead(

@@ -1,11 +1,11 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
-import type { ClientSideFact } from '#core/simulation/model/facts.ts'
+import type { ClientSideFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ClaimValues } from './claim.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription } from './fact-description.ts'
-import { type FactFormatters, type FactOfKind, type Reason, simpleReason } from './fact-description.ts'
+import { type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
 const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {

@@ -1,8 +1,8 @@
 import type { ServerId } from '#core/base/ids.ts'
-import type { CombinedFact } from '#core/simulation/model/facts.ts'
+import type { CombinedFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import { claim } from './claim.ts'
-import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 /** Formatters for the facts that `combineSimultaneousFacts` creates. */
 export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {

@@ -1,9 +1,10 @@
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { CommitFact } from '#core/raft/model/replication-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim } from './claim.ts'
-import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 /** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {

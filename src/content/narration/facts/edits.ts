@@ -1,8 +1,9 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { EditFact, EditNoEffectReason } from '#core/simulation/model/edit-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import type { FactDescription, FactFormatters, FactOfKind, Reason } from './fact-description.ts'
+import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
 
 /** Formatters for edits. Each says what changed, and whether Raft tolerates it. */
 export const EDIT_FACT_FORMATTERS: FactFormatters<EditFact['kind']> = {

@@ -8,13 +8,13 @@ import type {
   VoteRefusalReason,
   VoteTally,
 } from '#core/raft/model/election-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
   type FactDescription,
   type FactFormatters,
-  type FactOfKind,
   type Reason,
   simpleReason,
 } from './fact-description.ts'

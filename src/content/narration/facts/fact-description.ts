@@ -1,5 +1,5 @@
 import type { ClientId, ServerId } from '#core/base/ids.ts'
-import type { ClientSideFact, Fact, FactAnnotations, FactKind } from '#core/simulation/model/facts.ts'
+import type { ClientSideFact, FactAnnotations, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
 /** The sentences for something that happened in a run, before `describeFact` adds its citation and importance. */
@@ -13,9 +13,6 @@ export interface FactDescription {
   /** The section of the Raft paper to cite, unless the event being described names one. */
   readonly rule?: string
 }
-
-/** Narrows the `Fact` union to the given kinds. */
-export type FactOfKind<Kind extends FactKind> = Extract<Fact, { kind: Kind }>
 
 type ClientSubjectKind = ClientSideFact['kind'] | 'ClientPlaced'
 

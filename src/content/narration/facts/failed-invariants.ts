@@ -1,8 +1,8 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import type { BrokenAssumption } from '#core/simulation/model/facts.ts'
+import type { BrokenAssumption, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import type { FactDescription, FactOfKind } from './fact-description.ts'
+import type { FactDescription } from './fact-description.ts'
 
 /** Describes the failed invariant that halted a server, and why Raft did not prevent it. */
 export function describeImpossibility(

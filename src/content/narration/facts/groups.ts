@@ -1,6 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
 /** Several servers that did the same thing, or just one. */
@@ -56,7 +56,7 @@ export function summarizeFactGroup({ fact, servers, command }: FactGroup): reado
 }
 
 function summarizeRefusals(
-  { candidate, why }: Extract<Fact, { kind: 'VoteRefused' }>,
+  { candidate, why }: FactOfKind<'VoteRefused'>,
   servers: readonly ServerId[],
 ): readonly Claim[] {
   const values = { servers, candidate }

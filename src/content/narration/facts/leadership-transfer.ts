@@ -1,7 +1,8 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { LeadershipTransferFact } from '#core/raft/model/membership-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
-import type { FactFormatters, FactOfKind } from './fact-description.ts'
+import type { FactFormatters } from './fact-description.ts'
 
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {

@@ -1,14 +1,9 @@
 import type { ServerId } from '#core/base/ids.ts'
 import { type Configuration, isLearner, listLearners } from '#core/raft/model/configuration.ts'
 import type { MembershipFact } from '#core/raft/model/membership-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import {
-  type FactDescription,
-  type FactFormatters,
-  type FactOfKind,
-  type Reason,
-  simpleReason,
-} from './fact-description.ts'
+import { type FactDescription, type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
 
 /** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {

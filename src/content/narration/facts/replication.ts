@@ -1,6 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ReplicationFact, ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import {
@@ -8,7 +9,6 @@ import {
   explainStaleTerm,
   type FactDescription,
   type FactFormatters,
-  type FactOfKind,
 } from './fact-description.ts'
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */

@@ -1,13 +1,13 @@
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
   type FactDescription,
   type FactFormatters,
-  type FactOfKind,
 } from './fact-description.ts'
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */

@@ -5,6 +5,7 @@ import type {
   ClientSideFact,
   CombinedFact,
   EnvironmentChangeFact,
+  FactOfKind,
   InterventionNoEffectReason,
   MessageFact,
   SimulatorFact,
@@ -12,7 +13,7 @@ import type {
 } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import { describeEditWithoutEffect } from './edits.ts'
-import type { FactDescription, FactFormatters, FactOfKind } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 type ServersAndLinks = Exclude<
   SimulatorFact,

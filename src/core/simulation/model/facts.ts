@@ -298,6 +298,8 @@ export type BrokenAssumption = 'DataLoss' | 'ForcedConfiguration' | 'UnsafeEdit'
 export type Fact = (ServerFact & FactAnnotations) | SimulatorFact
 /** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']
+/** Narrows the `Fact` union to the given kinds. */
+export type FactOfKind<Kind extends FactKind> = Extract<Fact, { kind: Kind }>
 
 /** Whether a fact reports that an entry was committed for the first time. */
 export const isNewCommit = (fact: Fact): boolean =>

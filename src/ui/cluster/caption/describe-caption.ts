@@ -15,7 +15,7 @@ import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/id
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '../selectors/storage.ts'
 
@@ -249,7 +249,7 @@ function refusalHolds(
 }
 
 function rejectionHolds(
-  fact: Extract<Fact, { kind: 'AppendRefused' }>,
+  fact: FactOfKind<'AppendRefused'>,
   follower: ServerViewModel,
   frame: Frame,
 ): boolean | null {
@@ -296,7 +296,7 @@ function currentDetail(fact: Fact, frame: Frame): Claim | null {
 
 /** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
 function describeGuarantee(
-  { first, last, committedBefore = logIndex(first - 1) }: Extract<Fact, { kind: 'Committed' }>,
+  { first, last, committedBefore = logIndex(first - 1) }: FactOfKind<'Committed'>,
   { safety, settings, servers }: Frame,
 ): Claim {
   if (safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
