@@ -232,6 +232,7 @@ function parseProperty(name: string | undefined, bugs: readonly InjectableRaftBu
     return isOnlyProgressAtRisk(bugs) ? RECOVERY : listViolationKindsExpectedFromBugs(bugs)
   if (name === 'any') return null
   if (name === RECOVERY) return name
+  if (name === 'VouchesForMore') return ['AcknowledgedPastLog'] // Its name in version 1.0.
   const kind = SEARCHABLE_VIOLATION_KINDS.find((known) => known === name)
   if (kind !== undefined) return [kind]
   throw new UsageError(`There is no property "${name}". There are: ${PROPERTY_NAMES}.`)

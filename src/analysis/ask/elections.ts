@@ -245,7 +245,7 @@ class VoteObserver implements SimulationObserver {
         this.term = fact.term
         this.voters = fact.voters.filter((voter) => voter !== this.id)
         return
-      case 'NotStanding':
+      case 'ElectionNotStarted':
         if (fact.server === this.id) this.declinedIn = currentConfiguration(this.host.server)
     }
   }

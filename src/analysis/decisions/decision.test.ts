@@ -51,7 +51,7 @@ function answerByPaper({ kind, server, message }: Decision): readonly [answer: n
       const { voters } = currentConfiguration(server)
       const matchIndex = (id: ServerId) =>
         id === message.from
-          ? message.lastVouchedIndex
+          ? message.lastNewEntryIndex
           : (server.peers.find((peer) => peer.id === id)?.matchIndex ?? log.length)
       for (let n = log.length; n > commitIndex; n--)
         if (

@@ -189,8 +189,8 @@ function acknowledgesNewEntries({ server, message }: Delivery): boolean {
   const { voters, next } = currentConfiguration(server)
   return (
     message.term <= server.currentTerm &&
-    message.lastVouchedIndex > (findPeer(server, message.from)?.matchIndex ?? 0) &&
-    Math.max(server.log.length, message.lastVouchedIndex) > server.commitIndex &&
+    message.lastNewEntryIndex > (findPeer(server, message.from)?.matchIndex ?? 0) &&
+    Math.max(server.log.length, message.lastNewEntryIndex) > server.commitIndex &&
     server.durableIndex === server.log.length &&
     next === null &&
     voters.includes(server.id) &&

@@ -96,7 +96,7 @@ export function decideOnArrival(
 
 /** Such a reply can commit nothing, so an author who asks for the next commit decision does not mean it. */
 const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): boolean =>
-  kind === 'commit' && message.kind === 'AppendEntriesReply' && message.lastVouchedIndex <= server.commitIndex
+  kind === 'commit' && message.kind === 'AppendEntriesReply' && message.lastNewEntryIndex <= server.commitIndex
 
 function choosePausePosition(
   { sentAt }: InFlightMessage,

@@ -30,7 +30,7 @@ const OCCURRENCE_TESTS: Readonly<Record<RunOccurrenceKind, (fact: Fact) => boole
   'consistency-check-failed': (fact) => fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm',
   'entries-erased': (fact) =>
     fact.kind === 'EntriesErased' || (fact.kind === 'EntriesKnown' && fact.erasedRest === true),
-  redirected: ofKind('ClientSentOn'),
+  redirected: ofKind('ClientRedirected'),
   'client-retried': ofKind('ClientTimedOut'),
   'duplicate-skipped': (fact) => fact.kind === 'CommandSkipped' && fact.why === 'Repeated',
   answered: ofKind('ClientAnswered'),

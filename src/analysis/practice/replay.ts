@@ -133,7 +133,7 @@ function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): 
       id,
       leader,
       (reply) =>
-        reply.kind === 'AppendEntriesReply' && reply.success && reply.lastVouchedIndex === matchIndex[id - 1],
+        reply.kind === 'AppendEntriesReply' && reply.success && reply.lastNewEntryIndex === matchIndex[id - 1],
     )
   }
   for (const id of listServerIds(start, leader, follower)) {

@@ -104,8 +104,8 @@ function eventsForHalt(records: Records, server: ServerId, violation: InvariantV
       ]
     case 'CommitMovesBack':
       return latest(commits(server, violation.from))
-    case 'VouchesForMore':
-      return latest(leads(server), appends(violation.follower, violation.vouched))
+    case 'AcknowledgedPastLog':
+      return latest(leads(server), appends(violation.follower, violation.acknowledged))
     case 'ErasesCommitted':
       return latest(commits(server, violation.index), leads(violation.leader))
     case 'Contradiction':

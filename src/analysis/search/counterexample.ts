@@ -36,7 +36,7 @@ export const SEARCHABLE_VIOLATION_KINDS = Object.keys({
   ExactlyOnce: true,
   TwoLeaders: true,
   CommitMovesBack: true,
-  VouchesForMore: true,
+  AcknowledgedPastLog: true,
   ErasesCommitted: true,
   Contradiction: true,
   Linearizability: true,

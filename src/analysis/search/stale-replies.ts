@@ -36,12 +36,12 @@ const isAcknowledgment = (flight: InFlightMessage): flight is Acknowledgment =>
   flight.message.kind === 'AppendEntriesReply' && flight.message.success
 
 /** Whether only a minority of the logs reach the acknowledged index. */
-const isOnMinority = ({ hosts }: World, { lastVouchedIndex }: AppendEntriesReply): boolean =>
-  2 * hosts.filter(({ server }) => server.log.length >= lastVouchedIndex).length <= hosts.length
+const isOnMinority = ({ hosts }: World, { lastNewEntryIndex }: AppendEntriesReply): boolean =>
+  2 * hosts.filter(({ server }) => server.log.length >= lastNewEntryIndex).length <= hosts.length
 
 /** Whether the server's log lacks the acknowledged index, or has a later term's uncommitted entry there. */
 function isReplaced({ log, commitIndex }: Server, reply: AppendEntriesReply): boolean {
-  const { lastVouchedIndex: index, requestTerm } = reply
+  const { lastNewEntryIndex: index, requestTerm } = reply
   return index > log.length || (index > Math.max(commitIndex, log.base) && termAt(log, index) > requestTerm)
 }
 
@@ -49,7 +49,7 @@ function deliverAfterReelection(world: World, { name, message }: Acknowledgment)
   const { id, role, log } = serverIn(world, message.to)
   if (role === 'follower') return [{ kind: 'TimeOut', server: id }]
   if (role !== 'leader') return []
-  if (message.lastVouchedIndex > log.length)
+  if (message.lastNewEntryIndex > log.length)
     return [{ kind: 'Command', server: id, command: { kind: 'Put', key: 'z', value: `${log.length + 1}` } }]
   // The leader keeps one server too few for a majority, so that the acknowledgment makes the difference.
   const others = world.hosts.map((host) => host.id).filter((other) => other !== id && other !== message.from)

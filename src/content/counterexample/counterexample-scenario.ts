@@ -99,7 +99,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
   ExactlyOnce: t('A command applied twice'),
   TwoLeaders: t('Two leaders in one term'),
   CommitMovesBack: t('A commit would be undone'),
-  VouchesForMore: t('A leader’s entries are gone'),
+  AcknowledgedPastLog: t('A leader’s entries are gone'),
   ErasesCommitted: t('A committed entry would be erased'),
   Contradiction: t('A server cannot continue'),
   Linearizability: t('An impossible reply'),

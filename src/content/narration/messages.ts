@@ -75,7 +75,7 @@ export function describeMessageContents(message: Message): string {
     }
     case 'AppendEntriesReply':
       return message.success
-        ? t('Accepted up to index {index}', { index: displayIndex(message.lastVouchedIndex) })
+        ? t('Accepted up to index {index}', { index: displayIndex(message.lastNewEntryIndex) })
         : t('Rejected entries after index {index}', { index: displayIndex(message.prevLogIndex) })
     case 'ClientRequest':
       return formatCommandAsInLog(message.command)

@@ -130,7 +130,7 @@ export const REPLICATION_BUGS = {
     violates: LOST_ENTRY,
     override: (correct, report) => ({
       findReasonToIgnoreAppendReply(server, reply, context) {
-        const { success, term, requestTerm, lastVouchedIndex: index } = reply
+        const { success, term, requestTerm, lastNewEntryIndex: index } = reply
         const peer = findPeer(server, reply.from)
         const isLate = success && requestTerm < server.currentTerm && term <= server.currentTerm
         // No matchIndex can stand for an index past the end of the log.

@@ -59,7 +59,7 @@ describe.each(['single', 'joint'] as const)(
       expect(run.factsOfKind('SnapshotInstalled').at(-1)).toMatchObject({ server: 4, leader: 2 })
       expect(currentConfiguration(run.server(4))).toEqual(WITH_S4)
       expect(run.server(4).store.get('x')).toBe('5')
-      expect(run.factsOfKind('NotStanding')).toMatchObject([{ server: 4, why: 'Learner' }])
+      expect(run.factsOfKind('ElectionNotStarted')).toMatchObject([{ server: 4, why: 'Learner' }])
       expect(run.flights.filter(({ message }) => message.kind === 'RequestVote' && message.to === 4)).toEqual(
         [],
       )

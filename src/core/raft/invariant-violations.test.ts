@@ -42,7 +42,7 @@ describe('invariant violations throw (Figure 3)', () => {
     const request = buildAppendEntries({ from: 1, term: 4, log: '111', prev: 2 })
     const answer = { ...buildAppendEntriesReply(request), from: serverId(2) }
     const { what } = impossible(() => bench.receive(answer))
-    expect(what).toEqual({ kind: 'VouchesForMore', follower: 2, vouched: 3, lastIndex: 2 })
+    expect(what).toEqual({ kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 3, lastIndex: 2 })
   })
 
   it('erasing the first uncommitted entry is allowed', () => {

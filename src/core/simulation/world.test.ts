@@ -55,7 +55,7 @@ describe('a crash (§5.1, Figure 2)', () => {
     expect(server.store.size).toBe(0)
     expect(formatLogTerms(server.log)).toBe('11')
     for (const peer of server.peers)
-      expect(peer).toMatchObject({ matchIndex: 0, vote: 'awaited', unanswered: 0 })
+      expect(peer).toMatchObject({ matchIndex: 0, vote: 'awaited', unackedRpcId: 0 })
   })
 
   it('stops the server’s timers and drops messages sent to it', () => {

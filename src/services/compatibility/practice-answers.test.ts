@@ -20,7 +20,7 @@ function formatMessage({ cluster, decision }: PracticeQuestion): string {
   const route = `S${message.from}>S${message.to}`
   if (message.kind === 'AppendEntries')
     return `${route} ${message.term}/${message.prevLogIndex}/${message.entries.map(({ term }) => term).join('')}`
-  return message.kind === 'AppendEntriesReply' ? `${route} ${message.lastVouchedIndex}` : route
+  return message.kind === 'AppendEntriesReply' ? `${route} ${message.lastNewEntryIndex}` : route
 }
 
 const upgrade = (question: PracticeQuestion, digits: string) =>

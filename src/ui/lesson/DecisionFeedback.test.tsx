@@ -128,7 +128,7 @@ test('the introduction shows the harm of a bug on its own cluster, and still omi
   await click(/^Watch/)
   await perform(() => goToAdjacentStep(run, 1))
   expect(getCurrentStep(getLessonState())?.text.replaceAll('**', '')).toBe(
-    sourceText('plainHarm', { server: 'S1', ownCommand: 'x←8', command: 'x←9' }),
+    sourceText('wrongAnswerConflict', { server: 'S1', ownCommand: 'x←8', command: 'x←9' }),
   )
   expect(run.state.getState().frame?.servers.map(({ commitIndex }) => commitIndex)).toEqual([2, 2, 2])
   expect(getOmittedDetails(getLessonState())).toContain('names')

@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
 import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
-import { buildPlainHarmScenario } from '#content/decisions/plain-harm.ts'
+import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -52,14 +52,14 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const decision = useDecision()
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
   const scene = useCurrentStep()?.scene
-  const isPlain = useLessonState(getOmittedDetails).includes('names')
+  const isForBeginners = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
     const bug = findBug(decision, chosen)
     const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === bug)
     if (variant === undefined) return null
-    return isPlain ? buildPlainHarmScenario(scene, decision, variant) : buildHarmScenario(variant)
-  }, [decision, chosen, scene, isPlain])
+    return isForBeginners ? buildWrongAnswerScenario(scene, decision, variant) : buildHarmScenario(variant)
+  }, [decision, chosen, scene, isForBeginners])
   if (harmScenario === null) return null
   return (
     <Button onClick={() => onSelect(harmScenario)}>

@@ -28,7 +28,7 @@ const OBSTACLES = {
   NoConfiguration: t('no election: the members are unknown'),
   NotAMember: t('no election: not a member'),
   Learner: t('no election: this server is a learner'),
-  Lends: t('no election: a lease may still be valid'),
+  LeaseMayBeValid: t('no election: a lease may still be valid'),
 }
 const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout): Description => [
   isForced

@@ -278,12 +278,12 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
     if (step.settings.lowerMatchIndex && acknowledged < matchIndex && was?.mode !== 'snapshot')
       return [
         outcome === 'broken' && matchIndex === was?.matchIndex,
-        acknowledged === received(step, 'AppendEntriesReply').lastVouchedIndex,
+        acknowledged === received(step, 'AppendEntriesReply').lastNewEntryIndex,
         peerOf(step.after, peer)?.matchIndex === acknowledged && nextIndex === acknowledged + 1,
       ]
     const credited = step.settings.matchOwnLastIndex ? step.before.log.length : acknowledged
     return [
-      acknowledged === received(step, 'AppendEntriesReply').lastVouchedIndex &&
+      acknowledged === received(step, 'AppendEntriesReply').lastNewEntryIndex &&
         matchIndex === peerOf(step.before, peer)?.matchIndex,
       outcome === expected(credited > matchIndex, credited > acknowledged),
       isUndecided(outcome) || nextIndex === Math.max(peerOf(step.before, peer)?.nextIndex ?? 0, credited + 1),

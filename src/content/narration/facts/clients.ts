@@ -147,7 +147,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
       statement: describeRequest(values),
     }
   },
-  ClientSentOn: ({ command, server, leader }, client) => ({
+  ClientRedirected: ({ command, server, leader }, client) => ({
     statement: describeRequest({
       client,
       command,

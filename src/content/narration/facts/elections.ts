@@ -490,17 +490,17 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
       explanation: [reason],
     }
   },
-  NotStanding: ({ why }, server) => ({
+  ElectionNotStarted: ({ why }, server) => ({
     statement: claim('startedNoElection', '{server} <b>did not start an election</b>.', { server }),
     explanation: [NO_ELECTION_REASONS[why]],
   }),
 }
 
-const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], Claim>> = {
+const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'ElectionNotStarted'>['why'], Claim>> = {
   NoConfiguration: claim('hasNoCluster', 'It does not belong to a cluster yet.'),
   NotAMember: claim('isNotMember', 'It is not a member of its latest configuration.'),
   Learner: claim('isLearner', 'It is a learner.'),
-  Lends: claim(
+  LeaseMayBeValid: claim(
     'mustRespectLease',
     'The leader may still hold a lease that depends on this server not voting.',
   ),

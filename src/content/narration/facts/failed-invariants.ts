@@ -42,12 +42,12 @@ export function describeImpossibility(
           ),
         ],
       }
-    case 'VouchesForMore':
+    case 'AcknowledgedPastLog':
       return {
         statement: claim(
-          'vouchesForMore',
+          'acknowledgedPastLog',
           '{server} <b>learned that {follower} has replicated the log up to entry {index}</b>, but {server}’s own log ends at entry {lastIndex}.',
-          { server, follower: what.follower, index: what.vouched, lastIndex: what.lastIndex },
+          { server, follower: what.follower, index: what.acknowledged, lastIndex: what.lastIndex },
         ),
         explanation: [
           explain(

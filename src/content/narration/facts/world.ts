@@ -393,7 +393,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
       identifyMessage(fact),
     ),
   }),
-  MessageHurried: (fact) => ({
+  MessageExpedited: (fact) => ({
     statement:
       fact.by === undefined
         ? claim(

@@ -45,7 +45,7 @@ export function postponeElection(
  */
 export function findReasonNotToStartElection(
   server: Server,
-): Exclude<(LeaderEligibilityFact & { kind: 'NotStanding' })['why'], 'Lends'> | null {
+): Exclude<(LeaderEligibilityFact & { kind: 'ElectionNotStarted' })['why'], 'LeaseMayBeValid'> | null {
   const latest = server.configurations[server.configurations.length - 1]
   if (latest === undefined || listVoters(latest.configuration).length === 0) return 'NoConfiguration'
   if (isVotingMember(server)) return null

@@ -39,9 +39,9 @@ export type InvariantViolation =
   | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
   | { readonly kind: 'CommitMovesBack'; readonly from: LogIndex; readonly to: LogIndex }
   | {
-      readonly kind: 'VouchesForMore'
+      readonly kind: 'AcknowledgedPastLog'
       readonly follower: ServerId
-      readonly vouched: LogIndex
+      readonly acknowledged: LogIndex
       readonly lastIndex: LogIndex
     }
   | {

@@ -91,7 +91,7 @@ export interface AppendEntriesReply extends PeerEnvelope {
   /** The request's prevLogIndex. */
   readonly prevLogIndex: LogIndex
   /** The last log index that the request covered. On success, both logs match up to this index. */
-  readonly lastVouchedIndex: LogIndex
+  readonly lastNewEntryIndex: LogIndex
   /** A hint for lowering nextIndex if the consistency check failed (§5.3), otherwise `null`. */
   readonly conflict: LogConflictHint | null
 }

@@ -206,7 +206,7 @@ interface TermAndVote {
 export interface ElectionTimeout {
   waited: Micros
   isForced: boolean
-  obstacle: 'NoConfiguration' | 'NotAMember' | 'Learner' | 'Lends' | null
+  obstacle: 'NoConfiguration' | 'NotAMember' | 'Learner' | 'LeaseMayBeValid' | null
 }
 
 /** The voters that agree, and how many must. Joint consensus has two `sets`: the old voters, then the new. */

@@ -125,7 +125,7 @@ export interface RaftPeerState {
    */
   sendReason: AppendEntriesReason | null
   /** The ID of the latest unanswered RPC that carried entries or a snapshot chunk, or 0 if there is none. */
-  unanswered: number
+  unackedRpcId: number
   /** When the next heartbeat to this peer is due. */
   heartbeatDue: Micros
   /** When to repeat the unanswered RPC. */
@@ -332,7 +332,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): RaftPeerState {
     matchIndex: logIndex(0),
     vote: 'awaited',
     sendReason: null,
-    unanswered: 0,
+    unackedRpcId: 0,
     heartbeatDue: NEVER,
     retryDue: NEVER,
     mode: 'probe',

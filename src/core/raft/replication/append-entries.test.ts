@@ -70,7 +70,7 @@ describe('storing entries (§5.3; Figure 2, AppendEntries 3 and 4)', () => {
       erased ? [erased] : [],
     )
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
-      { success: true, lastVouchedIndex: theirs.length },
+      { success: true, lastNewEntryIndex: theirs.length },
     ])
   })
 
@@ -105,7 +105,7 @@ describe('a delayed, reordered or duplicate AppendEntries never truncates a matc
       expect(bench.log).toBe(mine)
       expect(bench.effects.some((effect) => effect.kind === 'stored')).toBe(false)
       expect(bench.sent('AppendEntriesReply')).toMatchObject([
-        { success: true, lastVouchedIndex: prev + count },
+        { success: true, lastNewEntryIndex: prev + count },
       ])
     },
   )
@@ -115,7 +115,7 @@ describe('the reply (Figure 2)', () => {
   it('echoes the request’s ID, term, prevLogIndex and last index', () => {
     const request = buildAppendEntries({ from: 3, term: 7, log: '1122', prev: 1, count: 2, rpcId: 42 })
     const bench = createFollowerBench({ term: 7, log: '1122' }).receive(request)
-    const answer = { rpcId: 42, requestTerm: 7, prevLogIndex: 1, lastVouchedIndex: 3, conflict: null }
+    const answer = { rpcId: 42, requestTerm: 7, prevLogIndex: 1, lastNewEntryIndex: 3, conflict: null }
     expect(bench.sent('AppendEntriesReply')).toMatchObject([{ to: 3, leader: 3, success: true, ...answer }])
   })
 

@@ -144,7 +144,7 @@ function reply(
     rpcId: request.rpcId,
     requestTerm: request.term,
     prevLogIndex: request.prevLogIndex,
-    lastVouchedIndex: indexOfLastNewEntry(request),
+    lastNewEntryIndex: indexOfLastNewEntry(request),
     conflict,
   })
 }

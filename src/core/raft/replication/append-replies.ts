@@ -26,7 +26,7 @@ export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, 
 
   const follower = getPeer(server, reply.from)
   stopRetryingIfAnswered(follower, reply)
-  if (reply.success) steps.onAppendSucceeded(server, follower, reply.lastVouchedIndex, context)
+  if (reply.success) steps.onAppendSucceeded(server, follower, reply.lastNewEntryIndex, context)
   else steps.onAppendRejected(server, follower, reply, context)
 }
 
@@ -124,13 +124,13 @@ export function findReasonToIgnoreAppendReply(
 /** Leaves nextIndex and matchIndex as they are. */
 export const ignoreAppendReply = report.appendReplyIgnored
 
-function assertInLog(server: Server, { id }: RaftPeerState, vouched: LogIndex, context: RaftContext): void {
+function assertInLog(server: Server, { id }: RaftPeerState, acknowledged: LogIndex, context: RaftContext): void {
   const last = lastIndex(server.log)
-  if (vouched <= last || context.wasStateEdited) return
+  if (acknowledged <= last || context.wasStateEdited) return
   throw new InvariantViolationError(server, {
-    kind: 'VouchesForMore',
+    kind: 'AcknowledgedPastLog',
     follower: id,
-    vouched,
+    acknowledged,
     lastIndex: last,
   })
 }
@@ -152,7 +152,7 @@ export function endSnapshotTransfer(peer: RaftPeerState): void {
 function queueRemainingEntries(server: Server, peer: RaftPeerState): void {
   // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
   if (peer.matchIndex >= server.log.length) stopRetrying(peer)
-  else if ((peer.unanswered === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
+  else if ((peer.unackedRpcId === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
     peer.sendReason = 'StillBehind'
 }
 
@@ -161,14 +161,14 @@ const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: R
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
 function stopRetryingIfAnswered(peer: RaftPeerState, reply: AppendEntriesReply): void {
-  const { rpcId, success, conflict, lastVouchedIndex } = reply
+  const { rpcId, success, conflict, lastNewEntryIndex } = reply
   assert(success === (conflict === null), 'a refusal in the current term names the conflict')
-  if (rpcId >= peer.unanswered && !(success && hasUnacknowledgedData(peer, lastVouchedIndex)))
+  if (rpcId >= peer.unackedRpcId && !(success && hasUnacknowledgedData(peer, lastNewEntryIndex)))
     stopRetrying(peer)
 }
 
 function stopRetrying(peer: RaftPeerState): void {
-  peer.unanswered = 0
+  peer.unackedRpcId = 0
   peer.retryDue = NEVER
 }
 

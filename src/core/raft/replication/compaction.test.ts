@@ -237,7 +237,7 @@ describe('AppendEntries at the snapshot boundary (§7)', () => {
     expect(bench.server.log.base).toBe(4)
     expect(bench.factsOfKind('EntriesErased').flatMap(({ first, last }) => [first, last])).toEqual(erased)
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
-      { success: true, conflict: null, lastVouchedIndex: row.theirs.length },
+      { success: true, conflict: null, lastNewEntryIndex: row.theirs.length },
     ])
   })
 

@@ -299,7 +299,7 @@ describe('which servers start elections (Thesis §4.2.2)', () => {
 
   it('a server without a configuration ignores a forced timeout', () => {
     const bench = createFollowerBench({ id: 4, voters: [] }).step({ kind: 'ElectionTimeout' })
-    expect(bench.factsOfKind('NotStanding')).toMatchObject([{ why: 'NoConfiguration' }])
+    expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([{ why: 'NoConfiguration' }])
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 1, electionDue: Infinity })
   })
 
@@ -309,7 +309,7 @@ describe('which servers start elections (Thesis §4.2.2)', () => {
       buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3, 4]), { to: 4, term: 4, log: '' }),
     )
     bench.receive(buildAppendEntries({ to: 4, from: 3, term: 5, log: '5' })).wait(200_000)
-    expect(bench.factsOfKind('NotStanding')).toMatchObject([{ why: 'NoConfiguration' }])
+    expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([{ why: 'NoConfiguration' }])
   })
 
   it.each([
@@ -328,7 +328,7 @@ describe('which servers start elections (Thesis §4.2.2)', () => {
       )
       .wait(200_000)
     expect(bench.server.role).toBe(starts ? 'candidate' : 'follower')
-    expect(bench.wait(0).factsOfKind('NotStanding')).toHaveLength(starts ? 0 : 1)
+    expect(bench.wait(0).factsOfKind('ElectionNotStarted')).toHaveLength(starts ? 0 : 1)
   })
 
   it('a removed server can win without its own vote, commit its removal and step down', () => {

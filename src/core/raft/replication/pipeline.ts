@@ -67,23 +67,23 @@ export function recordContact(
 export function acknowledgePipelinedRpcs(
   server: Server,
   peer: RaftPeerState,
-  vouched: LogIndex,
+  acknowledged: LogIndex,
   context: RaftContext,
 ): void {
   const waiting = peer.inFlight.length
-  if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
+  if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > acknowledged)
   const { pipeline, rpcTimeout } = context.settings
   if (pipeline === 0 || peer.mode === 'snapshot') return
   // Only progress extends the wait: the answer to a heartbeat says nothing about lost entries.
   const hasMoved = peer.inFlight.length < waiting
-  if (hasMoved && hasUnacknowledgedData(peer, vouched)) peer.retryDue = (context.now + rpcTimeout) as Micros
-  const isMatchKnown = vouched >= peer.nextIndex - 1
+  if (hasMoved && hasUnacknowledgedData(peer, acknowledged)) peer.retryDue = (context.now + rpcTimeout) as Micros
+  const isMatchKnown = acknowledged >= peer.nextIndex - 1
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
 }
 
 /** Whether the follower has yet to acknowledge a snapshot, or any entries sent beyond the given index. */
-export const hasUnacknowledgedData = ({ mode, inFlight }: RaftPeerState, vouched: LogIndex): boolean =>
-  mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
+export const hasUnacknowledgedData = ({ mode, inFlight }: RaftPeerState, acknowledged: LogIndex): boolean =>
+  mode === 'snapshot' || inFlight.some(({ last }) => last > acknowledged)
 
 /**
  * Gives up on a follower's unanswered RPCs. A leader that was pipelining goes back to one request at a time,

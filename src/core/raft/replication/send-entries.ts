@@ -19,7 +19,7 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
 
   // Entries are resent until they are acknowledged (§5.1).
   report.requestFilled(server, peer, last, context)
-  peer.unanswered = server.lastRpcId
+  peer.unackedRpcId = server.lastRpcId
   peer.retryDue = (context.now + rpcTimeout) as Micros
   if (peer.mode === 'replicate') peer.nextIndex = logIndex(last + 1) // for pipelining
   return last

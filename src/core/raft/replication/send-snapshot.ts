@@ -44,7 +44,7 @@ export function sendSnapshot(
   const bytes = settings.snapshotChunk === 0 ? rest : Math.min(rest, settings.snapshotChunk)
   server.lastRpcId++
   trackSentRpc(server, peer, logIndex(0), context)
-  peer.unanswered = server.lastRpcId
+  peer.unackedRpcId = server.lastRpcId
   peer.retryDue = (now + settings.rpcTimeout) as Micros
   peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
   report.chunkSent(server, peer, { snapshot, offset, bytes }, why, context)

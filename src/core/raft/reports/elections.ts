@@ -75,7 +75,7 @@ export function timerReset(
 }
 
 const OBSTACLE_SECTIONS = {
-  Lends: 'Thesis §6.4.1',
+  LeaseMayBeValid: 'Thesis §6.4.1',
   Learner: 'Thesis §4.2.1',
   NoConfiguration: 'Thesis §4.2.2',
   NotAMember: 'Thesis §4.2.2',
@@ -92,7 +92,7 @@ export function electionTimedOut(
   context.rules?.report(rule, obstacle === null, { waited: timeWaited(server, context), isForced, obstacle })
   if (obstacle === null) return
   context.out.fact({
-    kind: 'NotStanding',
+    kind: 'ElectionNotStarted',
     server: server.id,
     rule: OBSTACLE_SECTIONS[obstacle],
     why: obstacle,

@@ -354,7 +354,7 @@ export function buildAppendEntriesReply(
     rpcId: request.rpcId,
     requestTerm: request.term,
     prevLogIndex: request.prevLogIndex,
-    lastVouchedIndex: logIndex(request.prevLogIndex + request.entries.length),
+    lastNewEntryIndex: logIndex(request.prevLogIndex + request.entries.length),
     conflict: conflict as AppendEntriesReply['conflict'],
   }
 }

@@ -16,7 +16,7 @@ describe('a client (§8)', () => {
       scriptItemAt(200, clientPutIntervention('2', null)),
     ]
     const run = new RecordingTestSimulation({ settings, script }).until(400)
-    expect(run.factsOfKind('ClientSentOn')).toMatchObject([{ server: 3, leader: 1 }])
+    expect(run.factsOfKind('ClientRedirected')).toMatchObject([{ server: 3, leader: 1 }])
     expect(run.factsOfKind('ClientSent')).toMatchObject([{ server: 3 }, { server: 1 }])
     expect(run.factsOfKind('ClientAnswered')).toMatchObject([
       { server: 1, took: 60_000 },

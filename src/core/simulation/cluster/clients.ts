@@ -330,7 +330,7 @@ function followRedirect(
   const next = nextServer(operation, leader, context.servers)
   if (next === leader) {
     client.leader = leader
-    context.fact({ kind: 'ClientSentOn', client: client.id, command, server, leader })
+    context.fact({ kind: 'ClientRedirected', client: client.id, command, server, leader })
   } else context.fact({ kind: 'ClientIgnoredRedirect', client: client.id, command, server, leader, next })
   transmit(client, operation, next, context)
 }

@@ -111,7 +111,7 @@ function hashClient(hash: Hasher, client: Client): void {
   for (const operation of client.done) hashValue(hash, operation)
 }
 
-/** Hashes plain data recursively. Object keys are hashed too, so renaming a field changes the hash. */
+/** Hashes plain data recursively. Object keys are hashed too, so list a renamed field in `FORMER_FIELD_NAMES`. */
 function hashValue(hash: Hasher, value: unknown): void {
   if (value === null || value === undefined) hash.number(null)
   else if (typeof value === 'number') hash.number(value)
@@ -124,11 +124,20 @@ function hashValue(hash: Hasher, value: unknown): void {
     const record = value as Readonly<Record<string, unknown>>
     for (const key of Object.keys(record).sort()) {
       if (isExcludedFromHash(key, record[key])) continue
-      hash.string(key)
+      hash.string(FORMER_FIELD_NAMES.get(key) ?? key)
       hashValue(hash, record[key])
     }
   }
 }
+
+/**
+ * The names under which renamed fields are hashed, to keep hashes in older URLs valid. Both names must sort into the same
+ * place among the object's keys.
+ */
+const FORMER_FIELD_NAMES: ReadonlyMap<string, string> = new Map([
+  ['lastNewEntryIndex', 'lastVouchedIndex'],
+  ['unackedRpcId', 'unanswered'],
+])
 
 /**
  * The fields that the state hash omits, because they follow from other state. Hashing them would break older

@@ -24,7 +24,7 @@ function isNews(flight: InFlightMessage, world: World): boolean {
   const { hosts, network } = world
   if (confirmsRead(flight, world)) return true
   if (message.kind === 'AppendEntriesReply')
-    return lost !== 'Cut' && (!message.success || message.lastVouchedIndex > message.prevLogIndex)
+    return lost !== 'Cut' && (!message.success || message.lastNewEntryIndex > message.prevLogIndex)
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return true
   const host = hosts[message.to - 1]
   if (host === undefined || !host.up || host.paused || lost === 'Cut') return false

@@ -215,4 +215,4 @@ function toneOf(message: Message): MessageRecord['tone'] {
 const acceptsHeartbeat = (message: Message): boolean =>
   message.kind === 'AppendEntriesReply' &&
   message.success &&
-  message.lastVouchedIndex === message.prevLogIndex
+  message.lastNewEntryIndex === message.prevLogIndex

@@ -72,7 +72,7 @@ export function isMessageEditTolerated(
   const leader = findLeader(world, message.requestTerm)
   return (
     !message.success ||
-    (leader !== undefined && couldAcknowledge(world, leader, message.from, message.lastVouchedIndex))
+    (leader !== undefined && couldAcknowledge(world, leader, message.from, message.lastNewEntryIndex))
   )
 }
 

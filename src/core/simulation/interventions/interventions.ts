@@ -376,7 +376,7 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
       const by = Math.min(intervention.by, flight.arrivesAt - world.now) as Micros
       network.delay(flight, -by as Micros, world.now)
       world.observer?.redirected?.()
-      return world.fact({ kind: 'MessageHurried', from, to, message, by })
+      return world.fact({ kind: 'MessageExpedited', from, to, message, by })
     }
     case 'Duplicate': {
       if (flight.copies >= MAX_MESSAGE_COPIES)
@@ -397,7 +397,7 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
 function deliverNow(world: SimulationEventContext, flight: InFlightMessage): void {
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
-  world.fact({ kind: 'MessageHurried', from, to, message })
+  world.fact({ kind: 'MessageExpedited', from, to, message })
   world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
   // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
   world.observer?.redirected?.()

@@ -33,12 +33,16 @@ export const MESSAGE_FIELDS = [
 ] as const
 export type MessageField = (typeof MESSAGE_FIELDS)[number]
 
+/** Returns the property of a message that holds a field. They differ where saved scripts still use a former name. */
+export const getMessageProperty = (field: MessageField) =>
+  field === 'lastVouchedIndex' ? 'lastNewEntryIndex' : field
+
 /** Whether a message field holds `true` or `false` rather than a number. */
 export const isBooleanField = (field: MessageField): boolean => field === 'voteGranted' || field === 'success'
 
 /** The fields that `SetMessageField` can change in each kind of message. */
 export const EDITABLE_MESSAGE_FIELDS: {
-  readonly [Kind in MessageKind]: readonly (MessageField & keyof Extract<Message, { kind: Kind }>)[]
+  readonly [Kind in MessageKind]: readonly (MessageField & (keyof Extract<Message, { kind: Kind }> | 'lastVouchedIndex'))[]
 } = {
   RequestVote: ['term', 'lastLogIndex', 'lastLogTerm'],
   RequestVoteReply: ['term', 'voteGranted'],
@@ -59,7 +63,7 @@ export const EDITABLE_MESSAGE_FIELDS: {
 export function readMessageField(message: Message, field: MessageField): number | boolean | undefined {
   const fields: readonly MessageField[] = EDITABLE_MESSAGE_FIELDS[message.kind]
   return fields.includes(field)
-    ? (message as Partial<Record<MessageField, number | boolean>>)[field]
+    ? Reflect.get(message, getMessageProperty(field))
     : undefined
 }
 

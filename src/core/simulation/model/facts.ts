@@ -204,7 +204,7 @@ export type MessageFact = {
   | { readonly kind: 'MessageDelayed'; readonly by: Micros }
   | { readonly kind: 'MessageDuplicated'; readonly byHand: boolean }
   /** The message arrives `by` µs sooner, or immediately if there is no `by`. */
-  | { readonly kind: 'MessageHurried'; readonly by?: Micros }
+  | { readonly kind: 'MessageExpedited'; readonly by?: Micros }
 )
 
 /** What a simulated client can report about its requests, retries and results. */
@@ -219,7 +219,7 @@ export type ClientSideFact =
 
 type ClientCommandFact =
   | { readonly kind: 'ClientSent'; readonly server: ServerId; readonly attempt: number }
-  | { readonly kind: 'ClientSentOn'; readonly server: ServerId; readonly leader: ServerId }
+  | { readonly kind: 'ClientRedirected'; readonly server: ServerId; readonly leader: ServerId }
   /**
    * The client ignored a redirect to a leader that it has already tried twice. `next` is the server it tries
    * instead.

@@ -123,7 +123,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   ClientTimedOut: 'retry',
   CommandRedirected: 'retry',
   MessageDelayed: 'messageFault',
-  MessageHurried: 'messageFault',
+  MessageExpedited: 'messageFault',
   BugTriggered: 'bug',
   ClientNeedsSession: 'request',
 }

@@ -118,7 +118,7 @@ function buildRoutes(
   operation: ClientOperation,
 ): FigureShape[] {
   const { fontSize, ports } = layout
-  const facts = listFacts(options.moment, ['ClientSent', 'ClientSentOn'], operation.issuedIn).filter(
+  const facts = listFacts(options.moment, ['ClientSent', 'ClientRedirected'], operation.issuedIn).filter(
     ({ fact }) => fact.client === client.id,
   )
   const [before, latest] = [-2, -1].map((i) => facts.filter(({ fact }) => fact.kind === 'ClientSent').at(i))
@@ -132,8 +132,8 @@ function buildRoutes(
     ...fade(before === undefined ? [] : [arrow(before.fact.server)], 1 - progress),
     ...fade([arrow(operation.server)], progress),
   ]
-  const redirect = facts.findLast(({ fact }) => fact.kind === 'ClientSentOn')
-  if (redirect?.fact.kind !== 'ClientSentOn' || redirect.fact.server === operation.server) return shapes
+  const redirect = facts.findLast(({ fact }) => fact.kind === 'ClientRedirected')
+  if (redirect?.fact.kind !== 'ClientRedirected' || redirect.fact.server === operation.server) return shapes
   const { server, leader } = redirect.fact
   const port = ports[server - 1] ?? box
   const small = smallFontSize(options, fontSize)

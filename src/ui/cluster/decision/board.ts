@@ -184,7 +184,7 @@ function listFields({ kind, message, server }: Decision): Board['fields'] {
     case 'AppendEntriesReply':
       return [
         ['term', message.term],
-        kind === 'commit' ? [t('up to index'), message.lastVouchedIndex] : ['success', `${message.success}`],
+        kind === 'commit' ? [t('up to index'), message.lastNewEntryIndex] : ['success', `${message.success}`],
         ...(kind === 'reply' || message.requestTerm !== message.term
           ? [[t('request’s term'), message.requestTerm] as const]
           : []),
@@ -307,7 +307,7 @@ function listFollowerLogs(
   return peers
     .filter(({ id }) => voters.includes(id))
     .map(({ id, matchIndex }) => {
-      const claimed = id === reply.from && !isRevealed ? reply.lastVouchedIndex : matchIndex
+      const claimed = id === reply.from && !isRevealed ? reply.lastNewEntryIndex : matchIndex
       return {
         name: formatNodeName(id),
         disc: { role: 'follower', term: server.currentTerm },

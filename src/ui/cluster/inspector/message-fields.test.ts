@@ -34,7 +34,7 @@ test('AppendEntriesReply lists the conflict on failure and the matched index on 
     rpcId: 7,
     requestTerm: term(3),
     prevLogIndex: logIndex(6),
-    lastVouchedIndex: logIndex(8),
+    lastNewEntryIndex: logIndex(8),
   } as const
   const refusal = textOf({
     ...reply,

@@ -132,7 +132,7 @@ function kindSpecificFields(message: Message): MessageField[] {
 }
 
 function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): MessageField[] {
-  const { term, success, rpcId, requestTerm, prevLogIndex, lastVouchedIndex, conflict } = message
+  const { term, success, rpcId, requestTerm, prevLogIndex, lastNewEntryIndex, conflict } = message
   const fields = [
     field('term', term),
     field('success', success),
@@ -140,7 +140,7 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
     field('requestTerm', requestTerm, t('the term of that request')),
     field('prevLogIndex', prevLogIndex, t('from that request')),
   ]
-  if (success) fields.push(field('lastVouchedIndex', lastVouchedIndex, t('the logs match up to here')))
+  if (success) fields.push(field('lastVouchedIndex', lastNewEntryIndex, t('the logs match up to here')))
   if (conflict === null) return fields
   const { conflictTerm, conflictIndex } = conflict
   const note =

@@ -105,10 +105,10 @@ export const ELECTION_FACT_SAMPLES = {
     { ...s5, rule: 'Thesis §6.2', why: { kind: 'NoQuorum', heard: [2] } },
     { ...s5, rule: '§6', why: { kind: 'Removed' } },
   ],
-  NotStanding: [
+  ElectionNotStarted: [
     { ...s5, rule: 'Thesis §4.2.2', why: 'NotAMember' },
     { ...s5, rule: 'Thesis §4.2.2', why: 'NoConfiguration' },
-    { ...s5, rule: 'Thesis §6.4.1', why: 'Lends' },
+    { ...s5, rule: 'Thesis §6.4.1', why: 'LeaseMayBeValid' },
     { ...s5, rule: 'Thesis §4.2.1', why: 'Learner' },
   ],
 } satisfies Partial<FactSamples>

@@ -37,7 +37,7 @@ export const CLIENT_FACT_SAMPLES = {
     { ...c1, command: add, attempt: 1 },
   ],
   ClientIgnoredRedirect: [{ ...c1, leader: 2, next: 4 }],
-  ClientSentOn: [
+  ClientRedirected: [
     { ...c1, leader: 2 },
     { ...c1, command: add, leader: 2 },
   ],

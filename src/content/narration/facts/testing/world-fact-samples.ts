@@ -20,7 +20,7 @@ export const WORLD_FACT_SAMPLES = {
     { ...message, byHand: true },
     { ...message, byHand: false },
   ],
-  MessageHurried: [message, { ...message, by: 2000 }],
+  MessageExpedited: [message, { ...message, by: 2000 }],
 
   MessagesReleased: [{ server: 4, count: 2 }],
   ServerCrashed: [
@@ -203,7 +203,7 @@ export const BUG_FACT_SAMPLES = {
   Impossible: [
     { ...figure3, what: { kind: 'TwoLeaders', term: 4, other: 2 } },
     { ...figure3, what: { kind: 'CommitMovesBack', from: 7, to: 5 } },
-    { ...figure3, what: { kind: 'VouchesForMore', follower: 2, vouched: 7, lastIndex: 5 } },
+    { ...figure3, what: { kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 7, lastIndex: 5 } },
     { ...figure3, what: { kind: 'ErasesCommitted', index: 5, commitIndex: 7, leader: 2 } },
     { ...figure3, what: { kind: 'TwoLeaders', term: 4, other: 2 }, brokenAssumption: 'UnsafeEdit' },
     { ...figure3, what: { kind: 'TwoLeaders', term: 4, other: 2 }, brokenAssumption: 'DataLoss' },

@@ -258,7 +258,7 @@ export function createHandlerChecker(stage: number): (step: HandlerStep) => Hand
       message.success &&
       message.requestTerm === state.currentTerm
     )
-      byPeer.set(message.from, Math.max(acknowledgedBy(message.from), message.lastVouchedIndex))
+      byPeer.set(message.from, Math.max(acknowledgedBy(message.from), message.lastNewEntryIndex))
     for (const [rule, { check }] of rules) {
       const violation = check(step, acknowledgedBy)
       if (violation !== null)

@@ -63,14 +63,14 @@ export function toSimulatedReply(
   if (request.kind === 'RequestVote')
     return { ...envelope, kind: 'RequestVoteReply', voteGranted: reply.voteGranted === true }
   const { rpcId, prevLogIndex, entries } = request
-  const lastVouchedIndex = logIndex(prevLogIndex + entries.length)
+  const lastNewEntryIndex = logIndex(prevLogIndex + entries.length)
   return {
     ...envelope,
     kind: 'AppendEntriesReply',
     success: reply.success === true,
     rpcId,
     prevLogIndex,
-    lastVouchedIndex,
+    lastNewEntryIndex,
     conflict: null,
   }
 }

@@ -26,7 +26,7 @@ export function updatePeers(
       if (message.kind === 'RequestVoteReply' && peer.vote !== 'granted')
         peer.vote = message.voteGranted ? 'granted' : 'refused'
       if (message.kind === 'AppendEntriesReply' && message.success)
-        peer.matchIndex = logIndex(Math.max(peer.matchIndex, message.lastVouchedIndex))
+        peer.matchIndex = logIndex(Math.max(peer.matchIndex, message.lastNewEntryIndex))
     }
     peer.matchIndex = logIndex(Math.min(matchIndexes[i] ?? peer.matchIndex, log.length))
     peer.nextIndex = logIndex(Math.min(inspection.nextIndexes[i] ?? Infinity, log.length + 1))

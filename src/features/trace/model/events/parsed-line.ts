@@ -91,7 +91,7 @@ export type TraceMessage = { readonly term: number | null } & (
       readonly entries: readonly RecordedLogEntry[] | null
       readonly leaderCommit: number | null
     }
-  /** `match` is the last index that a successful reply vouches for, if the program sends it. */
+  /** `match` is the last index that a successful reply acknowledges, if the program sends it. */
   | { readonly kind: 'AppendEntriesReply'; readonly success: boolean | null; readonly match: number | null }
   | { readonly kind: 'InstallSnapshot'; readonly last: RecordedEntryId | null }
   | { readonly kind: 'InstallSnapshotReply' }

@@ -61,7 +61,7 @@ export function toPeerMessage(
         kind: message.kind,
         success: message.success,
         requestTerm,
-        ...findVouchedRange(request),
+        ...findAcknowledgedRange(request),
         conflict: null,
       }
     }
@@ -93,10 +93,10 @@ export function toPeerMessage(
 const lacksLabel = (message: TraceMessage): boolean => message.term === null && !isReplyMessage(message)
 
 /** Returns the part of the log that a reply to `request` is about. It is empty if the request is unknown. */
-function findVouchedRange(request: TraceMessage | null) {
+function findAcknowledgedRange(request: TraceMessage | null) {
   const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
   const { index } = prev ?? NOWHERE
-  return { prevLogIndex: logIndex(index), lastVouchedIndex: logIndex(index + (entries?.length ?? 0)) }
+  return { prevLogIndex: logIndex(index), lastNewEntryIndex: logIndex(index + (entries?.length ?? 0)) }
 }
 
 /** Returns the lastIncludedIndex of an InstallSnapshot request, or 0 if it is unknown. */

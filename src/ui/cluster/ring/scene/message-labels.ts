@@ -207,7 +207,7 @@ function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageCont
 }
 
 function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
-  const { lastVouchedIndex, prevLogIndex: index, conflict } = message
+  const { lastNewEntryIndex, prevLogIndex: index, conflict } = message
   if (!message.success) {
     if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
     if (conflict === null) return reply('refused', t('refused'))
@@ -221,8 +221,8 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
   const leader = servers[message.to - 1]
   const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
   // A check mark on one copy would be read as a commit.
-  if (lastVouchedIndex > Math.min(index, peer?.matchIndex ?? index))
-    return notice(t('has #{index}', { index: displayIndex(lastVouchedIndex) }), message.term)
+  if (lastNewEntryIndex > Math.min(index, peer?.matchIndex ?? index))
+    return notice(t('has #{index}', { index: displayIndex(lastNewEntryIndex) }), message.term)
   return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
 }
 

@@ -325,7 +325,7 @@ function rankMessage({ message, lost }: InFlightMessage, { frame }: PlaybackMome
     case 'ClientReply':
       return CLIENT_RANK
     case 'AppendEntriesReply':
-      return message.success && message.lastVouchedIndex === message.prevLogIndex ? ROUTINE_RANK : 5
+      return message.success && message.lastNewEntryIndex === message.prevLogIndex ? ROUTINE_RANK : 5
     default:
       return 4
   }

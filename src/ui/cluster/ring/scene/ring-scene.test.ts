@@ -227,7 +227,7 @@ class RingOracle {
           read(labels[0]),
         )
       if (message.kind === 'AppendEntriesReply' && read(labels[0]).startsWith('has'))
-        expect([message.success, read(labels[0])]).toEqual([true, `has #${message.lastVouchedIndex}`])
+        expect([message.success, read(labels[0])]).toEqual([true, `has #${message.lastNewEntryIndex}`])
     }
   }
 }

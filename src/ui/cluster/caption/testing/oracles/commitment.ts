@@ -56,7 +56,7 @@ export const COMMIT_ORACLES: Oracles = {
   advancedCommitIndex: (e) => listSteps(e, e.was.commitIndex, e.is.commitIndex).map(({ last }) => ({ last })),
   copiedLeaderCommit(e) {
     const [request, reply] = [e.got('AppendEntries'), e.made('AppendEntriesReply')[0]]
-    const isUnverified = reply && (!reply.success || reply.lastVouchedIndex < e.is.commitIndex)
+    const isUnverified = reply && (!reply.success || reply.lastNewEntryIndex < e.is.commitIndex)
     return (
       request &&
       isUnverified &&

@@ -1,4 +1,5 @@
 import { dequal } from 'dequal'
+import { getMessageProperty } from '#core/simulation/model/edit.ts'
 import { serverId } from '#core/base/ids.ts'
 import { entriesBetween, firstIndex, lastIndex } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
@@ -59,7 +60,7 @@ export const EDIT_ORACLES: Oracles = {
     const field = e.act('SetMessageField')?.field
     const [was, is] = [findEditedMessage(e, e.event.before), findEditedMessage(e, e.event.after)]
     if (field === undefined || was === undefined || is === undefined) return false
-    const [oldValue, value] = [Reflect.get(was, field), Reflect.get(is, field)]
+    const [oldValue, value] = [was, is].map((message) => Reflect.get(message, getMessageProperty(field)))
     return { message: { kind: is.kind, from: is.from }, recipient: is.to, field, oldValue, value }
   },
   messageEntriesWereEdited: describeEditedEntries,
@@ -96,7 +97,8 @@ export const EDIT_ORACLES: Oracles = {
     if (message === undefined) return false
     // A reply's prevLogIndex only identifies its request.
     const isEcho = message.kind === 'AppendEntriesReply' && field === 'prevLogIndex'
-    return (isEcho || !(field in message)) && { message: { kind: message.kind, from: message.from }, field }
+    const property = field === 'entries' ? field : getMessageProperty(field)
+    return (isEcho || !(property in message)) && { message: { kind: message.kind, from: message.from }, field }
   },
 }
 
@@ -114,8 +116,8 @@ const listNextIndexesPastLog = (e: Evidence) =>
 function findOvertakenNextIndex(e: Evidence) {
   const reply = e.got('AppendEntriesReply')
   const from = peerOf(e.was, reply?.from)?.nextIndex ?? Infinity
-  if (!reply?.success || from > reply.lastVouchedIndex) return false
-  const index = reply.lastVouchedIndex
+  if (!reply?.success || from > reply.lastNewEntryIndex) return false
+  const index = reply.lastNewEntryIndex
   return (
     (peerOf(e.is, reply.from)?.nextIndex ?? 0) > index && { follower: reply.from, from, to: index + 1, index }
   )

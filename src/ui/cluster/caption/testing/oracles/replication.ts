@@ -258,13 +258,13 @@ function matchAdvanced(e: Evidence) {
 export function creditedIndex(e: Evidence): number {
   const reply = e.got('AppendEntriesReply')
   if (!reply?.success) return 0
-  const implied = e.settings.matchOwnLastIndex ? e.was.log.length : reply.lastVouchedIndex
+  const implied = e.settings.matchOwnLastIndex ? e.was.log.length : reply.lastNewEntryIndex
   return peerOf(e.is, reply.from)?.matchIndex ?? implied
 }
 
 function isCurrentAcknowledgment(e: Evidence) {
   const reply = e.got('AppendEntriesReply')
-  return reply?.requestTerm === e.was.currentTerm && reply.lastVouchedIndex === creditedIndex(e)
+  return reply?.requestTerm === e.was.currentTerm && reply.lastNewEntryIndex === creditedIndex(e)
 }
 
 function wasAcknowledgmentLost(e: Evidence) {

@@ -14,9 +14,9 @@ export const REPORT_ORACLES: Oracles<Fact> = {
   ),
   twoLeaders: violation('TwoLeaders', ({ term, other }) => ({ term, other })),
   commitMovesBack: violation('CommitMovesBack', ({ from, to }) => ({ from, to })),
-  vouchesForMore: violation('VouchesForMore', ({ follower, vouched, lastIndex }) => ({
+  acknowledgedPastLog: violation('AcknowledgedPastLog', ({ follower, acknowledged, lastIndex }) => ({
     follower,
-    index: vouched,
+    index: acknowledged,
     lastIndex,
   })),
   erasesCommitted: violation('ErasesCommitted', ({ index, leader }) => ({ index, leader })),

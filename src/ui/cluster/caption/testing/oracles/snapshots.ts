@@ -60,7 +60,7 @@ export const SNAPSHOT_ORACLES: Oracles = {
     const reply = e.got('InstallSnapshotReply')
     const peer = peerOf(e.was, reply?.from)
     const isCurrent = reply?.requestTerm === e.is.currentTerm && reply.term >= e.is.currentTerm
-    return reply && !(e.is.role === 'leader' && isCurrent && reply.rpcId === peer?.unanswered)
+    return reply && !(e.is.role === 'leader' && isCurrent && reply.rpcId === peer?.unackedRpcId)
   },
 
   receivedChunk: ({ is: { incoming } }) =>

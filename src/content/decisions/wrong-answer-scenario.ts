@@ -15,7 +15,7 @@ import { highlightEntry, type Step } from '#core/scenario/step.ts'
  * Replays a decision in its scene with a bug. Returns `null` unless the harm is plain to see right afterward:
  * the server and the sender have committed different commands at one index.
  */
-export function buildPlainHarmScenario(
+export function buildWrongAnswerScenario(
   scene: Scenario,
   decision: DecisionInRun,
   { unsafeSettings }: UnsafeRaftVariant,
@@ -33,7 +33,7 @@ export function buildPlainHarmScenario(
   }
   const text = t('Suppose that {server} answers as you did. Press Next, and watch its entry {index}.', values)
   const harm = t(
-    /* id: plainHarm */ '{server} now treats its {ownCommand} as committed, but {command} was already committed at that index. **The servers disagree about a committed entry.**',
+    /* id: wrongAnswerConflict */ '{server} now treats its {ownCommand} as committed, but {command} was already committed at that index. **The servers disagree about a committed entry.**',
     values,
   )
   return {
