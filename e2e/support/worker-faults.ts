@@ -9,7 +9,7 @@ const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
   const frame = reply.response
   if (frame?.servers !== undefined && frame.time >= ${fromMicros}) {
-    const event = frame.events - 1
+    const event = frame.eventCount - 1
     const violation = { kind: 'ElectionSafety', event, at: frame.at, servers: [3, 4], term: 1 }
     frame.violation = violation
     frame.safety = { ...frame.safety, heldPropertyCount: 4, notes: [violation], violatedProperties: [violation.kind] }

@@ -94,7 +94,7 @@ describe('the dialog that finds a violation', () => {
     await expectText(dialog, sourceText('noBugs'))
     expect(dialog().textContent).not.toMatch(ANY_SESSIONS_WARNING)
     await clickButton('Start', dialog())
-    workers.at(-1)?.respond({ kind: 'progress', scenarios: 60, events: 7000 })
+    workers.at(-1)?.respond({ kind: 'progress', scenarioCount: 60, eventCount: 7000 })
     await expectText(dialog, inOrder(sourceText('noViolationYet'), 'scenarios60'))
     await clickButton('Stop', dialog())
     await expectText(
@@ -102,7 +102,7 @@ describe('the dialog that finds a violation', () => {
       sourcePattern('searchStopped', { tried: /60 scenarios \(7,000 events, [\d.]+ s\)/ }),
     )
     await clickButton('Keep searching', dialog())
-    workers.at(-1)?.respond({ kind: 'progress', scenarios: 5, events: 1 })
+    workers.at(-1)?.respond({ kind: 'progress', scenarioCount: 5, eventCount: 1 })
     await expectText(dialog, 'scenarios65')
     await press('{Escape}')
     expect(workers.filter(({ isTerminated }) => !isTerminated)).toEqual([])

@@ -57,6 +57,11 @@ test('a scenario file and its link give the same run', async () => {
   expect(content.kind === 'scenario' && replay(content.scenario)).toBe(STATE_HASH)
 })
 
+test('a script can edit a message field that has since been renamed', () => {
+  const file = parseScenarioFile(read('edited-reply.json'))
+  expect(file.ok && replay(file.scenario)).toBe(1600269138)
+})
+
 test('a comparison link holds both runs', async () => {
   const { link } = parseAs('cluster', LINKS.comparison)
   const runs = await Promise.all([link?.source, link?.comparison].map((it) => it && loadLinkedScenario(it)))

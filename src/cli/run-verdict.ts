@@ -31,7 +31,7 @@ interface Finding {
 /** Reports what the page's Safety panel shows at the history's current position. Leaves the position as it is. */
 export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVerdict {
   const { notes } = summarizeSafetyChecks(history)
-  const { setup, events: position } = history.world
+  const { setup, eventCount: position } = history.world
   const factsUpTo = (event: number) => {
     // A long run keeps the facts of only a part of it.
     history.record(event + 1)

@@ -82,8 +82,8 @@ interface Options {
 }
 
 interface SearchStats {
-  readonly scenarios: number
-  readonly events: number
+  readonly scenarioCount: number
+  readonly eventCount: number
   readonly seconds: number
 }
 
@@ -273,22 +273,24 @@ function runSearch<Found>(
 ): { readonly found: Found | null; readonly stats: SearchStats } {
   const start = performance.now()
   for (;;) {
-    const { found, scenarios, events } = search.step(BATCH_SIZE)
+    const { found, scenarioCount, eventCount } = search.step(BATCH_SIZE)
     const seconds = (performance.now() - start) / 1000
-    if (found !== null || seconds >= options.seconds) return { found, stats: { scenarios, events, seconds } }
+    if (found !== null || seconds >= options.seconds)
+      return { found, stats: { scenarioCount, eventCount, seconds } }
   }
 }
 
-function formatStats({ scenarios, events, seconds }: SearchStats): string {
+function formatStats({ scenarioCount, eventCount, seconds }: SearchStats): string {
   const count = (n: number) => Math.round(n).toLocaleString('en')
-  return `${formatCount(scenarios, 'scenario')}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
+  return `${formatCount(scenarioCount, 'scenario')}, ${count(eventCount)} events, ${count(scenarioCount / seconds)} a second, ${seconds.toFixed(1)} s`
 }
 
 function formatJson(
-  stats: SearchStats,
+  { scenarioCount, eventCount, seconds }: SearchStats,
   faults: readonly OptionalFaultGroup[],
   report: Report | null,
 ): string {
+  const stats = { scenarios: scenarioCount, events: eventCount, seconds }
   if (report === null) return JSON.stringify({ ...stats, faults, found: null })
   const { sizes, finding, findings, captions, scenario, link } = report
   const plainCaptions = captions.map(({ event, at, sentences }) => ({

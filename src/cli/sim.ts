@@ -81,7 +81,7 @@ async function main(): Promise<void> {
   const history = createSafetyCheckedHistory(scenario)
   const { world } = history
   while (history.nextEventTime() <= until) {
-    history.seek(world.events + 1)
+    history.seek(world.eventCount + 1)
     const executed = history.lastEvent as ExecutedEvent
     if (values.trace) continue
     if (values.json) printOutput(formatJson(executed))
@@ -91,14 +91,14 @@ async function main(): Promise<void> {
   process.exitCode = EXIT_CODES[verdict.verdict]
   const end = hashWorldState(world).toString(16).padStart(8, '0')
   if (values.trace) {
-    printTrace(scenario, world.events)
+    printTrace(scenario, world.eventCount)
     if (scenario.script.slice(0, world.scriptDone).some(({ act }) => isEditKind(act.kind)))
       printError(TRACE_OF_EDITS)
     for (const { at, sentence } of verdict.findings) printError(`${formatTime(at)}  ${sentence}`)
   } else if (values.json) printOutput(JSON.stringify({ hash: end, ...verdict }))
   else {
     for (const { at, sentence } of verdict.findings) printOutput(`${formatTime(at)}  ${sentence}`)
-    printOutput(`${formatTime(history.end?.at ?? until)}  ${world.events} events, state hash ${end}`)
+    printOutput(`${formatTime(history.end?.at ?? until)}  ${world.eventCount} events, state hash ${end}`)
   }
 }
 
@@ -169,11 +169,11 @@ function parseEndTime(input: string | undefined, { view, steps, script }: Scenar
   return until as Micros
 }
 
-function printTrace(scenario: Scenario, events: number): void {
+function printTrace(scenario: Scenario, eventCount: number): void {
   const world = new World(scenario)
   const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
   world.observer = writer
-  while (world.events < events && world.advance());
+  while (world.eventCount < eventCount && world.advance());
   writer.end()
 }
 

@@ -69,25 +69,29 @@ test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))
 )
 
 /** Returns a random run and its length. One in six has entries that differ only in their commands. */
-function planRun(seed: number): { setup: SimulationConfig; events: number } {
+function planRun(seed: number): { setup: SimulationConfig; eventCount: number } {
   const plans = PLANS[seed % (PLANS.length + 1)]
   if (plans === undefined) return planRewrittenCommands(seed)
   const [plan] = fc.sample(plans, { seed, numRuns: 1 }) as [FuzzPlan]
   const { setup, world } = runFuzzPlan({ ...plan, moves: plan.moves.slice(0, 30) }, { mayBreak: true })
-  return { setup, events: world.events }
+  return { setup, eventCount: world.eventCount }
 }
 
 /** Returns three positions in a random run, or fewer if it ends early. */
 function listMoments(seed: number): Moment[] {
-  const { setup, events: length } = planRun(seed)
+  const { setup, eventCount: length } = planRun(seed)
   const history = createSafetyCheckedHistory(setup)
   const { world } = history
   const steps = [0.4, 0.7, 1].map((share) => Math.floor(share * length))
   const moments: Moment[] = []
   let isSafe = !isUnsafe(setup.settings)
-  for (let events = 1; events <= length && history.seek(events) === events && !history.hasEnded(); events++) {
+  for (
+    let eventCount = 1;
+    eventCount <= length && history.seek(eventCount) === eventCount && !history.hasEnded();
+    eventCount++
+  ) {
     isSafe &&= !isUnsafe(world.settings)
-    if (steps.includes(events))
+    if (steps.includes(eventCount))
       moments.push({ setup, state: world.snapshot(), isIntact: isSafe && !world.hosts.some(wasTamperedWith) })
   }
   return moments
@@ -101,7 +105,7 @@ function checkElections(moment: Moment): void {
   for (const forecast of forecastElections(setup, state)) {
     const { server: id } = forecast
     const text = describeElectionForecast(forecast)
-    const where = `S${id} ${text}, at event ${state.events}`
+    const where = `S${id} ${text}, at event ${state.eventCount}`
     if (!forecast.wins) checkOneWayLinks(state, id, text)
     if (text.includes('exchange messages')) expect(hasMajority(state, id), where).toBe(false)
     if (!forecast.isRuledOut) continue
@@ -137,7 +141,7 @@ function checkProgress(moment: Moment): void {
     analyzeClusterProgress(new SimulationForkPoint(setup, state)),
   )
   const text = toText(answer)
-  const where = `${text}, at event ${state.events}`
+  const where = `${text}, at event ${state.eventCount}`
   for (const host of state.hosts.filter(isLeading)) checkOneWayLinks(state, host.id, text)
   if (says(answer, 'noConnectedQuorum'))
     expect(
@@ -162,7 +166,7 @@ function checkLoss(moment: Moment, entry: LogEntry): void {
   const { setup, state, isIntact } = moment
   const loss = analyzeEntryLoss(new SimulationForkPoint(setup, state), entry)
   const answer = explainWhetherEntryCanBeLost(loss)
-  const where = `${toText(answer)}, of ${JSON.stringify(entry)} at event ${state.events}`
+  const where = `${toText(answer)}, of ${JSON.stringify(entry)} at event ${state.eventCount}`
   const isLost = ({ hosts }: WorldState) => hosts.some((host) => hasCommittedOther(host, entry))
   if (['safeBecauseCommitted', 'cannotBeLost', 'alreadyLost'].some((id) => says(answer, id)))
     expect(isIntact, where).toBe(true)
@@ -183,7 +187,7 @@ function checkCommit(moment: Moment, entry: LogEntry): void {
   const { setup, state, isIntact } = moment
   const commit = analyzeEntryCommit(new SimulationForkPoint(setup, state), entry)
   const answer = explainHowEntryCanCommit(commit)
-  const where = `${toText(answer)}, of ${JSON.stringify(entry)} at event ${state.events}`
+  const where = `${toText(answer)}, of ${JSON.stringify(entry)} at event ${state.eventCount}`
   const isCommitted = ({ hosts }: WorldState) =>
     hosts.some(
       ({ server: { log, commitIndex } }) =>
@@ -285,7 +289,7 @@ function runFuture(
   while (
     !isDone(world) &&
     world.nextAt() <= until &&
-    world.events < state.events + MAX_FUTURE_EVENTS &&
+    world.eventCount < state.eventCount + MAX_FUTURE_EVENTS &&
     world.advance()
   );
   return world

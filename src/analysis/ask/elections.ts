@@ -153,7 +153,8 @@ function runElectionTrial(
   timesOutNow: boolean,
 ): ElectionTrial {
   const script = setup.script.slice(0, from.scriptDone)
-  if (timesOutNow) script.push({ at: from.now, skip: from.eventsNow, act: { kind: 'TimeOut', server: id } })
+  if (timesOutNow)
+    script.push({ at: from.now, skip: from.eventCountNow, act: { kind: 'TimeOut', server: id } })
   const world = new World({ ...setup, script })
   world.restore(from)
   const host = world.hostOf(id) as Host
@@ -164,7 +165,7 @@ function runElectionTrial(
   const observer = new VoteObserver(host)
   world.observer = observer
   const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
-  for (let events = 0; events < MAX_EVENTS && !observer.isDecided(world); events++) {
+  for (let eventCount = 0; eventCount < MAX_EVENTS && !observer.isDecided(world); eventCount++) {
     const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
     if (
       stillLeads &&

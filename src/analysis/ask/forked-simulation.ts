@@ -65,7 +65,7 @@ export class ForkedSimulation {
     const { setup, state } = fork
     this.fork = fork
     this.prefixLength = state.scriptDone
-    this.eventsAtFork = state.events
+    this.eventsAtFork = state.eventCount
     this.script = setup.script.slice(0, state.scriptDone)
     // The world reads its script lazily, so items can be appended while it runs.
     this.world = new World({ ...setup, script: this.script })
@@ -74,10 +74,10 @@ export class ForkedSimulation {
 
   intervene(intervention: Intervention): void {
     const { world, script } = this
-    const isImmediate = world.events === this.eventsAtFork
+    const isImmediate = world.eventCount === this.eventsAtFork
     // Round later interventions up to whole milliseconds to keep the script readable.
     const at = isImmediate ? this.fork.at : millis(Math.floor(world.now / 1000) + 1)
-    script.push({ at, skip: at === world.now ? world.eventsNow : 0, act: intervention })
+    script.push({ at, skip: at === world.now ? world.eventCountNow : 0, act: intervention })
     while (world.scriptDone < script.length && world.advance());
   }
 
@@ -85,7 +85,7 @@ export class ForkedSimulation {
   dropAtFork(messages: readonly MessageId[]): void {
     for (const { from, to, n, copy } of messages) {
       this.intervene({ kind: 'Drop', message: { from, to, n, copy } })
-      this.eventsAtFork = this.world.events
+      this.eventsAtFork = this.world.eventCount
     }
   }
 

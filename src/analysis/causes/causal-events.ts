@@ -39,7 +39,7 @@ export function findCausalChain(history: SimulationHistory<unknown>, event: numb
   for (let at = event; at >= 0; ) {
     const executed = replayEvent(history, at)
     if (executed === null) break
-    chain.push(toCausalEvent(executed, history.world.eventsNow))
+    chain.push(toCausalEvent(executed, history.world.eventCountNow))
     at = executed.cause
   }
   history.seek(event + 1)
@@ -68,7 +68,7 @@ export function findEventsBehindViolation(
   for (const event of history.interventionEvents) {
     if (event > finding.event || found.has(event)) continue
     const executed = replayEvent(history, event)
-    if (executed !== null) found.set(event, toCausalEvent(executed, history.world.eventsNow))
+    if (executed !== null) found.set(event, toCausalEvent(executed, history.world.eventCountNow))
   }
   history.seek(finding.event + 1)
   return [...found.values()].sort((a, b) => a.event - b.event)

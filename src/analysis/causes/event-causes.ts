@@ -162,7 +162,7 @@ function linkToEvent(
   { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
-  const link = { event, at, skip: world.eventsNow, isStep: true }
+  const link = { event, at, skip: world.eventCountNow, isStep: true }
   return {
     ...link,
     subject: { kind: 'summary', facts, what },
@@ -176,6 +176,6 @@ function linkToReason(
   subject: CausalSubject,
 ): CausalEvent {
   history.seek(event + 1)
-  const { now: at, eventsNow: skip } = history.world
+  const { now: at, eventCountNow: skip } = history.world
   return { event, at, skip, subject, isStep: true }
 }

@@ -148,7 +148,7 @@ class Replay implements SimulationObserver {
     const { world, checker } = this
     while (
       !this.hasEnded &&
-      world.events < MAX_REPLAYED_EVENTS &&
+      world.eventCount < MAX_REPLAYED_EVENTS &&
       world.nextAt() <= time &&
       world.advance()
     ) {

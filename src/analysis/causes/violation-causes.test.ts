@@ -190,7 +190,7 @@ test('in random runs, every violation of a guarantee has a cause', { tags: 'size
   const numRuns = byTestSize({ quick: 15, full: 150 })
   const found = fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns }).flatMap((plan) => {
     const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
-    return listCauses(setup, { kind: 'events', events: world.events })
+    return listCauses(setup, { kind: 'events', eventCount: world.eventCount })
   })
   expect(found.length).toBeGreaterThan(numRuns / 10)
   expect(found.filter(({ violation, cause }) => cause === null && violatesRaftGuarantee(violation))).toEqual(

@@ -60,7 +60,7 @@ function recordRun(
   do {
     milestones.observe(world, active)
     active.clear()
-  } while (world.events < MAX_EVENTS && world.nextAt() <= until && world.advance())
+  } while (world.eventCount < MAX_EVENTS && world.nextAt() <= until && world.advance())
   return { facts, milestones }
 }
 

@@ -49,10 +49,10 @@ export function findNextDecision(
   const world = new World(setup)
   const advance = () => {
     spendEvents(1)
-    return world.events < MAX_EVENTS && world.advance()
+    return world.eventCount < MAX_EVENTS && world.advance()
   }
   while (!hasRunAllEventsBefore(world, { kind: 'time', ...start }) && advance());
-  const position = () => ({ at: world.now, skip: world.eventsNow })
+  const position = () => ({ at: world.now, skip: world.eventCountNow })
   let earliest: StepPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
   let found: DecisionInRun | null = null
@@ -96,7 +96,9 @@ export function decideOnArrival(
 
 /** Such a reply can commit nothing, so an author who asks for the next commit decision does not mean it. */
 const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): boolean =>
-  kind === 'commit' && message.kind === 'AppendEntriesReply' && message.lastNewEntryIndex <= server.commitIndex
+  kind === 'commit' &&
+  message.kind === 'AppendEntriesReply' &&
+  message.lastNewEntryIndex <= server.commitIndex
 
 function choosePausePosition(
   { sentAt }: InFlightMessage,

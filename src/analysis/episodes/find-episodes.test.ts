@@ -30,7 +30,7 @@ interface Observations {
   readonly refills: Map<number, number>
 }
 
-function observe(setup: SimulationConfig, limit: { events?: number; ms?: number }) {
+function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: number }) {
   const history = createSafetyCheckedHistory(setup)
   const { world } = history
   const seen: Observations = {
@@ -43,8 +43,11 @@ function observe(setup: SimulationConfig, limit: { events?: number; ms?: number 
   }
   const termChanges = new Map<number, number>()
   let before = world.snapshot()
-  while (world.events < (limit.events ?? Infinity) && history.nextEventTime() <= millis(limit.ms ?? 1e6)) {
-    const event = world.events
+  while (
+    world.eventCount < (limit.eventCount ?? Infinity) &&
+    history.nextEventTime() <= millis(limit.ms ?? 1e6)
+  ) {
+    const event = world.eventCount
     if (history.seek(event + 1) === event) break
     const after = world.snapshot()
     for (const { id, server } of after.hosts) {
@@ -74,7 +77,7 @@ function observe(setup: SimulationConfig, limit: { events?: number; ms?: number 
     }
     before = after
   }
-  return { seen, episodes: findEpisodes(history.recording), events: world.events }
+  return { seen, episodes: findEpisodes(history.recording), eventCount: world.eventCount }
 }
 
 const listSettledSerials = (client: WorldState['clients'][number] | undefined): number[] =>
@@ -216,19 +219,19 @@ test.for([
   { seed: 611, situation: 'the message that deposes a leader overtakes the first probe' },
 ])('episodes agree with the servers when $situation', ({ seed }) => {
   const { setup, world } = runFuzzPlan(fc.sample(safeFuzzPlans, { seed, numRuns: 1 })[0] as FuzzPlan)
-  checkAgainstOracle(observe(setup, { events: world.events }))
+  checkAgainstOracle(observe(setup, { eventCount: world.eventCount }))
 })
 
 test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, {
   tags: 'sized',
 }, () => {
   const kinds = new Set<Episode['kind']>()
-  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++) {
+  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++) {
     for (const plan of fc.sample(safeFuzzPlans, { seed, numRuns: 1 })) {
       const { setup, world } = runFuzzPlan(plan)
-      const run = observe(setup, { events: world.events })
+      const run = observe(setup, { eventCount: world.eventCount })
       checkAgainstOracle(run)
-      events += run.events
+      eventCount += run.eventCount
       for (const { kind } of run.episodes) kinds.add(kind)
     }
   }

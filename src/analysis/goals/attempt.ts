@@ -19,9 +19,9 @@ const MAX_EVENTS = 100_000
 /** How long after the last intervention the goal can still be reached. */
 const SETTLING_MICROS = 10_000_000
 
-/** What a script achieves. A goal is reached after `events` events, `skip` of which are at the time `at`. */
+/** What a script achieves. A goal is reached after `eventCount` events, `skip` of which are at the time `at`. */
 export type GoalOutcome =
-  | { readonly kind: 'reached'; readonly at: Micros; readonly skip: number; readonly events: number }
+  | { readonly kind: 'reached'; readonly at: Micros; readonly skip: number; readonly eventCount: number }
   | { readonly kind: 'tooLong' }
   | { readonly kind: 'missed' }
 
@@ -40,8 +40,9 @@ export function findGoalOutcome(
   const { world } = run
   const deadline = Math.max(from.at, setup.script.at(-1)?.at ?? 0) + SETTLING_MICROS
   while (!run.hasEnded && world.now <= deadline && run.advance()) {
-    if (isReached()) return { kind: 'reached', at: world.now, skip: world.eventsNow, events: world.events }
-    if (world.events >= MAX_EVENTS) return { kind: 'tooLong' }
+    if (isReached())
+      return { kind: 'reached', at: world.now, skip: world.eventCountNow, eventCount: world.eventCount }
+    if (world.eventCount >= MAX_EVENTS) return { kind: 'tooLong' }
   }
   return { kind: 'missed' }
 }
@@ -52,7 +53,7 @@ export function findGoalOutcome(
  */
 export function findAttemptStart(scene: SimulationConfig, step: StepPosition): StepPosition {
   const { world } = new WatchedRun(scene).advanceTo(step)
-  return { at: step.at, skip: world.now === step.at ? world.eventsNow : 0 }
+  return { at: step.at, skip: world.now === step.at ? world.eventCountNow : 0 }
 }
 
 /** Returns a scenario in which the given moves replace whatever its script has after the step. */

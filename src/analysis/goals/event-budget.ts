@@ -7,13 +7,13 @@ export class EventBudgetError extends Error {}
 let remainingEvents = Number.POSITIVE_INFINITY
 
 /**
- * Calls a synchronous function, whose simulations may execute `events` events altogether. They also count against
+ * Calls a synchronous function, whose simulations may execute `eventCount` events altogether. They also count against
  * any enclosing budget.
  * @throws EventBudgetError If they need more.
  */
-export function withEventBudget<T>(events: number, simulate: () => T): T {
-  const reserved = remainingEvents - Math.min(events, remainingEvents)
-  remainingEvents = Math.min(events, remainingEvents)
+export function withEventBudget<T>(eventCount: number, simulate: () => T): T {
+  const reserved = remainingEvents - Math.min(eventCount, remainingEvents)
+  remainingEvents = Math.min(eventCount, remainingEvents)
   try {
     return simulate()
   } finally {

@@ -44,11 +44,11 @@ export interface ElectedCluster {
   readonly electedLength: number
 }
 
-/** Elects a random eligible server in the next term, and has it append `newEntries` entries to its own log. */
+/** Elects a random eligible server in the next term, and has it append `newEntryCount` entries to its own log. */
 export function electLeader(
   random: RandomSequence,
   cluster: PracticeCluster,
-  newEntries: number,
+  newEntryCount: number,
 ): ElectedCluster {
   const { server: leader, newer } = random.pick(predictElectionsFromLogs(cluster).filter(({ wins }) => wins))
   const { log, currentTerm: previous } = getPracticeServer(cluster, leader)
@@ -62,7 +62,7 @@ export function electLeader(
   )
   const start = withServer(voted, leader, {
     isLeader: true,
-    log: [...log, ...repeat(currentTerm, newEntries)],
+    log: [...log, ...repeat(currentTerm, newEntryCount)],
   })
   return { start, leader, electedLength: log.length }
 }

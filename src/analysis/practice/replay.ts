@@ -81,7 +81,7 @@ function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKi
   })
   assert(decision !== null, 'the message of a practice question calls for a decision')
   run.runUntil(() => !world.network.inFlight.all().some(({ serial }) => serial === flight.serial))
-  const until = { at: arrivesAt, skip: world.eventsNow }
+  const until = { at: arrivesAt, skip: world.eventCountNow }
   return { setup, at: micros(arrivesAt - PAUSE_MICROS), decision: { ...decision, until } }
 }
 
@@ -133,7 +133,9 @@ function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): 
       id,
       leader,
       (reply) =>
-        reply.kind === 'AppendEntriesReply' && reply.success && reply.lastNewEntryIndex === matchIndex[id - 1],
+        reply.kind === 'AppendEntriesReply' &&
+        reply.success &&
+        reply.lastNewEntryIndex === matchIndex[id - 1],
     )
   }
   for (const id of listServerIds(start, leader, follower)) {

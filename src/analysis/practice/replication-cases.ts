@@ -34,8 +34,8 @@ export function tryAppendCase(
   before: PracticeCluster,
   situation: AppendSituation,
 ): AppendCase | null {
-  const newEntries = situation === 'heartbeat' ? 0 : random.between(1, 2)
-  const { start, leader, electedLength } = electLeader(random, before, newEntries)
+  const newEntryCount = situation === 'heartbeat' ? 0 : random.between(1, 2)
+  const { start, leader, electedLength } = electLeader(random, before, newEntryCount)
   const follower = random.pick(listServerIds(start, leader))
   const { log, currentTerm } = getPracticeServer(start, leader)
   const own = getPracticeServer(start, follower).log

@@ -39,8 +39,8 @@ export function summarizeSafetyChecks({
   end,
   world,
 }: SafetyCheckedSimulationHistory): SafetyCheckSummary {
-  const past = notes.filter(({ event }) => event < world.events)
-  const last = end !== null && end.event < world.events ? end.verdict : null
+  const past = notes.filter(({ event }) => event < world.eventCount)
+  const last = end !== null && end.event < world.eventCount ? end.verdict : null
   const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
   const violations = listViolations(all).filter(violatesRaftGuarantee)
   const violatedProperties = [...new Set(violations.map(({ kind }) => kind))]

@@ -261,7 +261,11 @@ const IMPOSSIBLE: readonly (readonly [
 ])[] = [
   [[voted(3, 2, 1), led(2, 1), voted(3, 1, 1)], { kind: 'TwoLeaders', term: 1, other: 2 }, [0, 1, 2]],
   [[learned(1, 1, 3), appended(1, 4)], { kind: 'CommitMovesBack', from: 3, to: 1 }, [0]],
-  [[led(1, 1), appended(2, 2)], { kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 2, lastIndex: 1 }, [0, 1]],
+  [
+    [led(1, 1), appended(2, 2)],
+    { kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 2, lastIndex: 1 },
+    [0, 1],
+  ],
   [[learned(1, 2), led(3, 2)], { kind: 'ErasesCommitted', index: 2, commitIndex: 2, leader: 3 }, [0, 1]],
   [[{ kind: 'BugTriggered', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
 ]

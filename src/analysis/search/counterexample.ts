@@ -98,10 +98,10 @@ export class SafetyCheckedSimulation {
   }
 
   /** Executes at most the given number of events. Returns false once the run has ended. */
-  advance(events: number): boolean {
+  advance(eventCount: number): boolean {
     const { world } = this
-    const end = world.events + events
-    while (world.events < end && this.finding === null && !this.isOver) {
+    const end = world.eventCount + eventCount
+    while (world.eventCount < end && this.finding === null && !this.isOver) {
       if (!world.advance()) return false
       this.check()
     }
@@ -109,9 +109,9 @@ export class SafetyCheckedSimulation {
   }
 
   /** Like `advance`, but also stops at the given time (µs). */
-  advanceTo(at: number, events: number): boolean {
-    const end = this.world.events + events
-    while (this.world.events < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
+  advanceTo(at: number, eventCount: number): boolean {
+    const end = this.world.eventCount + eventCount
+    while (this.world.eventCount < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
     return true
   }
 

@@ -34,10 +34,10 @@ test.for([{}, { preVote: true, checkQuorum: true, reads: 'readIndex', membership
   'correct Raft stays safe with sites, learners and slow disks: %j',
   { tags: 'sized' },
   (changes) => {
-    const scenarios = byTestSize({ quick: 60, full: 2000, long: 20_000 })
+    const scenarioCount = byTestSize({ quick: 60, full: 2000, long: 20_000 })
     const settings = { ...DEFAULT_SETTINGS, sessions: true, ...changes }
     const optionalFaults = ['sites', 'learners', 'disks'] as const
     const search = new CounterexampleSearch({ settings, wanted: null, seed: 1, optionalFaults })
-    expect(search.step(scenarios)).toMatchObject({ scenarios, found: null })
+    expect(search.step(scenarioCount)).toMatchObject({ scenarioCount, found: null })
   },
 )

@@ -28,7 +28,7 @@ export interface CounterexampleSearchRunPlan {
   readonly actions: readonly CounterexampleSearchActionKind[]
   /** The maximum number of simulation events between two injected actions. */
   readonly maxEventsBetweenActions: number
-  readonly events: number
+  readonly eventCount: number
 }
 
 /** How many times longer a run with optional faults is. A learner, for one, takes a while to join and catch up. */
@@ -52,7 +52,7 @@ export function addOptionalFaults(
   return {
     ...plan,
     actions: [...plan.actions, ...added],
-    events: plan.events * OPTIONAL_FAULTS_LENGTH_FACTOR,
+    eventCount: plan.eventCount * OPTIONAL_FAULTS_LENGTH_FACTOR,
   }
 }
 
@@ -83,7 +83,7 @@ export function planCounterexampleSearchRun(
   const seed = random.uint32()
   const { focus, preferredSettings, extraFaults } = random.pick(targets)
   const strategy = SEARCH_STRATEGIES[focus]
-  const { servers, events } = strategy
+  const { servers, eventCount } = strategy
   return {
     seed,
     servers: random.pick(servers),
@@ -95,7 +95,7 @@ export function planCounterexampleSearchRun(
     ),
     actions: chooseActions(random, strategy, extraFaults),
     maxEventsBetweenActions: random.pick(MAX_GAPS),
-    events: (events >> 1) + random.below(events >> 1),
+    eventCount: (eventCount >> 1) + random.below(eventCount >> 1),
   }
 }
 
@@ -148,7 +148,7 @@ interface SearchStrategy {
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
   /** The maximum number of events per run. */
-  readonly events: number
+  readonly eventCount: number
 }
 
 /** The part of the protocol that a search run concentrates on. */
@@ -187,7 +187,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['TimeOut'],
     servers: [3, 3, 3, 5],
     optionalSettings: [...NOISE, { noOp: false }],
-    events: 110,
+    eventCount: 110,
   },
   commitment: {
     actions: {
@@ -206,7 +206,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     servers: [3, 3, 3, 5],
     optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
     // Figure 8 needs three successive leaders, so one long run finds it much sooner than many short ones.
-    events: 220,
+    eventCount: 220,
   },
   replication: {
     actions: {
@@ -224,7 +224,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
     optionalSettings: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
-    events: 100,
+    eventCount: 100,
   },
   members: {
     actions: {
@@ -242,7 +242,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['TimeOut', 'ChangeMembers'],
     servers: [3, 4, 4, 4, 4, 4],
     optionalSettings: [{ noOp: false }, { catchUp: false }],
-    events: 200,
+    eventCount: 200,
   },
   reads: {
     actions: {
@@ -263,7 +263,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['TimeOut', 'Command', 'Get'],
     servers: [3, 3, 3, 5],
     optionalSettings: [{ reorder: 200_000 }, SHORT_CLIENT_TIMEOUTS, FAST_NETWORK_SETTINGS],
-    events: 150,
+    eventCount: 150,
   },
   retries: {
     actions: {
@@ -280,7 +280,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['TimeOut', 'Command', 'Get', 'Duplicate'],
     servers: [3],
     optionalSettings: [{ duplicate: 300_000 }, { reorder: 500_000 }, SHORT_CLIENT_TIMEOUTS],
-    events: 100,
+    eventCount: 100,
   },
   snapshots: {
     actions: {
@@ -305,7 +305,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       { duplicate: 300_000 },
       { reorder: 300_000 },
     ],
-    events: 140,
+    eventCount: 140,
   },
   // With three servers, an entry that a follower acknowledges is already on a majority.
   reelection: {
@@ -313,7 +313,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
     requiredActions: ['StaleReply', 'Command', 'TimeOut', 'Partition'],
     servers: [5],
     optionalSettings: [{ noOp: false }],
-    events: 400,
+    eventCount: 400,
   },
 }
 

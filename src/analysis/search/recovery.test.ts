@@ -48,7 +48,7 @@ function expectStuck(setup: SimulationConfig): RecoveryFailure {
 /** Replays a failure to its time limit, and lists when elections were won according to the servers' own facts. */
 function replay({ run, stoppedAt, stoppedAfterEvents, timeLimit }: RecoveryFailure) {
   const world = new World(run)
-  while (world.events < stoppedAfterEvents) world.advance()
+  while (world.eventCount < stoppedAfterEvents) world.advance()
   expect(world.now).toBe(stoppedAt)
   expect(listFaultRepairs(world)).toEqual([])
   const wonAt: number[] = []
@@ -178,7 +178,7 @@ describe('checkRecovery', () => {
 })
 
 describe('RecoverySearch', () => {
-  const scenarios = byTestSize({ quick: 10, full: 150, long: 1500 })
+  const scenarioCount = byTestSize({ quick: 10, full: 150, long: 1500 })
   test.for<Partial<Settings>>([
     {},
     { noOp: false, backUp: 'one', maxEntries: 1 },
@@ -204,7 +204,7 @@ describe('RecoverySearch', () => {
   ])('raises no false alarm on correct Raft with %j', { tags: 'sized' }, (changes) => {
     const settings = { ...DEFAULT_SETTINGS, ...changes }
     const search = new RecoverySearch({ settings, seed: 1, optionalFaults: ['sites', 'learners', 'disks'] })
-    expect(search.step(scenarios)).toMatchObject({ scenarios, found: null })
+    expect(search.step(scenarioCount)).toMatchObject({ scenarioCount, found: null })
   })
 
   test('shrinks a failure to the data loss that causes it, with every other fault ended', {

@@ -19,8 +19,8 @@ import {
   listFaultRepairs,
 } from './recovery-conditions.ts'
 
-/** What became of a cluster after its faults stopped. `events` counts all events of the run. */
-export type RecoveryOutcome = { readonly events: number } & (
+/** What became of a cluster after its faults stopped. `eventCount` counts all events of the run. */
+export type RecoveryOutcome = { readonly eventCount: number } & (
   | { readonly kind: 'recovered'; readonly took: Micros; readonly timeLimit: Micros }
   /** A safety violation ended the run, or it had too many events to simulate. */
   | { readonly kind: 'undecided' }
@@ -102,10 +102,10 @@ export function checkRecovery(
   const script = [...faults.script]
   const simulation = new SafetyCheckedSimulation({ ...faults, script }, IGNORE_VIOLATIONS)
   const { world } = simulation
-  const undecided = (): RecoveryOutcome => ({ kind: 'undecided', events: world.events })
-  const advance = () => world.events < MAX_EVENTS && simulation.advance(1) && world.halted === null
+  const undecided = (): RecoveryOutcome => ({ kind: 'undecided', eventCount: world.eventCount })
+  const advance = () => world.eventCount < MAX_EVENTS && simulation.advance(1) && world.halted === null
   const intervene = (act: Intervention, at = world.now) => {
-    script.push({ at, skip: at === world.now ? world.eventsNow : 0, act })
+    script.push({ at, skip: at === world.now ? world.eventCountNow : 0, act })
     return advance()
   }
   while (world.scriptDone < script.length) if (!advance()) return undecided()
@@ -116,18 +116,18 @@ export function checkRecovery(
   const leftDown = leavesMinorityDown ? listCrashedMinority(world) : []
   if (![...listFaultRepairs(world, leftDown), request].every((act) => intervene(act))) return undecided()
 
-  const { now: stoppedAt, events: stoppedAfterEvents } = world
+  const { now: stoppedAt, eventCount: stoppedAfterEvents } = world
   const timeLimit = getRecoveryTimeLimit(world)
   const deadline = micros(stoppedAt + timeLimit)
   const progress = new RecoveryProgress(world, value, leftDown)
   let requestedAt = stoppedAt
   for (;;) {
-    const { events, now } = world
+    const { eventCount, now } = world
     // Nothing changes between now and the next event.
     const until = micros(Math.min(world.nextAt(), deadline))
     const recoveredAt = progress.update(until)
     if (recoveredAt !== null)
-      return { kind: 'recovered', events, took: micros(recoveredAt - stoppedAt), timeLimit }
+      return { kind: 'recovered', eventCount, took: micros(recoveredAt - stoppedAt), timeLimit }
     // An idle cluster of one server has no events, so the command cannot wait for the next one.
     const requestAt = micros(Math.max(now, requestedAt + timeLimit / MAX_COMMANDS))
     if (requestAt < until && progress.needsAnotherCommand()) {
@@ -138,7 +138,7 @@ export function checkRecovery(
     if (world.nextAt() > deadline) {
       const obstacle = progress.findObstacle(deadline, timeLimit)
       const run = world.setup
-      return { kind: 'stuck', events, run, stoppedAt, leftDown, stoppedAfterEvents, timeLimit, obstacle }
+      return { kind: 'stuck', eventCount, run, stoppedAt, leftDown, stoppedAfterEvents, timeLimit, obstacle }
     }
     const act = findMembershipUpkeep(world, leftDown)
     if (!(act === null ? advance() : intervene(act))) return undecided()

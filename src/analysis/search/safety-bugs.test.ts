@@ -57,7 +57,7 @@ function find(name: string, seed: number, limit: number): { found: Counterexampl
 function replay({ setup, finding }: Counterexample): { kind: string; event: number } | null {
   const world = new World(setup)
   const checker = new RunChecker(world)
-  while (world.events <= finding.event && world.advance()) {
+  while (world.eventCount <= finding.event && world.advance()) {
     const violation = checker.afterEvent(world)
     for (const { kind, event } of violation === null ? checker.notes : [violation, ...checker.notes])
       if (kind === finding.kind) return { kind, event }
@@ -80,7 +80,7 @@ function withRuleRestored(
 /** Returns the bugs named by `BugTriggered` facts up to the violation. */
 function reportedBugs({ setup, finding }: Counterexample): Set<string> {
   const { world, facts } = new RecordingTestSimulation(setup)
-  while (world.events <= finding.event && world.advance());
+  while (world.eventCount <= finding.event && world.advance());
   return new Set(facts.flatMap(({ fact }) => (fact.kind === 'BugTriggered' ? [fact.bug] : [])))
 }
 
@@ -228,9 +228,9 @@ describe('the search finds no violation in a correct cluster', () => {
       wanted: null,
       seed: 1,
     })
-    const { scenarios, found } = search.step(tries)
+    const { scenarioCount, found } = search.step(tries)
     expect(found).toBeNull()
-    expect(scenarios).toBe(tries)
+    expect(scenarioCount).toBe(tries)
   })
 })
 
@@ -240,7 +240,7 @@ describe('a search', () => {
     const { search } = searchFor('commit-old-terms', 7)
     for (let i = 0; i < 6; i++) search.step(100)
     expect(search.progress()).toEqual(whole)
-    expect(whole.events).toBeGreaterThan(600 * 20)
+    expect(whole.eventCount).toBeGreaterThan(600 * 20)
   })
 
   it('stops at the first counterexample', () => {
@@ -253,7 +253,7 @@ describe('a search', () => {
   it('can be split across workers without overlap', () => {
     const settings = { ...DEFAULT_SETTINGS }
     const events = (first: number, stride: number, count: number) =>
-      new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).events
+      new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).eventCount
     expect(events(0, 2, 30) + events(1, 2, 30)).toBe(events(0, 1, 60))
   })
 

@@ -20,7 +20,7 @@ test.each([156, 214, 285])(
       if (emitted.kind === 'ClientAnswered' && world.event === finding.event) answers.push(emitted.server)
     }
     world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
-    while (world.events <= finding.event) world.advance()
+    while (world.eventCount <= finding.event) world.advance()
     expect(answers).toEqual(finding.servers)
   },
 )

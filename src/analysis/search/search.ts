@@ -58,8 +58,8 @@ interface CounterexampleSearchOptions {
 
 /** The number of scenarios and events simulated so far, and the counterexample if one was found. */
 interface SearchProgress<Found> {
-  readonly scenarios: number
-  readonly events: number
+  readonly scenarioCount: number
+  readonly eventCount: number
   readonly found: Found | null
 }
 
@@ -67,15 +67,15 @@ interface SearchProgress<Found> {
 type ScenarioTrial<Found> = (
   plan: CounterexampleSearchRunPlan,
   random: RandomSequence,
-) => Omit<SearchProgress<Found>, 'scenarios'>
+) => Omit<SearchProgress<Found>, 'scenarioCount'>
 
 /** Generates and runs random scenarios until one fails. Drive it by calling `step`. */
 class RandomScenarioSearch<Found> {
   private readonly options: CounterexampleSearchOptions
   private readonly trial: ScenarioTrial<Found>
   private readonly targets: readonly CounterexampleSearchTarget[]
-  private scenarios = 0
-  private events = 0
+  private scenarioCount = 0
+  private eventCount = 0
   private found: Found | null = null
 
   constructor(options: CounterexampleSearchOptions, trial: ScenarioTrial<Found>) {
@@ -88,19 +88,19 @@ class RandomScenarioSearch<Found> {
   step(maxScenarios: number): SearchProgress<Found> {
     const { seed, settings, first = 0, stride = 1, optionalFaults = [] } = this.options
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
-      const random = new RandomSequence(seed, RandomPurpose.Search, first + this.scenarios * stride)
+      const random = new RandomSequence(seed, RandomPurpose.Search, first + this.scenarioCount * stride)
       const plan = planCounterexampleSearchRun(random, settings, this.targets)
-      const { events, found } = this.trial(addOptionalFaults(plan, optionalFaults, random), random)
-      this.scenarios++
-      this.events += events
+      const { eventCount, found } = this.trial(addOptionalFaults(plan, optionalFaults, random), random)
+      this.scenarioCount++
+      this.eventCount += eventCount
       this.found = found
     }
     return this.progress()
   }
 
   progress(): SearchProgress<Found> {
-    const { scenarios, events, found } = this
-    return { scenarios, events, found }
+    const { scenarioCount, eventCount, found } = this
+    return { scenarioCount, eventCount, found }
   }
 }
 
@@ -115,7 +115,7 @@ export class CounterexampleSearch extends RandomScenarioSearch<Counterexample> {
         finding,
         filter: createViolationKindFilter(finding.kind, filter.continueAfterDuplicate),
       }
-      return { events: world.events, found }
+      return { eventCount: world.eventCount, found }
     })
   }
 }
@@ -124,9 +124,9 @@ export class CounterexampleSearch extends RandomScenarioSearch<Counterexample> {
 export class RecoverySearch extends RandomScenarioSearch<RecoveryCounterexample> {
   constructor(options: Omit<CounterexampleSearchOptions, 'wanted'>) {
     super({ ...options, wanted: null }, (plan, random) => {
-      const { setup, events, leavesMinorityDown } = planRecoveryFaults(plan, random, options.settings)
+      const { setup, eventCount, leavesMinorityDown } = planRecoveryFaults(plan, random, options.settings)
       const outcome = checkRecovery(setup, { leavesMinorityDown })
-      return { events: events + outcome.events, found: toRecoveryCounterexample(setup, outcome) }
+      return { eventCount: eventCount + outcome.eventCount, found: toRecoveryCounterexample(setup, outcome) }
     })
   }
 }
@@ -139,7 +139,7 @@ function planRecoveryFaults(
   plan: CounterexampleSearchRunPlan,
   random: RandomSequence,
   { latencyMin, latencyMax, electionTimeoutMax }: Settings,
-): { readonly setup: SimulationConfig; readonly events: number; readonly leavesMinorityDown: boolean } {
+): { readonly setup: SimulationConfig; readonly eventCount: number; readonly leavesMinorityDown: boolean } {
   // A latency of the search's own choosing could be too long for the cluster's timeouts.
   const settings = { ...plan.settings, latencyMin, latencyMax }
   const { world } = executeSearchPlan({ ...plan, settings }, random, checkedBy(IGNORE_VIOLATIONS))
@@ -150,9 +150,9 @@ function planRecoveryFaults(
   const ending = [
     ...listFaultRepairs(world, leavesMinorityDown ? listCrashedMinority(world) : []),
     ...(needsCrash ? createRandomInterventions('Crash', world, random) : []),
-  ].map((act, i) => ({ at: world.now, skip: world.eventsNow + i, act }))
+  ].map((act, i) => ({ at: world.now, skip: world.eventCountNow + i, act }))
   const setup = { ...world.setup, script: [...world.setup.script, ...ending] }
-  return { setup, events: world.events, leavesMinorityDown }
+  return { setup, eventCount: world.eventCount, leavesMinorityDown }
 }
 
 /**
@@ -231,21 +231,22 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
   random: RandomSequence,
   start: StartRun<Run>,
 ): Run {
-  const { seed, servers, settings, actions, maxEventsBetweenActions, events } = plan
+  const { seed, servers, settings, actions, maxEventsBetweenActions, eventCount } = plan
   const script: ScriptItem[] = []
   const run = start({ seed, servers, settings, initial: null, script })
   const { world } = run
   const intervene = (intervention: Intervention): boolean => {
-    script.push({ at: world.now, skip: world.eventsNow, act: intervention })
+    script.push({ at: world.now, skip: world.eventCountNow, act: intervention })
     return run.advance(1)
   }
   let isRunning = !actions.includes('CrashSite') || intervene(createRandomSites(settings, random))
   // Start with an election, since little can happen without a leader.
   let move: CounterexampleSearchActionKind = 'TimeOut'
-  while (isRunning && world.events < events) {
+  while (isRunning && world.eventCount < eventCount) {
     for (const intervention of createRandomInterventions(move, world, random))
       isRunning &&= intervene(intervention)
-    if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
+    if (isRunning && move === 'Wait')
+      isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), eventCount)
     if (isRunning && move === 'ReadAfterWrite') isRunning = readAfterWrite(run, random, intervene)
     if (isRunning && move === 'LateTransfer') isRunning = transferLate(world, random, intervene)
     isRunning &&= run.advance(random.below(maxEventsBetweenActions + 1))

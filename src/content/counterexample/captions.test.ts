@@ -38,7 +38,7 @@ test('a causal chain leads from an intervention to the given event', () => {
     expect.stringMatching(sourcePattern('wasElectedByOthers', { server: 'S1', term: 1 })),
   ])
   expect(chain[0]?.at).toBe(millis(10))
-  expect(run.world.events).toBe(elected.event + 1)
+  expect(run.world.eventCount).toBe(elected.event + 1)
 })
 
 test('routine facts are captioned when an event has no others', () => {

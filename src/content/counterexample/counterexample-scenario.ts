@@ -34,7 +34,7 @@ export function buildCounterexampleScenario(
   const server = servers[0]
   const view = {
     at,
-    skip: replayToViolation(counterexample).eventsNow,
+    skip: replayToViolation(counterexample).eventCountNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
   }
   const { seed, servers: size, settings, initial, script } = setup
@@ -66,7 +66,7 @@ export const encodeCounterexampleLink = (
 
 function replayToViolation({ setup, finding }: Counterexample): World {
   const world = new World(setup)
-  while (world.events <= finding.event && world.advance());
+  while (world.eventCount <= finding.event && world.advance());
   return world
 }
 

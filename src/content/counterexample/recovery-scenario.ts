@@ -34,7 +34,7 @@ export function buildRecoveryScenario(
 ): CounterexampleScenario {
   const { run, stoppedAt, timeLimit, obstacle } = failure
   const captions = captionInterventions(failure)
-  const stopped = { at: stoppedAt, skip: replayUntilFaultsStop(failure).eventsNow }
+  const stopped = { at: stoppedAt, skip: replayUntilFaultsStop(failure).eventCountNow }
   const step = { targets: [], shows: [], question: null, notes: '' }
   const ending: Step[] = [
     {
@@ -81,7 +81,7 @@ export const encodeRecoveryLink = (
 
 function replayUntilFaultsStop({ run, stoppedAfterEvents }: RecoveryFailure): World {
   const world = new World(run)
-  while (world.events < stoppedAfterEvents && world.advance());
+  while (world.eventCount < stoppedAfterEvents && world.advance());
   return world
 }
 
@@ -95,7 +95,7 @@ function captionInterventions({ run, stoppedAfterEvents }: RecoveryFailure): Cap
       const executed = replayEvent(history, event)
       if (executed === null) return []
       const subject = { kind: 'facts', facts: executed.facts } as const
-      return [{ event, at: executed.at, skip: history.world.eventsNow, subject, isStep: true }]
+      return [{ event, at: executed.at, skip: history.world.eventCountNow, subject, isStep: true }]
     }),
   )
 }

@@ -58,7 +58,7 @@ function askWhy(setup: SimulationConfig, kind: FactKind, ms = 1500) {
   const history = createSafetyCheckedHistory(setup)
   let event = -1
   while (history.nextEventTime() <= millis(ms))
-    if (replayEvent(history, history.world.events)?.facts.some((fact) => fact.kind === kind))
+    if (replayEvent(history, history.world.eventCount)?.facts.some((fact) => fact.kind === kind))
       event = history.world.event
   return captionCausalEvents(findEventCauses(history, event))
 }

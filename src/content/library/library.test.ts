@@ -68,7 +68,7 @@ function playChecked(scenario: Scenario, until: number) {
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const notes: NonFatalCheckerFinding[] = []
   let violation = checker.initialViolation
-  while (violation === null && world.nextAt() <= until && world.events < 20_000 && world.advance()) {
+  while (violation === null && world.nextAt() <= until && world.eventCount < 20_000 && world.advance()) {
     violation = checker.afterEvent(world)
     notes.push(...checker.notes)
   }
@@ -80,7 +80,7 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
 
   it('runs for ten seconds, and violates safety only if it is meant to', () => {
     const { world, violation, notes } = playChecked(scenario, 10_000_000)
-    expect(world.events).toBeLessThan(20_000)
+    expect(world.eventCount).toBeLessThan(20_000)
     expect(world.halted).toBeNull()
     expect(violation !== null || notes.length > 0).toBe(violatesSafety)
     expect(notes.map(({ kind }) => kind)).not.toContain('UndecidedKey')

@@ -32,9 +32,9 @@ export interface CommittedEntryRecord {
 
 /** The saved state of a `CommittedLog`, for rolling back with `restore`. */
 export interface CommittedLogCheckpoint {
-  readonly slots: number
+  readonly slotCount: number
   readonly committed: number
-  readonly changes: number
+  readonly changeCount: number
 }
 
 /**
@@ -111,13 +111,13 @@ export class CommittedLog {
   }
 
   checkpoint(): CommittedLogCheckpoint {
-    return { slots: this.slots.length, committed: this.lastCommitted, changes: this.changes.length }
+    return { slotCount: this.slots.length, committed: this.lastCommitted, changeCount: this.changes.length }
   }
 
   restore(checkpoint: CommittedLogCheckpoint): void {
-    for (const { slot, was } of this.changes.splice(checkpoint.changes).reverse()) slot.committed = was
+    for (const { slot, was } of this.changes.splice(checkpoint.changeCount).reverse()) slot.committed = was
     this.lastCommitted = checkpoint.committed
-    while (this.slots.length > checkpoint.slots) {
+    while (this.slots.length > checkpoint.slotCount) {
       const entry = this.slots.pop()?.entry
       if (entry === undefined) continue
       this.store.undo(entry)

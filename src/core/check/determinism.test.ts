@@ -20,8 +20,8 @@ const HASH_INTERVAL = 500
 /** Returns the state hash after every `HASH_INTERVAL` events, keyed by event count. */
 function hashesAlong(world: World, end = END): Map<number, number> {
   const hashes = new Map<number, number>()
-  while (world.events < end && world.advance())
-    if (world.events % HASH_INTERVAL === 0) hashes.set(world.events, hashWorldState(world))
+  while (world.eventCount < end && world.advance())
+    if (world.eventCount % HASH_INTERVAL === 0) hashes.set(world.eventCount, hashWorldState(world))
   return hashes
 }
 
@@ -56,14 +56,16 @@ describe('a simulation', () => {
     const straight = straightHashes(setup)
     const world = new World(setup)
     const keyframes = [world.snapshot()]
-    while (world.events < END && world.advance())
-      if (world.events % HASH_INTERVAL === 0) keyframes.push(world.snapshot())
+    while (world.eventCount < END && world.advance())
+      if (world.eventCount % HASH_INTERVAL === 0) keyframes.push(world.snapshot())
     for (const keyframe of keyframes.reverse()) {
       world.restore(keyframe)
-      if (keyframe.events > 0) expect(hashWorldState(world)).toBe(straight.get(keyframe.events))
+      if (keyframe.eventCount > 0) expect(hashWorldState(world)).toBe(straight.get(keyframe.eventCount))
       // Any state missing from a keyframe would show within two intervals.
-      const again = hashesAlong(world, Math.min(END, keyframe.events + 2 * HASH_INTERVAL))
-      expect(again).toEqual(new Map([...again.keys()].map((events) => [events, straight.get(events)])))
+      const again = hashesAlong(world, Math.min(END, keyframe.eventCount + 2 * HASH_INTERVAL))
+      expect(again).toEqual(
+        new Map([...again.keys()].map((eventCount) => [eventCount, straight.get(eventCount)])),
+      )
     }
   })
 
@@ -72,7 +74,8 @@ describe('a simulation', () => {
     const checker = new SafetyChecker(world)
     expect(checker.initialViolation).toBeNull()
     let violation = null
-    while (violation === null && world.events < END && world.advance()) violation = checker.afterEvent(world)
+    while (violation === null && world.eventCount < END && world.advance())
+      violation = checker.afterEvent(world)
     expect(violation).toBeNull()
     expect(world.halted).toBeNull()
   })

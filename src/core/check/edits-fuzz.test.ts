@@ -40,10 +40,10 @@ test('after any edits, time goes on, no assertion fails, and a snapshot replays 
       copy.restore(world.snapshot())
       const until = world.now + millis(400)
       for (let left = 2 * MAX_SIMULTANEOUS_EVENTS; left > 0 && world.nextAt() < until; left--) run.run(1)
-      expect(world.eventsNow).toBeLessThan(MAX_SIMULTANEOUS_EVENTS)
+      expect(world.eventCountNow).toBeLessThan(MAX_SIMULTANEOUS_EVENTS)
       expect(world.halted?.fact ?? {}).not.toMatchObject({ what: { kind: 'Contradiction' } })
       expect(world.halted?.fact.kind).not.toBe('TooLong')
-      while (copy.events < world.events && copy.advance());
+      while (copy.eventCount < world.eventCount && copy.advance());
       expect(hashWorldState(copy)).toBe(hashWorldState(world))
       if (hasUnsafeEdit(world)) unsafe++
     }),

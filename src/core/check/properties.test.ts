@@ -210,11 +210,11 @@ function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: 
 
 describe('under random interventions', () => {
   it('the safety properties hold after every event', { tags: 'sized' }, () => {
-    let events = 0
+    let eventCount = 0
     forAllPlans(safeFuzzPlans, RUNS, (plan) => {
-      events += runFuzzPlan(plan).world.events
+      eventCount += runFuzzPlan(plan).world.eventCount
     })
-    expect(events / RUNS).toBeGreaterThan(1000)
+    expect(eventCount / RUNS).toBeGreaterThan(1000)
   })
 
   it('a leader is elected and commits once the faults are repaired (§5.2)', { tags: 'sized' }, () => {
@@ -253,7 +253,7 @@ describe('under random interventions', () => {
     forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
       const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
-      while (again.events < world.events) again.advance()
+      while (again.eventCount < world.eventCount) again.advance()
       expect(hashWorldState(again)).toBe(hashWorldState(world))
     })
   })
@@ -294,7 +294,7 @@ function collectOutcomes(
     if (world.halted !== null) ends.push(world.halted.fact.kind)
     if (runs++ % REPLAY_INTERVAL > 0) return
     const again = new World(setup)
-    while (again.events < world.events) again.advance()
+    while (again.eventCount < world.eventCount) again.advance()
     expect(hashWorldState(again)).toBe(hashWorldState(world))
     expect(again.halted).toEqual(world.halted)
   })

@@ -227,10 +227,10 @@ describe('RunChecker', () => {
     const checker = new RunChecker(world)
     const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
     const all: NonFatalCheckerFinding[] = []
-    while (world.events < 2000 && world.advance()) {
+    while (world.eventCount < 2000 && world.advance()) {
       expect(checker.afterEvent(world)).toBeNull()
       all.push(...checker.notes)
-      if (world.events % 100 === 0)
+      if (world.eventCount % 100 === 0)
         checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     expect(all.length).toBeGreaterThan(0)
@@ -239,7 +239,7 @@ describe('RunChecker', () => {
       checker.restore(checkpoint, world)
       expect(checker.checkpoint()).toEqual(checkpoint)
       const again: NonFatalCheckerFinding[] = []
-      while (world.events < 2000 && world.advance()) {
+      while (world.eventCount < 2000 && world.advance()) {
         expect(checker.afterEvent(world)).toBeNull()
         again.push(...checker.notes)
       }
@@ -278,11 +278,11 @@ function checkWithRestores(seed: number): Set<string> {
   const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
   const found = (isFirst: boolean): string[] => {
     const all: string[] = []
-    while (world.events < 4000 && world.advance()) {
+    while (world.eventCount < 4000 && world.advance()) {
       const violation = checker.afterEvent(world)
       for (const finding of violation === null ? checker.notes : [violation, ...checker.notes])
         all.push(JSON.stringify(finding))
-      if (isFirst && world.events % 100 === 0)
+      if (isFirst && world.eventCount % 100 === 0)
         checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     return all

@@ -370,10 +370,10 @@ describe('SafetyChecker checkpoints', () => {
     const world = new World({ ...steady, settings: { ...settings, loss: 50_000 } })
     const checker = new SafetyChecker(world)
     const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot() }]
-    while (world.events < 3000) {
+    while (world.eventCount < 3000) {
       world.advance()
       expect(checker.afterEvent(world)).toBeNull()
-      if (world.events % 500 === 0)
+      if (world.eventCount % 500 === 0)
         checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot() })
     }
     for (const { checkpoint, snapshot } of checkpoints.reverse()) {
@@ -423,7 +423,7 @@ describe('SafetyChecker checkpoints', () => {
 function expectSameVerdicts(checker: SafetyChecker, world: World): void {
   const straight = new World(world.setup)
   const fresh = new SafetyChecker(straight)
-  while (straight.events < world.events) {
+  while (straight.eventCount < world.eventCount) {
     straight.advance()
     fresh.afterEvent(straight)
   }

@@ -28,18 +28,18 @@ import {
 import { KeyValueStoreChecker } from './store-checker.ts'
 
 /** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
-export interface SafetyCheckerInput extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
+export interface SafetyCheckerInput extends Readonly<Pick<World, 'now' | 'event' | 'eventCount'>> {
   readonly hosts: readonly Host[]
   readonly setup: { readonly servers: number }
 }
 
 /** The saved state of a `SafetyChecker`, for rolling back with `restore`. */
 export interface SafetyCheckerCheckpoint {
-  readonly events: number
-  readonly entries: number
-  readonly votes: number
-  readonly leaders: number
-  readonly losses: number
+  readonly eventCount: number
+  readonly entryCount: number
+  readonly voteCount: number
+  readonly leaderCount: number
+  readonly lossCount: number
   readonly committedLog: CommittedLogCheckpoint
 }
 
@@ -51,7 +51,7 @@ export interface SafetyCheckerCheckpoint {
 export class SafetyChecker {
   /** A violation in the initial state, or `null`. `afterEvent` also returns it for the first event. */
   readonly initialViolation: SafetyViolation | null
-  private readonly firstEvents: number
+  private readonly initialEventCount: number
   private readonly entries: LogMatchingChecker
   private readonly votes = new VoteHistory()
   readonly committedLog = new CommittedLog()
@@ -74,7 +74,7 @@ export class SafetyChecker {
     this.leaders = new LeaderChecker(this.committedLog, report)
     this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
     this.stores = new KeyValueStoreChecker(this.committedLog, report)
-    this.firstEvents = world.events
+    this.initialEventCount = world.eventCount
     this.seen = world.hosts.map(createObservedServerState)
     this.initialViolation = this.checkAllHosts(world)
   }
@@ -85,7 +85,8 @@ export class SafetyChecker {
    */
   afterEvent(world: SafetyCheckerInput): SafetyViolation | null {
     const found = this.checkAllHosts(world)
-    if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
+    if (this.initialViolation !== null && world.eventCount === this.initialEventCount + 1)
+      return this.initialViolation
     return found
   }
 
@@ -93,27 +94,27 @@ export class SafetyChecker {
   checkpoint(): SafetyCheckerCheckpoint {
     const { entries, votes, leaders, committedLog, durability } = this
     return {
-      events: this.world.events,
-      entries: entries.history.checkpoint(),
-      votes: votes.checkpoint(),
-      leaders: leaders.history.checkpoint(),
-      losses: durability.losses.checkpoint(),
+      eventCount: this.world.eventCount,
+      entryCount: entries.history.checkpoint(),
+      voteCount: votes.checkpoint(),
+      leaderCount: leaders.history.checkpoint(),
+      lossCount: durability.losses.checkpoint(),
       committedLog: committedLog.checkpoint(),
     }
   }
 
   /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore(checkpoint: SafetyCheckerCheckpoint, world: SafetyCheckerInput): void {
-    assert(world.events === checkpoint.events, 'the world is where the checkpoint was made')
+    assert(world.eventCount === checkpoint.eventCount, 'the world is where the checkpoint was made')
     this.world = world
-    this.entries.history.restore(checkpoint.entries)
-    this.votes.restore(checkpoint.votes)
-    this.leaders.history.restore(checkpoint.leaders)
-    this.durability.losses.restore(checkpoint.losses)
+    this.entries.history.restore(checkpoint.entryCount)
+    this.votes.restore(checkpoint.voteCount)
+    this.leaders.history.restore(checkpoint.leaderCount)
+    this.durability.losses.restore(checkpoint.lossCount)
     this.committedLog.restore(checkpoint.committedLog)
     this.notes = NONE
     for (const [key, event] of this.firstViolatedAt)
-      if (event >= checkpoint.events) this.firstViolatedAt.delete(key)
+      if (event >= checkpoint.eventCount) this.firstViolatedAt.delete(key)
     this.seen = world.hosts.map((host) => {
       const seen = createObservedServerState()
       updateObservedServerState(seen, host)

@@ -48,10 +48,10 @@ describe('a run with too many in-flight messages', () => {
     while (world.advance());
     expect(world.network.inFlight.size).toBeGreaterThan(20_000)
     expect(world.network.inFlight.size).toBeLessThan(20_100)
-    expect(world.halted).toMatchObject({ event: world.events - 1, fact })
+    expect(world.halted).toMatchObject({ event: world.eventCount - 1, fact })
     const history = new SimulationHistory(setup, createChecker)
     history.goTo(FAR)
-    expect(history.end).toMatchObject({ event: world.events - 1, at: world.now, fact })
+    expect(history.end).toMatchObject({ event: world.eventCount - 1, at: world.now, fact })
     expect(hashWorldState(history.world)).toBe(hashWorldState(world))
   })
 
@@ -59,8 +59,8 @@ describe('a run with too many in-flight messages', () => {
     const history = new SimulationHistory(flood, createChecker)
     history.goTo(FAR)
     const { count, end } = history
-    for (const events of [count - 1, Math.floor(count / 2), 0]) {
-      expect(history.seek(events)).toBe(events)
+    for (const eventCount of [count - 1, Math.floor(count / 2), 0]) {
+      expect(history.seek(eventCount)).toBe(eventCount)
       expect(history.world.halted).toBeNull()
       expect(history.seek(count + 1)).toBe(count)
       expect(history.end).toEqual(end)

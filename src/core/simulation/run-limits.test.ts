@@ -19,24 +19,25 @@ test.each<[keyof RunLimits, number, typeof busy]>([
   const world = new World(setup, longest)
   while (world.advance());
   const fact = { kind: 'TooLong', what, most }
-  expect(world.halted).toMatchObject({ event: world.events - 1, fact })
-  const { entries, terms, events, clients } = world
-  const commands = clients.reduce((sum, { lastSerial }) => sum + lastSerial, 0)
-  expect({ entries, terms, events, commands }[what]).toBe(most)
+  expect(world.halted).toMatchObject({ event: world.eventCount - 1, fact })
+  const { entryCount, termCount, eventCount, clients } = world
+  const commandCount = clients.reduce((sum, { lastSerial }) => sum + lastSerial, 0)
+  const counts = { entries: entryCount, terms: termCount, events: eventCount, commands: commandCount }
+  expect(counts[what]).toBe(most)
 })
 
 test('the run’s counters are unaffected by seeking back and forth', () => {
   const straight = new World(busy)
-  while (straight.events < 3000) straight.advance()
+  while (straight.eventCount < 3000) straight.advance()
   const history = new SimulationHistory(busy, () => ({
     initialViolation: null,
     afterEvent: () => null,
     checkpoint: () => null,
     restore: () => undefined,
   }))
-  for (const events of [2500, 300, 2800, 1, 3000]) history.seek(events)
+  for (const eventCount of [2500, 300, 2800, 1, 3000]) history.seek(eventCount)
   expect(hashWorldState(history.world)).toBe(hashWorldState(straight))
-  const { entries, terms } = history.world
-  expect([entries, terms]).toEqual([straight.entries, straight.terms])
-  expect(entries).toBe(straight.hosts[0]?.server.log.length)
+  const { entryCount, termCount } = history.world
+  expect([entryCount, termCount]).toEqual([straight.entryCount, straight.termCount])
+  expect(entryCount).toBe(straight.hosts[0]?.server.log.length)
 })

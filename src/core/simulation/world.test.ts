@@ -157,9 +157,9 @@ describe('the same config produces the same run', () => {
   function hashes(step: (world: World) => void, count = 4000): number[] {
     const world = new World(createTestSimulationConfig(busy))
     const found: number[] = []
-    while (world.events < count) {
+    while (world.eventCount < count) {
       step(world)
-      if (world.events % 250 === 0) found.push(hashWorldState(world))
+      if (world.eventCount % 250 === 0) found.push(hashWorldState(world))
     }
     return found
   }
@@ -172,7 +172,7 @@ describe('the same config produces the same run', () => {
 
   it('with or without an observer', () => {
     const watched = new RecordingTestSimulation(busy)
-    while (watched.world.events < 4000) watched.world.advance()
+    while (watched.world.eventCount < 4000) watched.world.advance()
     expect(hashWorldState(watched.world)).toBe(straight.at(-1))
   })
 
@@ -187,11 +187,11 @@ describe('the same config produces the same run', () => {
 
   it('when advanced in time slices with snapshots in between', () => {
     const world = new World(createTestSimulationConfig(busy))
-    for (let time = 0; world.events < 3900; time += 7000) {
+    for (let time = 0; world.eventCount < 3900; time += 7000) {
       while (world.nextAt() <= time) world.advance()
       world.snapshot()
     }
-    while (world.events < 4000) world.advance()
+    while (world.eventCount < 4000) world.advance()
     expect(hashWorldState(world)).toBe(straight.at(-1))
   })
 
@@ -204,25 +204,25 @@ describe('the same config produces the same run', () => {
   ])('when resumed from any earlier snapshot (%s)', (_, given) => {
     const world = new World(createTestSimulationConfig(given))
     for (let start = 0; start < 3500; start += 437) {
-      while (world.events < start) world.advance()
+      while (world.eventCount < start) world.advance()
       const snapshot = world.snapshot()
       const run = () => {
-        while (world.events < start + 300) world.advance()
+        while (world.eventCount < start + 300) world.advance()
         return hashWorldState(world)
       }
       const first = run()
-      while (world.events < start + 400) world.advance()
+      while (world.eventCount < start + 400) world.advance()
       world.restore(snapshot)
       expect(run()).toBe(first)
       world.restore(snapshot)
-      expect(world.events).toBe(start)
+      expect(world.eventCount).toBe(start)
       expect(run()).toBe(first)
     }
   })
 
   it('unless the seed differs', () => {
     const other = new World(createTestSimulationConfig({ ...busy, seed: 6 }))
-    while (other.events < 4000) other.advance()
+    while (other.eventCount < 4000) other.advance()
     expect(hashWorldState(other)).not.toBe(straight.at(-1))
   })
 })

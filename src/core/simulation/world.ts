@@ -81,9 +81,9 @@ export class World {
   observer: SimulationObserver | null = null
   now = 0 as Micros
   /** The number of events started so far. Event indexes start at 0. */
-  events = 0
+  eventCount = 0
   /** The number of events that have started at the current simulated time, which several events can share. */
-  eventsNow = 0
+  eventCountNow = 0
   settings: Settings
   hosts: Host[]
   clients: Client[]
@@ -99,11 +99,11 @@ export class World {
   /** The number of script items executed so far. */
   scriptDone = 0
   /** The number of log entries that leaders have appended in this run. */
-  entries = 0
+  entryCount = 0
   /** The number of terms that have begun in this run. */
-  terms = 0
+  termCount = 0
   /** The number of terms that the initial state and edits have jumped over. They do not count toward the limit. */
-  skippedTerms: number
+  skippedTermCount: number
   readonly seed: number
   private readonly step: RaftImplementation
   private readonly limits: RunLimits
@@ -125,7 +125,7 @@ export class World {
     this.step = step
     this.setup = setup
     this.limits = limits
-    this.skippedTerms = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
+    this.skippedTermCount = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
     this.hasCommandsSentOnce = setup.script.some(({ act }) => act.kind === 'Command' && act.once)
     this.settings = { ...setup.settings, ...getInitialSettingsChanges(setup.script) }
     this.seed = setup.seed
@@ -184,7 +184,7 @@ export class World {
 
   /** The index of the current event, or -1 before the first one. */
   get event(): number {
-    return this.events - 1
+    return this.eventCount - 1
   }
 
   hostOf(id: ServerId): Host | undefined {
@@ -225,7 +225,7 @@ export class World {
 
   /** Notes that an edit introduces a term, so that the ones before it do not count as terms that have begun. */
   skipToTerm(term: Term): void {
-    this.skippedTerms = Math.max(this.skippedTerms, term - this.terms)
+    this.skippedTermCount = Math.max(this.skippedTermCount, term - this.termCount)
   }
 
   /** Updates the run's record of commits and reschedules the host, after an edit has changed its server. */
@@ -273,8 +273,8 @@ export class World {
     if (server.electionDue !== electionDue) host.electionCause = this.event
     if (role !== server.role && server.role === 'leader') this.forgetLostCommits(server)
     if (server.commitIndex > this.committed) this.recordCommit(server)
-    if (server.role === 'leader') this.entries += server.log.length - length
-    this.terms = Math.max(this.terms, server.currentTerm - this.skippedTerms)
+    if (server.role === 'leader') this.entryCount += server.log.length - length
+    this.termCount = Math.max(this.termCount, server.currentTerm - this.skippedTermCount)
     scheduleNextHostEvent(host, this.now)
   }
 
@@ -358,13 +358,13 @@ export class World {
   private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false
-    return (this.now === due ? this.eventsNow : 0) >= item.skip
+    return (this.now === due ? this.eventCountNow : 0) >= item.skip
   }
 
   private begin(at: Micros): void {
-    this.eventsNow = at === this.now ? this.eventsNow + 1 : 1
+    this.eventCountNow = at === this.now ? this.eventCountNow + 1 : 1
     this.now = at
-    this.events++
+    this.eventCount++
   }
 
   private intervene(item: ScriptItem): void {

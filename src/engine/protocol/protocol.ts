@@ -29,7 +29,7 @@ export type { RunPosition as Position, SeekableEventKind as Landmark }
 
 /**
  * The requests that a worker must answer so that the UI can play back its simulation or recorded trace.
- * In all of them, `event` is a zero-based index and `events` is a number of processed events.
+ * In all of them, `event` is a zero-based index and `eventCount` is a number of processed events.
  */
 export interface FrameSource {
   /**
@@ -46,18 +46,18 @@ export interface FrameSource {
   }): Frame
   /**
    * Finds the next or previous event of a given kind, or in which a given rule takes effect.
-   * @returns `events`, the position just after the match (`null` if none), and how far the search looked.
-   * `events` is `'later'` if the worker ran out of time; repeat the request to continue.
+   * @returns `eventCount`, the position just after the match (`null` if none), and how far the search looked.
+   * `eventCount` is `'later'` if the worker ran out of time; repeat the request to continue.
    */
   find(request: { what: SeekableEventKind | RuleId; from: number; direction: 1 | -1 }): {
-    events: number | null | 'later'
+    eventCount: number | null | 'later'
     searchedTo: Micros
   }
   /**
    * Returns the index of the event that added an entry to a server's log, or −1 if it was there from the
    * start.
    */
-  origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
+  origin(request: { eventCount: number; server: ServerId; index: LogIndex }): { event: number }
   /**
    * Returns the events that led to the violation at `event`, oldest first. With
    * `of: 'event'`, returns the event itself and its chain of causes instead, newest first. With `of: 'quorum'`,
@@ -98,7 +98,7 @@ export interface ProgramWorkerApi {
 /** The worker API for a trace file recorded by another Raft implementation. */
 export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
-  lines(request: { events: number }): Promise<{ lines: readonly TraceFileLine[] }>
+  lines(request: { eventCount: number }): Promise<{ lines: readonly TraceFileLine[] }>
 }
 
 /**
@@ -125,7 +125,7 @@ export interface TraceFileLine {
   readonly line: number
   readonly text: string
   readonly server: ServerId | null
-  readonly events: number | null
+  readonly eventCount: number | null
 }
 
 /** A worker request with the id that its response will carry. */
@@ -157,7 +157,7 @@ export interface LogWindow {
 export interface Frame {
   readonly epoch: number
   /** The number of events processed. */
-  readonly events: number
+  readonly eventCount: number
   /** The simulated time that this frame shows. During a long seek, it is earlier than the requested time. */
   readonly time: Micros
   /** Whether the seek has finished. If false, repeat the request so that the worker simulates further. */
@@ -165,7 +165,7 @@ export interface Frame {
   /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
   readonly until: Micros
   /** How many of the processed events have the same timestamp as the latest one. */
-  readonly eventsNow: number
+  readonly eventCountNow: number
   /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
   /** The time of the last event. */

@@ -16,7 +16,7 @@ async function repliesTo(
 }
 
 const load = { kind: 'load', scenario: DEFAULT_SCENARIO, epoch: 7 } as const
-const lines = { kind: 'lines', events: 1 } as const
+const lines = { kind: 'lines', eventCount: 1 } as const
 
 test('every request gets one reply, even if its method throws or is missing', async () => {
   expect(await repliesTo(new SimulationWorkerSession(), { kind: 'causes', event: 0 }, lines, load)).toEqual([

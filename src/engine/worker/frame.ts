@@ -47,16 +47,16 @@ export function buildFrame(
   const { world } = history
   const inFlightMessages = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
   const first = firstVisibleIndex(window, world)
-  const isEnd = history.end !== null && world.events === history.end.event + 1
-  const violation = findViolationAtEvent(history, world.events - 1)
+  const isEnd = history.end !== null && world.eventCount === history.end.event + 1
+  const violation = findViolationAtEvent(history, world.eventCount - 1)
   const hasFailed = violation !== null || world.halted?.fact.kind === 'Impossible'
   return {
     epoch,
-    events: world.events,
+    eventCount: world.eventCount,
     time,
     reached,
     until: history.nextEventTime(),
-    eventsNow: world.eventsNow,
+    eventCountNow: world.eventCountNow,
     committed: world.committed,
     at: world.now,
     scriptDone: world.scriptDone,

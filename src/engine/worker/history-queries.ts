@@ -25,21 +25,21 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
 /**
  * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.
  * Returns −1 if the entry is missing or was there from the start. Changes the history's position.
- * @param events The position to search backward from, as a number of processed events.
+ * @param eventCount The position to search backward from, as a number of processed events.
  */
 export function findEventThatAddedLogEntry(
   history: SafetyCheckedSimulationHistory,
-  events: number,
+  eventCount: number,
   server: ServerId,
   index: LogIndex,
 ): number {
-  history.seek(events)
+  history.seek(eventCount)
   const log = history.world.hostOf(server)?.server.log
   if (log === undefined || index > log.length || index < log.base) return -1
   if (index === log.base)
-    return history.findEventThatMadeTrue(events, (hosts) => hosts[server - 1]?.server.log.base === index)
+    return history.findEventThatMadeTrue(eventCount, (hosts) => hosts[server - 1]?.server.log.base === index)
   const entry = { index, term: termAt(log, index) }
-  return history.findEventThatMadeTrue(events, (hosts) =>
+  return history.findEventThatMadeTrue(eventCount, (hosts) =>
     hosts.some((host) => host.id === server && logHasEntry(host.server.log, entry)),
   )
 }

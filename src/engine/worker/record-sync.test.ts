@@ -12,8 +12,8 @@ function longRun() {
     scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
     epoch: 1,
   })
-  const show = (events: number, lastDelta = records.lastDeltaNumber()): Frame => {
-    const position = { kind: 'events', events } as const
+  const show = (eventCount: number, lastDelta = records.lastDeltaNumber()): Frame => {
+    const position = { kind: 'events', eventCount } as const
     const frame = session.frame({
       position,
       window: { first: 'head', columns: 10 },
@@ -22,14 +22,14 @@ function longRun() {
     records.applyDelta(frame.recordDelta)
     return frame
   }
-  for (let events = 0; events <= 6000; events += 50) show(events)
+  for (let eventCount = 0; eventCount <= 6000; eventCount += 50) show(eventCount)
   return { records, show }
 }
 
 test('a jump returns the frame first, and the surrounding records on the next request', () => {
   const { show } = longRun()
   const jump = show(1000)
-  expect([jump.events, jump.reached, jump.recordDelta.unfinished]).toEqual([1000, true, true])
+  expect([jump.eventCount, jump.reached, jump.recordDelta.unfinished]).toEqual([1000, true, true])
   expect([jump.recordDelta.messages, jump.recordDelta.facts]).toEqual([[], []])
   const { facts, unfinished } = show(1000).recordDelta
   expect(unfinished).toBe(false)

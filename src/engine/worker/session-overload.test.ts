@@ -46,10 +46,10 @@ test('a frame truncates the in-flight messages but counts them all', { tags: 'sl
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let responses = 1; ; responses++) {
-    const { inFlightMessages, inFlightCount, events, end } = frame()
+    const { inFlightMessages, inFlightCount, eventCount, end } = frame()
     // Sorting is slow, so check only some frames.
     if (end === null && responses % 16 !== 1) continue
-    while (all.events < events) all.advance()
+    while (all.eventCount < eventCount) all.advance()
     const sorted = [...all.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
     expect(inFlightCount).toBe(sorted.length)
     expect(inFlightMessages.map(({ serial }) => serial)).toEqual(

@@ -80,8 +80,8 @@ class FakeUi {
 
   /** The displayed position. */
   here(): Position & { kind: 'time' } {
-    const { time, at: last, eventsNow } = this.frame
-    return { kind: 'time', at: time, skip: last === time ? eventsNow : 0 }
+    const { time, at: last, eventCountNow } = this.frame
+    return { kind: 'time', at: time, skip: last === time ? eventCountNow : 0 }
   }
 
   intervene(act: Intervention): void {
@@ -89,7 +89,7 @@ class FakeUi {
     const here = this.here()
     const item = { at: here.at, skip: here.skip ?? 0, act }
     const next = { ...scenario, script: [...scenario.script.slice(0, frame.scriptDone), item] }
-    const after = { kind: 'events', events: frame.events + 1 } as const
+    const after = { kind: 'events', eventCount: frame.eventCount + 1 } as const
     this.past.push({ before: [scenario, here], after: [next, after] })
     this.future = []
     this.load(next)
@@ -123,8 +123,8 @@ class FakeUi {
     const known: SimulationHistory<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
     const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
-    expect(reference.seek(frame.events)).toBe(frame.events)
-    expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(reference.world))
+    expect(reference.seek(frame.eventCount)).toBe(frame.eventCount)
+    expect(this.hash({ kind: 'events', eventCount: frame.eventCount })).toBe(hashWorldState(reference.world))
     expect(frame.lastEvent).toEqual(reference.lastEvent)
     expect(frame.until).toBe(reference.nextEventTime())
     reference.seek(known.count)
@@ -135,7 +135,7 @@ class FakeUi {
           null,
         ])
     } else {
-      const isNear = ({ event }: { readonly event: number }) => Math.abs(event - frame.events) < 10
+      const isNear = ({ event }: { readonly event: number }) => Math.abs(event - frame.eventCount) < 10
       expect(records.facts.filter(isNear)).toEqual(reference.recording.facts.filter(isNear))
       const sent = ({ serial }: MessageRecord) => serial
       expect(records.messages.filter(isNear).map(sent)).toEqual(
@@ -150,10 +150,10 @@ class FakeUi {
 
   /** Asserts that the displayed time and offset identify the displayed event. */
   private checkPosition(): void {
-    const { time, at: last, eventsNow, events } = this.frame
+    const { time, at: last, eventCountNow, eventCount } = this.frame
     const world = new World(this.scenario)
-    advanceWorldTo(world, time, last === time ? eventsNow : null)
-    expect(world.events).toBe(events)
+    advanceWorldTo(world, time, last === time ? eventCountNow : null)
+    expect(world.eventCount).toBe(eventCount)
   }
 }
 
@@ -205,13 +205,14 @@ const EDITS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
 const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
   (ui, random) => ui.show(randomPosition(ui, random)),
   (ui, random) => ui.show(randomPosition(ui, random)),
-  (ui, random) => ui.show({ kind: 'events', events: Math.max(0, ui.frame.events + random.below(5) - 2) }),
+  (ui, random) =>
+    ui.show({ kind: 'events', eventCount: Math.max(0, ui.frame.eventCount + random.below(5) - 2) }),
   (ui, random) => {
     const direction = random.pick([1, -1] as const)
     const what = direction === 1 ? 'notable' : random.pick(['notable', 'election', 'commit', 'act'] as const)
-    const { events } = ui.session.find({ what, from: ui.frame.events, direction })
+    const { eventCount } = ui.session.find({ what, from: ui.frame.eventCount, direction })
     // Sometimes ignore the result. Either branch syncs the records.
-    if (typeof events === 'number' && random.below(2) === 0) ui.show({ kind: 'events', events })
+    if (typeof eventCount === 'number' && random.below(2) === 0) ui.show({ kind: 'events', eventCount })
     else ui.show(ui.here())
   },
   (ui, random) => {
@@ -282,7 +283,7 @@ test('a long seek responds quickly at first, then uses longer time slices', () =
   const session = new SimulationWorkerSession(() => now++)
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const window = { first: 'head', columns: 10 } as const
-  session.frame({ position: { kind: 'events', events: 0 }, window, lastDelta: 0 })
+  session.frame({ position: { kind: 'events', eventCount: 0 }, window, lastDelta: 0 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {
     const before = now

@@ -42,7 +42,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   /** Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent. */
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
-  private lastEvents = 0
+  private lastEventCount = 0
   /** Hash computations in progress, keyed by position. */
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Returns the real time in ms. It affects how much work a request does, never the results. */
@@ -84,14 +84,16 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
       ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
       : null
     const reached = hasArrived || breakpoint !== null
-    const events = history.world.events
+    const eventCount = history.world.eventCount
     this.isSeeking = !reached
     // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
-    const isNearby = Math.abs(events - this.lastEvents) < MAX_NEARBY_EVENTS
+    const isNearby = Math.abs(eventCount - this.lastEventCount) < MAX_NEARBY_EVENTS
     const isRecorded =
-      !reached || history.isRecordedAround(events) || (isNearby && history.record(events, isOutOfTime))
-    this.lastEvents = events
-    if (history.world.events !== events) history.seek(events)
+      !reached ||
+      history.isRecordedAround(eventCount) ||
+      (isNearby && history.record(eventCount, isOutOfTime))
+    this.lastEventCount = eventCount
+    if (history.world.eventCount !== eventCount) history.seek(eventCount)
     const batch = this.recordSync.next(history.recording, lastDelta)
     const { end, changed } = history.recording
     const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
@@ -122,8 +124,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { hash: 'later' }
   }
 
-  origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
-    return { event: findEventThatAddedLogEntry(this.requireHistory(), events, server, index) }
+  origin({ eventCount, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
+    return { event: findEventThatAddedLogEntry(this.requireHistory(), eventCount, server, index) }
   }
 
   event({ event }: WorkerRequestParams['event']): WorkerResponseMap['event'] {
@@ -182,8 +184,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
         ? history.findPreviousEvent(what, from)
         : history.findNextEvent(what, from, this.timer(SEEK_TIME_SLICE_MS))
     const searchedTo = history.knownTo
-    if (event === 'later') return { events: event, searchedTo }
-    return { events: event === -1 ? null : event + 1, searchedTo }
+    if (event === 'later') return { eventCount: event, searchedTo }
+    return { eventCount: event === -1 ? null : event + 1, searchedTo }
   }
 }
 

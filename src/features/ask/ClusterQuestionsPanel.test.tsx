@@ -52,9 +52,9 @@ async function renderAnswered() {
 
 test('one click answers again after the time changed, even if no event happened in between', async () => {
   const { run, ask, goTo } = await renderAnswered()
-  const events = run.state.getState().frame?.events
+  const eventCount = run.state.getState().frame?.eventCount
   await goTo(millis(350) + 1)
-  expect(run.state.getState().frame?.events).toBe(events)
+  expect(run.state.getState().frame?.eventCount).toBe(eventCount)
   await ask()
 })
 

@@ -35,7 +35,7 @@ interface ClusterQuestionsState {
   readonly answer: ClusterQuestionResult | null
   /** The scenario that was open when the question was asked. */
   readonly scenario: Scenario | null
-  readonly events: number
+  readonly eventCount: number
   /** The playback time at which the question was asked, in µs. */
   readonly now: number
   /** Incremented for each question, so that an answer to an earlier one can be discarded. */
@@ -47,7 +47,7 @@ const INITIAL_STATE: ClusterQuestionsState = {
   entry: null,
   answer: null,
   scenario: null,
-  events: 0,
+  eventCount: 0,
   now: 0,
   requestId: 0,
 }
@@ -66,9 +66,10 @@ export function isClusterQuestionsPanelVisible(run: Run): boolean {
 
 /** Returns the expanded question, if any. An answer is valid only at the position where it was computed. */
 export function getExpandedQuestion(run: Run): ClusterQuestionTopic | null {
-  const { topic, scenario, events, now } = getClusterQuestionsStore(run).getState()
+  const { topic, scenario, eventCount, now } = getClusterQuestionsStore(run).getState()
   const shown = run.state.getState()
-  const isHere = scenario === shown.scenario && events === shown.frame?.events && now === run.player.now
+  const isHere =
+    scenario === shown.scenario && eventCount === shown.frame?.eventCount && now === run.player.now
   return scenario === null || isHere ? topic : null
 }
 
@@ -99,7 +100,7 @@ export async function submitClusterQuestion(
   await run.player.settled()
   const { frame, scenario } = run.state.getState()
   if (frame === null || !isCurrent()) return
-  store.setState({ scenario, events: frame.events, now: run.player.now })
+  store.setState({ scenario, eventCount: frame.eventCount, now: run.player.now })
   const answer = await computeAnswer(run, topic, entry)
   if (isCurrent()) store.setState({ answer })
 }

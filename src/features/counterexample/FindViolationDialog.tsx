@@ -301,13 +301,13 @@ function describeStatus(
 /** Shows the number of scenarios and events searched so far, and the search rate. */
 function SearchMetrics() {
   const kind = useSearchState((state) => state.kind)
-  const { scenarios, events, seconds } = useSearchState((state) => state.tried)
+  const { scenarioCount, eventCount, seconds } = useSearchState((state) => state.tried)
   if (kind === 'idle') return null
-  const rate = seconds > 0 ? Math.round(scenarios / seconds) : 0
+  const rate = seconds > 0 ? Math.round(scenarioCount / seconds) : 0
   return (
     <dl className="find-stats">
-      <Metric name={tInContext('count', 'scenarios')} value={formatInteger(scenarios)} />
-      <Metric name={tInContext('count', 'events')} value={formatInteger(events)} />
+      <Metric name={tInContext('count', 'scenarios')} value={formatInteger(scenarioCount)} />
+      <Metric name={tInContext('count', 'events')} value={formatInteger(eventCount)} />
       <Metric name={tInContext('scenarios', 'per second')} value={formatInteger(rate)} />
       <Metric name={tInContext('elapsed', 'seconds')} value={seconds.toFixed(1)} />
     </dl>
@@ -324,10 +324,10 @@ function Metric({ name, value }: { name: string; value: string }) {
 }
 
 /** Formats search totals, for example "412,000 scenarios (39,200,000 events, 43.2 s)". */
-const formatStats = ({ scenarios, events, seconds }: ViolationSearchStats): string =>
+const formatStats = ({ scenarioCount, eventCount, seconds }: ViolationSearchStats): string =>
   t(
     '{scenarios, plural, one {# scenario} other {# scenarios}} ({events, plural, one {# event} other {# events}}, {seconds} s)',
-    { scenarios, events, seconds: seconds.toFixed(1) },
+    { scenarios: scenarioCount, events: eventCount, seconds: seconds.toFixed(1) },
   )
 
 function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {

@@ -92,28 +92,28 @@ describe('counterexample search', () => {
   test('sums the progress of all workers', () => {
     startViolationSearch(run, 'any')
     worker(0).respond({ kind: 'started', targets: ['OneVote'] })
-    worker(0).respond({ kind: 'progress', scenarios: 100, events: 9000 })
-    worker(2).respond({ kind: 'progress', scenarios: 50, events: 5000 })
-    worker(2).respond({ kind: 'progress', scenarios: 60, events: 6000 })
+    worker(0).respond({ kind: 'progress', scenarioCount: 100, eventCount: 9000 })
+    worker(2).respond({ kind: 'progress', scenarioCount: 50, eventCount: 5000 })
+    worker(2).respond({ kind: 'progress', scenarioCount: 60, eventCount: 6000 })
     advanceToStatsUpdate()
     expect(getViolationSearchStore(run).getState()).toMatchObject({
       targets: ['OneVote'],
-      tried: { scenarios: 160, events: 15_000, seconds: 0.15 },
+      tried: { scenarioCount: 160, eventCount: 15_000, seconds: 0.15 },
     })
   })
 
   test('stops immediately and keeps its statistics', () => {
     startViolationSearch(run, 'best')
-    worker(1).respond({ kind: 'progress', scenarios: 10, events: 900 })
+    worker(1).respond({ kind: 'progress', scenarioCount: 10, eventCount: 900 })
     stopViolationSearch(run)
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
     expect(getViolationSearchStore(run).getState()).toMatchObject({
       kind: 'stopped',
-      tried: { scenarios: 10, events: 900 },
+      tried: { scenarioCount: 10, eventCount: 900 },
     })
-    worker(1).respond({ kind: 'progress', scenarios: 999, events: 999 })
+    worker(1).respond({ kind: 'progress', scenarioCount: 999, eventCount: 999 })
     advanceToStatsUpdate()
-    expect(getViolationSearchStore(run).getState().tried.scenarios).toBe(10)
+    expect(getViolationSearchStore(run).getState().tried.scenarioCount).toBe(10)
   })
 
   test('cancels the previous search and uses a new seed when restarted', () => {
@@ -172,7 +172,7 @@ describe('counterexample search', () => {
   test('opens the counterexample at time 0, with its steps and its link in the URL', () => {
     stubCoreCount(2)
     startViolationSearch(run, 'best')
-    worker(0).respond({ kind: 'progress', scenarios: 500, events: 50_000 })
+    worker(0).respond({ kind: 'progress', scenarioCount: 500, eventCount: 50_000 })
     worker(0).respond({ kind: 'found', scenario: 499, size: 23 })
     expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
     worker(0).respond({ kind: 'shrinking', size: 5 })

@@ -26,8 +26,8 @@ import type {
 
 /** Totals over all workers of a counterexample search. `seconds` is wall-clock time. */
 export interface ViolationSearchStats {
-  readonly scenarios: number
-  readonly events: number
+  readonly scenarioCount: number
+  readonly eventCount: number
   readonly seconds: number
 }
 
@@ -61,7 +61,7 @@ export interface ViolationSearchState {
   readonly workerError: string | null
 }
 
-const EMPTY_STATS: ViolationSearchStats = { scenarios: 0, events: 0, seconds: 0 }
+const EMPTY_STATS: ViolationSearchStats = { scenarioCount: 0, eventCount: 0, seconds: 0 }
 const IDLE: ViolationSearchState = {
   kind: 'idle',
   input: null,
@@ -102,7 +102,7 @@ class SearchCoordinator {
   private readonly run: Run
   private readonly store: ReturnType<typeof getViolationSearchStore>
   private readonly pool: WorkerPool<ViolationSearchRequest>
-  private readonly statsByWorker = new Map<number, { scenarios: number; events: number }>()
+  private readonly statsByWorker = new Map<number, { scenarioCount: number; eventCount: number }>()
   private readonly activeWorkers = new Set<number>()
   /** Totals carried over from earlier searches when the user resumes after stopping. */
   private readonly previousStats: ViolationSearchStats
@@ -166,13 +166,13 @@ class SearchCoordinator {
   }
 
   private publishStats(): void {
-    let { scenarios, events } = this.previousStats
+    let { scenarioCount, eventCount } = this.previousStats
     for (const part of this.statsByWorker.values()) {
-      scenarios += part.scenarios
-      events += part.events
+      scenarioCount += part.scenarioCount
+      eventCount += part.eventCount
     }
     const seconds = this.previousStats.seconds + (this.seconds ?? this.elapsedSeconds())
-    this.store.setState({ tried: { scenarios, events, seconds } })
+    this.store.setState({ tried: { scenarioCount, eventCount, seconds } })
   }
 
   private handleReport(report: ViolationSearchWorkerMessage, workerIndex: number): void {
@@ -321,11 +321,11 @@ function openCounterexample(
 }
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */
-export const describeSearchEffort = ({ scenarios, seconds }: ViolationSearchStats): string =>
+export const describeSearchEffort = ({ scenarioCount, seconds }: ViolationSearchStats): string =>
   t(
     /* id: foundAfter */ 'Found after trying {scenarios, plural, one {# scenario} other {# scenarios}} in {seconds} s.',
     {
-      scenarios,
+      scenarios: scenarioCount,
       seconds: seconds.toFixed(1),
     },
   )

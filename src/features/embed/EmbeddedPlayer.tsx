@@ -131,7 +131,7 @@ function EmbedCaption(): ReactNode {
 
 function PlaybackButtons() {
   const playing = useRunState((state) => state.playing)
-  const isFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
+  const isFirst = useRunState(({ frame }) => frame === null || frame.eventCount === 0)
   const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
     <div className="embed-steps">

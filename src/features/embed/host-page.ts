@@ -90,8 +90,8 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
 }
 
 function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: PostToHost): void {
-  if (before === null || before.epoch !== frame.epoch || frame.events <= before.events) return
-  const facts = records.facts.slice(records.factsUpTo(before.events), records.factsUpTo(frame.events))
+  if (before === null || before.epoch !== frame.epoch || frame.eventCount <= before.eventCount) return
+  const facts = records.facts.slice(records.factsUpTo(before.eventCount), records.factsUpTo(frame.eventCount))
   for (const { at, fact } of facts.slice(-MAX_POSTED_EVENTS)) {
     const sentence = describeFact(fact)
     post('event', {
@@ -102,7 +102,7 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
     })
   }
   for (const violation of listViolations(frame.safety.notes))
-    if (violation.event >= before.events) post('violation', summarizeViolation(violation))
+    if (violation.event >= before.eventCount) post('violation', summarizeViolation(violation))
   if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
 

@@ -30,8 +30,8 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
   const repair = findEpisodes(records).find(({ kind }) => kind === 'repair')
   if (repair === undefined) throw new Error('Figure 7 has no repair')
   const moments = film({ ...getEpisodeRange(repair, schedule), ...AUTO })
-  expect(moments[0]?.frame.events).toBeLessThanOrEqual(repair.start.event)
-  expect(moments.at(-1)?.frame.events).toBeGreaterThan(repair.end.event)
+  expect(moments[0]?.frame.eventCount).toBeLessThanOrEqual(repair.start.event)
+  expect(moments.at(-1)?.frame.eventCount).toBeGreaterThan(repair.end.event)
   expect(moments.at(-1)?.transition).toBe(1)
   const erasures = records.facts.filter(
     ({ fact, event }) => fact.kind === 'EntriesErased' && event <= repair.end.event,
@@ -39,7 +39,7 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
   expect(erasures).not.toEqual([])
   for (const { event } of erasures)
     expect(
-      moments.filter(({ frame, transition }) => frame.events === event + 1 && transition < 1).length,
+      moments.filter(({ frame, transition }) => frame.eventCount === event + 1 && transition < 1).length,
     ).toBeGreaterThan(5)
 })
 

@@ -95,17 +95,21 @@ function describeServer({ state, lastIndex }: ServerViewModel): string {
 /** Asks the worker what the survivors would lose. Returns `null` until the answer matches the arguments. */
 function usePreview(frame: Frame | null, survivors: readonly ServerId[]): ForcedConfigurationPreview | null {
   const run = useRun()
-  const question = useDeepValue({ epoch: frame?.epoch, events: frame?.events ?? 0, chosen: survivors })
+  const question = useDeepValue({
+    epoch: frame?.epoch,
+    eventCount: frame?.eventCount ?? 0,
+    chosen: survivors,
+  })
   const [answer, setAnswer] = useState<{
     question: typeof question
     preview: ForcedConfigurationPreview | null
   }>()
   useEffect(() => {
-    const { events, chosen } = question
+    const { eventCount, chosen } = question
     if (chosen.length === 0) return
     // The worker answers in order, so the last answer belongs to the last question.
     void run
-      .request({ kind: 'previewForce', position: { kind: 'events', events }, survivors: chosen })
+      .request({ kind: 'previewForce', position: { kind: 'events', eventCount }, survivors: chosen })
       .then((preview) => setAnswer({ question, preview }))
   }, [run, question])
   return answer?.question === question ? answer.preview : null

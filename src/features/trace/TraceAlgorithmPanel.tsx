@@ -43,7 +43,7 @@ export function TraceAlgorithmPanel() {
             </p>
             {first !== undefined && (
               <p className="algorithm-actions">
-                <button type="button" onClick={() => seekToEvent(run, first.events)}>
+                <button type="button" onClick={() => seekToEvent(run, first.eventCount)}>
                   {first.severity === 'problem' ? t('Go to the first problem') : t('Go to the first warning')}
                 </button>
               </p>

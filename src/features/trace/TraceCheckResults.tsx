@@ -20,7 +20,7 @@ import type { SeekableTraceProblem, TraceCheckResult } from './worker/protocol.t
 
 /** Shows the result of checking a trace that cannot be played back. */
 export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
-  const { servers, events, problems, warnings } = result
+  const { servers, events: eventCount, problems, warnings } = result
   const [first, ...others] = problems
   const summaryRef = useRef<HTMLParagraphElement>(null)
   // The control that opened the trace is gone, so move the focus here for screen reader and keyboard users.
@@ -29,9 +29,9 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
     <>
       <p ref={summaryRef} className="trace-about" tabIndex={-1}>
         <b>{trace.name}</b>
-        {events > 0 && ` · ${formatTraceSize(servers, events, result.runStarts.length)}`}
+        {eventCount > 0 && ` · ${formatTraceSize(servers, eventCount, result.runStarts.length)}`}
       </p>
-      {events > 0 && (
+      {eventCount > 0 && (
         <p className="trace-note">
           {t(
             /* id: traceNotReplayed */ 'This trace cannot be replayed, because it has more than {limit} servers.',
@@ -69,7 +69,7 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
       )}
       <TraceProgress result={result} Heading="h2" />
       <UncheckedTraceParts result={result} Heading="h2" />
-      {events === 0 ? <TraceFormatGuide /> : <TraceConventionsForm trace={trace} result={result} />}
+      {eventCount === 0 ? <TraceFormatGuide /> : <TraceConventionsForm trace={trace} result={result} />}
     </>
   )
 }

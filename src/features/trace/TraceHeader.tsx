@@ -11,13 +11,13 @@ import { useTrace } from './trace-context.ts'
 export function TraceHeader() {
   const { name, playback, result } = useTrace()
   const { input, choose } = useTraceFilePicker()
-  const { names, events } = playback.metadata
+  const { names, eventCount } = playback.metadata
   const runs = result?.runStarts.length ?? 1
   const subject = (
     <>
       <div className="trace-title">
         <h1 title={name}>{name}</h1>
-        <p>{formatTraceSize(names.length, events, runs)}</p>
+        <p>{formatTraceSize(names.length, eventCount, runs)}</p>
       </div>
       <Button variant="quiet" label={t('Close the trace')} onClick={unloadTraceFile}>
         <X aria-hidden="true" />

@@ -22,13 +22,13 @@ import '#ui/cluster/safety/safety.css'
  */
 export function TracePanel() {
   const run = useRun()
-  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   const problem = useCurrentTraceProblem()
   const findings = useTraceProblems()
   // Keep showing the last problem while the user steps back through its causes.
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
-  const followed = problem ?? (last !== null && events < last.events ? last : null)
+  const followed = problem ?? (last !== null && eventCount < last.eventCount ? last : null)
   const { playback, result } = useTrace()
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
   const describeLocation = (merged: number, server: number) => {
@@ -38,9 +38,9 @@ export function TracePanel() {
       ? tRich('Line <b>{line}</b> of {file}, written by <b>{server}</b>', values)
       : tRich(/* id: traceLine */ 'Line <b>{line}</b> of your trace, written by <b>{server}</b>', values)
   }
-  const lines = useLines(events)
-  const currentLine = lines.find((line) => line.events === events)
-  const rows = lines.map(({ line, text, events: at }) => ({
+  const lines = useLines(eventCount)
+  const currentLine = lines.find((line) => line.eventCount === eventCount)
+  const rows = lines.map(({ line, text, eventCount: at }) => ({
     number: locate(line).line,
     text,
     isCurrent: line === currentLine?.line,
@@ -68,9 +68,9 @@ export function TracePanel() {
           {t('Earlier entries that the trace does not show are drawn as a snapshot.')}
         </p>
       )}
-      {followed !== null && <ProblemDetails problem={followed} events={events} />}
+      {followed !== null && <ProblemDetails problem={followed} eventCount={eventCount} />}
       {findings
-        .filter((other) => other !== problem && other.events === events)
+        .filter((other) => other !== problem && other.eventCount === eventCount)
         .map(({ sentence, detail, hint, severity }) => (
           <p key={sentence}>
             {severity === 'warning' ? (
@@ -86,18 +86,18 @@ export function TracePanel() {
   )
 }
 
-function useLines(events: number): readonly TraceFileLine[] {
+function useLines(eventCount: number): readonly TraceFileLine[] {
   const run = useRun()
   const [lines, setLines] = useState<readonly TraceFileLine[]>([])
   useEffect(() => {
     let isCanceled = false
-    void run.request({ kind: 'lines', events }).then((response) => {
+    void run.request({ kind: 'lines', eventCount }).then((response) => {
       if (!isCanceled && response !== null) setLines(response.lines)
     })
     return () => {
       isCanceled = true
     }
-  }, [run, events])
+  }, [run, eventCount])
   return lines
 }
 
@@ -106,11 +106,11 @@ const MAX_CONSEQUENCES = 5
 interface ProblemDetailsProps {
   readonly problem: SeekableTraceProblem
   /** The playback position, as the number of trace events played so far. */
-  readonly events: number
+  readonly eventCount: number
 }
 
 /** Shows a problem's repetitions, consequences and causes. */
-function ProblemDetails({ problem, events }: ProblemDetailsProps) {
+function ProblemDetails({ problem, eventCount }: ProblemDetailsProps) {
   const { metadata } = useTrace().playback
   const { again, consequences } = problem
   return (
@@ -128,7 +128,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
         </section>
       )}
       <div className="safety-violation" data-violation={problem.severity}>
-        <CausalChainList event={problem.events - 1} events={events} />
+        <CausalChainList event={problem.eventCount - 1} eventCount={eventCount} />
       </div>
     </>
   )
@@ -140,9 +140,9 @@ function LineList({ lines }: { lines: readonly SeekableLineNote[] }) {
   const { metadata } = useTrace().playback
   return (
     <ol className="trace-findings">
-      {lines.map(({ line, sentence, events }) => (
+      {lines.map(({ line, sentence, eventCount }) => (
         <li key={`${line} ${sentence}`}>
-          <button type="button" onClick={() => seekToEvent(run, events)}>
+          <button type="button" onClick={() => seekToEvent(run, eventCount)}>
             {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(metadata, [line]), text: sentence })}
           </button>
         </li>

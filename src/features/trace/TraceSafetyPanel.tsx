@@ -53,7 +53,11 @@ function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckR
           {statement}
         </p>
         {violation !== undefined && (
-          <button type="button" className="text-button" onClick={() => seekToEvent(run, violation.events)}>
+          <button
+            type="button"
+            className="text-button"
+            onClick={() => seekToEvent(run, violation.eventCount)}
+          >
             {formatTraceLines(result, [violation.line])}
           </button>
         )}

@@ -51,16 +51,16 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
   const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
   const records = new RunRecordsCache()
   const schedule = new PlaybackSchedule(scenario.settings)
-  for (let events = 1; events <= replay.length; events++) {
+  for (let eventCount = 1; eventCount <= replay.length; eventCount++) {
     const frame = session.frame({
-      position: { kind: 'events', events },
+      position: { kind: 'events', eventCount },
       window: PAGE_LOG_WINDOW,
       lastDelta: records.lastDeltaNumber(),
     })
     records.applyDelta(frame.recordDelta)
     schedule.extend(records)
     if (!frame.lastEvent?.facts.some(({ kind }) => kind !== 'HeartbeatAccepted')) continue
-    const viewingMs = schedule.viewingTimeOf({ at: frame.at, events })
+    const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
     yield createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
   }
 }

@@ -25,11 +25,11 @@ export function TraceProblemBar() {
   const run = useRun()
   const { result } = useTrace()
   const problem = useCurrentTraceProblem()
-  const problems = useTraceProblems().toSorted((a, b) => a.events - b.events)
-  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const problems = useTraceProblems().toSorted((a, b) => a.eventCount - b.eventCount)
+  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   const next =
-    problems.find((candidate) => candidate.events > events) ??
-    problems.find((candidate) => candidate.events !== events)
+    problems.find((candidate) => candidate.eventCount > eventCount) ??
+    problems.find((candidate) => candidate.eventCount !== eventCount)
   return (
     <section
       className="live-caption"
@@ -50,7 +50,7 @@ export function TraceProblemBar() {
           {RESULT_LABELS[getTraceOutcome(result)] ?? t('See what was not checked')}
         </Button>
       ) : next === undefined ? null : (
-        <Button onClick={() => seekToEvent(run, next.events)}>
+        <Button onClick={() => seekToEvent(run, next.eventCount)}>
           {SEEK_LABELS[next.severity][problems.length === 1 ? 'only' : 'next']}
         </Button>
       )}
@@ -149,7 +149,7 @@ export function TraceProblemMarkers() {
   const layout = computeTimelineLayout(height, servers, false)
   return (
     <div className="violation-marks" ref={box}>
-      {[...violations, ...findings].map(({ line, sentence, at, server, events, severity }) => (
+      {[...violations, ...findings].map(({ line, sentence, at, server, eventCount, severity }) => (
         <button
           key={`${line} ${sentence}`}
           type="button"
@@ -163,7 +163,7 @@ export function TraceProblemMarkers() {
           })}
           title={sentence}
           onPointerDown={(event) => event.stopPropagation()}
-          onClick={() => seekToEvent(run, events)}
+          onClick={() => seekToEvent(run, eventCount)}
         >
           <i style={{ top: serverLaneY(layout, server) }} />
         </button>

@@ -28,6 +28,6 @@ export function useTraceProblems(): readonly SeekableTraceProblem[] {
 /** Returns the problem or warning at the current trace event, or `null` if there is none. */
 export function useCurrentTraceProblem(): SeekableTraceProblem | null {
   const problems = useTraceProblems()
-  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
-  return problems.find((problem) => problem.events === events) ?? null
+  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
+  return problems.find((problem) => problem.eventCount === eventCount) ?? null
 }

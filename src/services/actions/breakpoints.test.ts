@@ -23,7 +23,7 @@ function listEventsWith(kinds: readonly Fact['kind'][], count: number): number[]
   const world = new World(BUSY)
   const found = new Set<number>()
   const ignore = () => undefined
-  const fact = ({ kind }: Fact) => kinds.includes(kind) && found.add(world.events)
+  const fact = ({ kind }: Fact) => kinds.includes(kind) && found.add(world.eventCount)
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   while (found.size < count) world.advance()
   return [...found]
@@ -63,10 +63,10 @@ test.each([1, 4, 64])(
     const { run, play } = await openRun(autoRate)
     toggleBreakpoint(run, 'requestVote.grant')
     toggleBreakpoint(run, 'leader.commit')
-    for (const events of listEventsWith(['VoteGranted', 'Committed'], 7)) {
+    for (const eventCount of listEventsWith(['VoteGranted', 'Committed'], 7)) {
       const { frame, playing, ruleStop } = await play()
-      expect([frame?.events, playing, run.player.now]).toEqual([events, false, frame?.at])
-      expect(ruleStop).toMatchObject({ event: events - 1, isBreakpoint: true })
+      expect([frame?.eventCount, playing, run.player.now]).toEqual([eventCount, false, frame?.at])
+      expect(ruleStop).toMatchObject({ event: eventCount - 1, isBreakpoint: true })
       expect(uiStore.getState().toast?.text).toMatch(/^Paused at a breakpoint/)
     }
     clearBreakpoints(run)
@@ -83,25 +83,26 @@ test('a seek passes breakpoints, and replaying stops at them again', async () =>
   expect(await settle()).toMatchObject({ frame: { time: millis(3000) }, ruleStop: null })
   seekToEvent(run, 0)
   await settle()
-  expect([(await play()).frame?.events]).toEqual(listEventsWith(['BecameLeader'], 1))
+  expect([(await play()).frame?.eventCount]).toEqual(listEventsWith(['BecameLeader'], 1))
   run.close()
 })
 
 test('jumping visits each time that a rule took effect, in both directions', async () => {
   const { run, jump } = await openRun()
   const commits = listEventsWith(['Committed'], 40)
-  for (const events of commits) expect((await jump('leader.commit', 1)).frame?.events).toBe(events)
+  for (const eventCount of commits)
+    expect((await jump('leader.commit', 1)).frame?.eventCount).toBe(eventCount)
   expect(run.state.getState().ruleStop).toMatchObject({ rule: 'leader.commit', isBreakpoint: false })
-  for (const events of commits.toReversed().slice(1))
-    expect((await jump('leader.commit', -1)).frame?.events).toBe(events)
-  expect((await jump('leader.commit', -1)).frame?.events).toBe(commits[0])
+  for (const eventCount of commits.toReversed().slice(1))
+    expect((await jump('leader.commit', -1)).frame?.eventCount).toBe(eventCount)
+  expect((await jump('leader.commit', -1)).frame?.eventCount).toBe(commits[0])
   expect(uiStore.getState().toast?.text).toBe('This rule did not take effect earlier in this run.')
   run.close()
 })
 
 test('a search ahead that finds nothing stays in place and says how far it went', async () => {
   const { run, jump } = await openRun()
-  expect((await jump('appendEntries.truncate', 1)).frame?.events).toBe(0)
+  expect((await jump('appendEntries.truncate', 1)).frame?.eventCount).toBe(0)
   expect(uiStore.getState().toast?.text).toMatch(/^The search stopped at \d+ ms without finding/)
   run.close()
 })

@@ -147,7 +147,7 @@ describe('interventions made faster than frames arrive', () => {
     for (const server of [1, 2, 3]) addIntervention(run, crash(server))
     await port.respondToAll()
     expect(script()).toEqual([1, 2, 3].map((server, i) => ({ at: 1_000_000, skip: i, act: crash(server) })))
-    expect(frame()).toMatchObject({ at: 1_000_000, eventsNow: 3, scriptDone: 3 })
+    expect(frame()).toMatchObject({ at: 1_000_000, eventCountNow: 3, scriptDone: 3 })
     expectTrueRecords()
     for (const left of [2, 1, 0]) {
       undoEdit(run)
@@ -171,10 +171,10 @@ describe('interventions made faster than frames arrive', () => {
     addIntervention(run, crash(1))
     renameScenario(run, 'Mine')
     await port.respondToAll()
-    expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
+    expect(frame()).toMatchObject({ eventCount: 11, scriptDone: 1 })
     undoEdit(run)
     await port.respondToAll()
-    expect(frame()).toMatchObject({ events: 11, scriptDone: 1 })
+    expect(frame()).toMatchObject({ eventCount: 11, scriptDone: 1 })
     expect(run.state.getState().scenario).toMatchObject({
       name: DEFAULT_SCENARIO.name,
       script: [{ act: crash(1) }],
@@ -306,13 +306,13 @@ describe('edits made during a slow seek', () => {
   test('a later seek does not move a waiting intervention', async () => {
     addIntervention(run, crash(1))
     addIntervention(run, restart(1))
-    void run.player.seek({ kind: 'events', events: 0 })
+    void run.player.seek({ kind: 'events', eventCount: 0 })
     await port.respondToAll()
     expect(acts()).toEqual([
       [5000, 'Crash'],
       [5000, 'Restart'],
     ])
-    expect(frame().events).toBe(0)
+    expect(frame().eventCount).toBe(0)
   })
 
   test('undo takes back the waiting intervention, not the one before it', async () => {

@@ -50,7 +50,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     )
   }
   const at = Math.floor(run.player.now) as Micros
-  const skip = frame.at === at ? frame.eventsNow : 0
+  const skip = frame.at === at ? frame.eventCountNow : 0
   editScenario(run, { at, skip }, { at, skip: skip + interventions.length }, (draft) => {
     const { script } = draft
     const later = run.keepsLaterInterventions ? shiftByEvents(future, at, interventions.length) : []

@@ -128,7 +128,7 @@ describe('a jump ahead', () => {
         scriptItemAt(200_000, { kind: 'TimeOut', server: 2 }, 1),
       ]
       await jumpFrom({ ...DEFAULT_SCENARIO, script }, 1000, landmark)
-      expect(frame().events).toBeGreaterThan(SEARCH_AHEAD_EVENTS)
+      expect(frame().eventCount).toBeGreaterThan(SEARCH_AHEAD_EVENTS)
       expect(Math.floor(frame().at / 1_000_000)).toBe(200)
     },
   )
@@ -136,7 +136,7 @@ describe('a jump ahead', () => {
   test('stays in place if there is nothing to find', async () => {
     await jumpFrom(DEFAULT_SCENARIO, 1000, 'commit')
     expect(run.player.now).toBe(millis(1000))
-    expect(port.lastResponse).toMatchObject({ events: null })
+    expect(port.lastResponse).toMatchObject({ eventCount: null })
   })
 })
 
@@ -146,13 +146,13 @@ test('pausing stays at the displayed frame, even with the next one requested', a
   playUntilRequest()
   pausePlayback(run)
   const { now } = run.player
-  const { events } = frame()
+  const { eventCount } = frame()
   await respondToAll()
   runStubbedAnimationFrames(5)
-  expect([run.player.now, frame().events]).toEqual([now, events])
+  expect([run.player.now, frame().eventCount]).toEqual([now, eventCount])
   stepPlaybackByEvent(run, 1)
   await respondToAll()
-  expect(frame().events).toBe(events + 1)
+  expect(frame().eventCount).toBe(eventCount + 1)
 })
 
 describe('the shared position', () => {
@@ -201,7 +201,7 @@ describe('a long seek', { tags: 'slow' }, () => {
     await shown
     runStubbedAnimationFrames(5)
     await respondToAll()
-    expect([run.player.now, frame().events]).toEqual([0, 0])
+    expect([run.player.now, frame().eventCount]).toEqual([0, 0])
   })
 
   test('that is cancelled ignores the reply in flight', async () => {
@@ -209,13 +209,13 @@ describe('a long seek', { tags: 'slow' }, () => {
     await port.respond()
     await port.respond()
     const { seekProgress } = run.state.getState()
-    const shown = [seekProgress?.time, seekProgress?.events]
+    const shown = [seekProgress?.time, seekProgress?.eventCount]
     expect(port.requests).toHaveLength(1)
     cancelSeekAndPause(run)
     await port.respond()
-    expect([run.player.now, frame().events]).toEqual(shown)
+    expect([run.player.now, frame().eventCount]).toEqual(shown)
     await respondToAll()
-    expect([run.player.now, frame().events]).toEqual(shown)
+    expect([run.player.now, frame().eventCount]).toEqual(shown)
   })
 
   test('that is cancelled leaves a complete frame with its records', async () => {
@@ -226,7 +226,7 @@ describe('a long seek', { tags: 'slow' }, () => {
     await respondToAll()
     expect(frame().time).toBeLessThan(far.view.at)
     expect(frame().reached).toBe(true)
-    expect(run.records.lacksFactsUpTo(frame().events)).toBe(false)
+    expect(run.records.lacksFactsUpTo(frame().eventCount)).toBe(false)
   })
 
   test('completes despite a log window change and a rename', async () => {
@@ -261,43 +261,43 @@ describe('steps made faster than frames arrive', () => {
     seekToStart(run)
     for (let i = 0; i < 3; i++) stepPlaybackByEvent(run, 1)
     await respondToAll()
-    expect(frame().events).toBe(3)
+    expect(frame().eventCount).toBe(3)
     for (let i = 0; i < 2; i++) stepPlaybackByEvent(run, -1)
     await respondToAll()
-    expect(frame().events).toBe(1)
+    expect(frame().eventCount).toBe(1)
   })
 
   test('accumulate when moving between notable events', async () => {
     seekToStart(run)
     void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
-    const first = frame().events
+    const first = frame().eventCount
     void seekToAdjacentEventOfKind(run, 'notable', 1)
     void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
-    const third = frame().events
+    const third = frame().eventCount
     expect(third).toBeGreaterThan(first)
     seekToEvent(run, 200)
     await respondToAll()
     seekToStart(run)
     for (let i = 0; i < 3; i++) void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
-    expect(frame().events).toBe(third)
+    expect(frame().eventCount).toBe(third)
     void seekToAdjacentEventOfKind(run, 'notable', -1)
     void seekToAdjacentEventOfKind(run, 'notable', -1)
     await respondToAll()
-    expect(frame().events).toBe(first)
+    expect(frame().eventCount).toBe(first)
   })
 
   test('start from the target of a pending seek', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
-    const { events } = frame()
+    const { eventCount } = frame()
     seekToStart(run)
     seekToTime(run, millis(300))
     stepPlaybackByEvent(run, 1)
     await respondToAll()
-    expect(frame().events).toBe(events + 1)
+    expect(frame().eventCount).toBe(eventCount + 1)
     seekToTime(run, millis(300))
     for (let i = 0; i < 3; i++) stepPlaybackByTime(run, millis(100))
     stepPlaybackByTime(run, -millis(50))
@@ -313,7 +313,7 @@ describe('steps made faster than frames arrive', () => {
     await flushTasks()
     seekToStart(run)
     await respondToAll()
-    expect(frame().events).toBe(0)
+    expect(frame().eventCount).toBe(0)
     stepPlaybackByEvent(run, 1)
     pauseAtTime(run, run.records.knownTo)
     await respondToAll()
@@ -327,9 +327,9 @@ describe('steps made faster than frames arrive', () => {
     stepPlaybackByEvent(run, 1)
     expect(run.state.getState().playing).toBe(false)
     await port.respond()
-    const { events } = frame()
+    const { eventCount } = frame()
     await respondToAll()
-    expect(frame().events).toBe(events + 1)
+    expect(frame().eventCount).toBe(eventCount + 1)
   })
 
   test('still work after a worker failure', async () => {
@@ -340,7 +340,7 @@ describe('steps made faster than frames arrive', () => {
     await respondToAll()
     stepPlaybackByEvent(run, 1)
     await respondToAll()
-    expect(frame().events).toBe(1)
+    expect(frame().eventCount).toBe(1)
   })
 })
 
@@ -358,8 +358,8 @@ describe('a violation during playback', () => {
     port.clockStepMs = 20
     resumePlayback(run)
     await playOn(2000)
-    const { violation, events } = frame()
-    expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
+    const { violation, eventCount } = frame()
+    expect(violation).toMatchObject({ kind: 'Linearizability', event: eventCount - 1 })
     expect([run.player.now, run.player.seekTarget]).toEqual([violation?.at, null])
   })
 
@@ -369,18 +369,18 @@ describe('a violation during playback', () => {
     resumePlayback(run)
     await playOn(2000)
     expect(run.state.getState().playing).toBe(false)
-    const { violation, events, end, safety } = frame()
+    const { violation, eventCount, end, safety } = frame()
     expect(end).toBeNull()
-    expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
+    expect(violation).toMatchObject({ kind: 'Linearizability', event: eventCount - 1 })
     expect(run.player.now).toBe(violation?.at)
     expect(safety).toMatchObject({ heldPropertyCount: 5, violatedProperties: ['Linearizability'] })
     resumePlayback(run)
     await playOn(10)
     expect(run.state.getState().playing).toBe(true)
-    expect(frame().events).toBeGreaterThan(events)
+    expect(frame().eventCount).toBeGreaterThan(eventCount)
     expect(frame().violation).toBeNull()
     expect(frame().safety.violatedProperties).toEqual(['Linearizability'])
-    seekToEvent(run, events - 1)
+    seekToEvent(run, eventCount - 1)
     await respondToAll()
     expect(frame().safety.violatedProperties).toEqual([])
   })

@@ -72,10 +72,10 @@ const showTime = (run: Run, at: number): void =>
   void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
 
 /** Pauses and seeks to the point at which the given number of events have happened. */
-export function seekToEvent(run: Run, events: number): void {
+export function seekToEvent(run: Run, eventCount: number): void {
   cancelQueuedSteps(run)
   pausePlayback(run)
-  void run.player.seek({ kind: 'events', events: Math.max(0, events) })
+  void run.player.seek({ kind: 'events', eventCount: Math.max(0, eventCount) })
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
@@ -83,7 +83,7 @@ export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
   void enqueueStep(
     run,
-    (events) => void run.player.seek({ kind: 'events', events: Math.max(0, events + by) }),
+    (eventCount) => void run.player.seek({ kind: 'events', eventCount: Math.max(0, eventCount + by) }),
   )
 }
 
@@ -119,8 +119,8 @@ export function seekToAdjacentEventOfKind(run: Run, landmark: Landmark, directio
   return enqueueStep(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
     if (response === null) return
-    const { events, searchedTo } = response
-    if (events !== null) void run.player.seek({ kind: 'events', events })
+    const { eventCount, searchedTo } = response
+    if (eventCount !== null) void run.player.seek({ kind: 'events', eventCount })
     else if (direction === -1) showToast(NO_EARLIER_LANDMARK[landmark])
     else showToast(NO_LATER_LANDMARK[landmark]((searchedTo / 1000).toFixed(0)))
   })
@@ -135,10 +135,10 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
   return enqueueStep(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: rule, from, direction }, isCancelled)
     if (response === null) return
-    const { events, searchedTo } = response
-    if (events !== null) {
-      void run.player.seek({ kind: 'events', events })
-      run.state.setState({ ruleStop: { rule, event: events - 1, isBreakpoint: false } })
+    const { eventCount, searchedTo } = response
+    if (eventCount !== null) {
+      void run.player.seek({ kind: 'events', eventCount })
+      run.state.setState({ ruleStop: { rule, event: eventCount - 1, isBreakpoint: false } })
     } else if (direction === -1)
       showToast(t(/* id: ruleNotEarlier */ 'This rule did not take effect earlier in this run.'))
     else
@@ -155,8 +155,8 @@ async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancell
   for (;;) {
     const response = await run.request({ kind: 'find', ...query })
     if (response === null || isCancelled()) return null
-    const { events, searchedTo } = response
-    if (events !== 'later') return { events, searchedTo }
+    const { eventCount, searchedTo } = response
+    if (eventCount !== 'later') return { eventCount, searchedTo }
   }
 }
 
@@ -172,10 +172,10 @@ export function seekToLogEntryAppend(
   entryLabel: string,
 ): Promise<void> {
   pausePlayback(run)
-  return enqueueStep(run, async (events, isCancelled) => {
-    const response = await run.request({ kind: 'origin', events, server, index })
+  return enqueueStep(run, async (eventCount, isCancelled) => {
+    const response = await run.request({ kind: 'origin', eventCount, server, index })
     if (response === null || isCancelled()) return
-    void run.player.seek({ kind: 'events', events: response.event + 1 })
+    void run.player.seek({ kind: 'events', eventCount: response.event + 1 })
     if (response.event < 0)
       showToast(
         t('{server} had {entryLabel} on its disk from the start.', {
@@ -214,22 +214,25 @@ function cancelQueuedSteps(run: Run): void {
  * Queues a playback step, such as "next event", so that rapid key presses all take effect.
  * @param step Performs the seek. It receives the position to start from, as a number of events.
  */
-function enqueueStep(run: Run, step: (events: number, isCancelled: IsCancelled) => unknown): Promise<void> {
+function enqueueStep(
+  run: Run,
+  step: (eventCount: number, isCancelled: IsCancelled) => unknown,
+): Promise<void> {
   const queue = getStepQueue(run)
   const initialSeekCount = queue.seekCount
   const { scenario } = run.state.getState()
   const isCancelled = () => queue.seekCount !== initialSeekCount || run.state.getState().scenario !== scenario
   queue.last = queue.last.then(async () => {
-    const events = isCancelled() ? null : await getTargetEventCount(run)
-    if (events !== null && !isCancelled()) await step(events, isCancelled)
+    const eventCount = isCancelled() ? null : await getTargetEventCount(run)
+    if (eventCount !== null && !isCancelled()) await step(eventCount, isCancelled)
   })
   return queue.last
 }
 
 async function getTargetEventCount({ player, state }: Run): Promise<number | null> {
-  if (player.seekTarget?.kind === 'events') return player.seekTarget.events
+  if (player.seekTarget?.kind === 'events') return player.seekTarget.eventCount
   await player.settled()
-  return state.getState().frame?.events ?? null
+  return state.getState().frame?.eventCount ?? null
 }
 
 /**

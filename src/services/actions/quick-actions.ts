@@ -73,7 +73,7 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     if (frame.end !== null || actions.includes(action)) return
     const isPaused = !run.state.getState().playing
     if (!QUICK_ACTIONS[action].mustWait(frame, actions, isPaused)) return perform(run, frame, action)
-    store.setState({ actions: [...actions, action], since: frame.events })
+    store.setState({ actions: [...actions, action], since: frame.eventCount })
     // A slide is always paused, and a toast would cover it.
     if (isPaused && isPresenting()) resumePlayback(run)
     else if (isPaused)
@@ -134,7 +134,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
 const hasLeft = ({ scenario, redoable, frame }: RunState, before: RunState, since: number): boolean =>
   scenario.view !== before.scenario.view ||
   redoable.length > before.redoable.length ||
-  (frame !== null && (frame.events < since || frame.end !== null))
+  (frame !== null && (frame.eventCount < since || frame.end !== null))
 
 function performNextWaitingAction(run: Run): void {
   const store = getWaitingActionsStore(run)

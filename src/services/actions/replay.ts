@@ -12,15 +12,19 @@ const SETTLE_MS = 4000
 /** A replay that would take longer than this is sped up. */
 const MAX_REPLAY_MS = 45_000
 
-const getEpisodeCache = memoizePerRun(() => ({ facts: 0, rewrites: 0, episodes: [] as readonly Episode[] }))
+const getEpisodeCache = memoizePerRun(() => ({
+  facts: 0,
+  rewriteCount: 0,
+  episodes: [] as readonly Episode[],
+}))
 
 /** Lists the episodes of a run as far as it has been simulated. The list keeps its identity until facts arrive. */
 export function listEpisodes(run: Run): readonly Episode[] {
   const { records } = run
   const cache = getEpisodeCache(run)
   const facts = records.evicted.facts + records.facts.length
-  if (cache.facts !== facts || cache.rewrites !== records.rewrites)
-    Object.assign(cache, { facts, rewrites: records.rewrites, episodes: findEpisodes(records) })
+  if (cache.facts !== facts || cache.rewriteCount !== records.rewriteCount)
+    Object.assign(cache, { facts, rewriteCount: records.rewriteCount, episodes: findEpisodes(records) })
   return cache.episodes
 }
 
@@ -36,7 +40,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
   await seekToViewingTime(run, fromMs)
   const { frame, scenario: current } = state.getState()
   // Another seek or an edit may have come first.
-  const isPastStart = frame === null || (frame.events > start.event + 1 && !player.isFollowing())
+  const isPastStart = frame === null || (frame.eventCount > start.event + 1 && !player.isFollowing())
   if (current !== scenario || isPastStart) return
   await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn: playing })
 }
@@ -47,5 +51,5 @@ function findSettledPosition(run: Run, end: Episode['end']): Position {
   const settledAt = schedule.pointAt(schedule.viewingTimeOfEvent(end) + SETTLE_MS).now
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const at = Math.floor(Math.min(settledAt, (next?.start.at ?? Infinity) - 1)) as Micros
-  return at > end.at ? { kind: 'time', at, skip: null } : { kind: 'events', events: end.event + 1 }
+  return at > end.at ? { kind: 'time', at, skip: null } : { kind: 'events', eventCount: end.event + 1 }
 }

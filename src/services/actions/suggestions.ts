@@ -117,12 +117,12 @@ export function findRepairToReplay(
   if (isOverwriteDue(frame)) return 'under way'
   const lastActAt = done.at(-1)?.at ?? heal.at
   const begun = episodes.filter(
-    ({ kind, start, end }) => kind === 'repair' && end.at >= lastActAt && start.event < frame.events,
+    ({ kind, start, end }) => kind === 'repair' && end.at >= lastActAt && start.event < frame.eventCount,
   )
   const [first] = begun
   if (first === undefined) return null
   const repairs = begun.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
-  if (repairs.some(({ isComplete, end }) => !isComplete || end.event >= frame.events)) return 'under way'
+  if (repairs.some(({ isComplete, end }) => !isComplete || end.event >= frame.eventCount)) return 'under way'
   const last = repairs.reduce((a, b) => (b.end.event > a.end.event ? b : a))
   return { start: first.start, end: last.end }
 }

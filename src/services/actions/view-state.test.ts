@@ -9,12 +9,13 @@ import { seekToTime } from './playback.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const
 
-const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
+const state = (frame: Pick<Frame, 'at' | 'eventCountNow'> | null) => ({
   frame: frame as Frame | null,
   scenario: DEFAULT_SCENARIO,
   selection,
 })
-const frame = (at: number, eventsNow: number) => ({ at, eventsNow }) as Pick<Frame, 'at' | 'eventsNow'>
+const frame = (at: number, eventCountNow: number) =>
+  ({ at, eventCountNow }) as Pick<Frame, 'at' | 'eventCountNow'>
 
 test('a position between events has no event offset', () => {
   expect(getScenarioViewStateAtTime(1500.7, state(frame(1200, 2)))).toEqual({

@@ -119,23 +119,23 @@ class GoalPlayer {
     } else if (playing) {
       // A presenter can also start playback with a key.
       if (this.playback === null) this.play()
-    } else if (this.outcome.kind === 'reached' && frame.events >= this.outcome.events) {
+    } else if (this.outcome.kind === 'reached' && frame.eventCount >= this.outcome.eventCount) {
       const { at } = findSolutionEnd(current.scene, current.step, current.question)
       this.setAttempt({ phase: 'reached', resumeAt: at })
       this.saveScript(null)
       getLessonStore(run).setState({ isAnswerRevealed: true })
-    } else this.checkDeadEnd(current, frame.events)
+    } else this.checkDeadEnd(current, frame.eventCount)
   }
 
-  /** Marks an attempt that has run into its dead end within `events` events, and reveals the first hint. */
-  private checkDeadEnd({ scene, step }: GoalStep, events: number): void {
+  /** Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint. */
+  private checkDeadEnd({ scene, step }: GoalStep, eventCount: number): void {
     const state = getLessonStore(this.run).getState()
     const { attempt } = state
     if (attempt?.phase !== 'trying' || attempt.isAtDeadEnd || this.outcome.kind === 'reached') return
     const deadEnd = getCurrentStep(state)?.deadEnd
     if (deadEnd === undefined || this.scenario === null) return
     this.deadEndOutcome ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
-    if (this.deadEndOutcome.kind === 'reached' && events >= this.deadEndOutcome.events)
+    if (this.deadEndOutcome.kind === 'reached' && eventCount >= this.deadEndOutcome.eventCount)
       this.setAttempt({ isAtDeadEnd: true, hintCount: Math.max(1, attempt.hintCount) })
   }
 
@@ -171,7 +171,7 @@ class GoalPlayer {
     const pace = this.isHeld ? ({ ...question, time: 'manual' } as const) : question
     const playback = run.player.playTo(
       outcome.kind === 'reached'
-        ? { kind: 'events', events: outcome.events }
+        ? { kind: 'events', eventCount: outcome.eventCount }
         : { kind: 'time', at: findNextPause(scenario, now, pace, cause), skip: null },
       { maxMs: MAX_PLAY_MS },
     )

@@ -355,7 +355,7 @@ test('the explanation of a violation steps through the causes in the same run', 
     await settle()
   }
   expect(stepPosition()).toMatchObject({ index: steps.length - 1, isAtStep: true })
-  expect(run.state.getState().frame?.events).toBe(event + 1)
+  expect(run.state.getState().frame?.eventCount).toBe(event + 1)
 })
 
 test('a goal in a cluster that has only been idle has no lead-in', async () => {

@@ -221,7 +221,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (playing) return false
   // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
-  return now === at && (skip === null || (frame.at === at ? frame.eventsNow : 0) === skip)
+  return now === at && (skip === null || (frame.at === at ? frame.eventCountNow : 0) === skip)
 }
 
 /** Whether playback is paused at the current step, or seeking to it. */

@@ -10,11 +10,11 @@ import { listFramesWithVisibleViolations, shouldShowViolation } from './violatio
 const run = new Run()
 
 /** Displays a frame, and returns the event counts of the violations shown for it. */
-function showFrame(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
-  const end = what === 'end' ? { event: events - 1, at: micros(0), fact: null } : null
-  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
+function showFrame(eventCount: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
+  const end = what === 'end' ? { event: eventCount - 1, at: micros(0), fact: null } : null
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, eventCount, end }
   run.state.setState({ frame, playing })
-  return listFramesWithVisibleViolations(run, frame).map((shown) => shown.events)
+  return listFramesWithVisibleViolations(run, frame).map((shown) => shown.eventCount)
 }
 
 test('a violation stays visible while rewinding, until playback resumes', () => {
@@ -36,7 +36,7 @@ test('an edit clears the remembered violation', () => {
 
 test('a violation of an unguaranteed property is hidden until the last step that shows a run', () => {
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
-  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
+  const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), eventCount: 7, violation }
   const stepsTo = (ms: number) => ({
     lesson: {
       ...BLANK_LESSON,

@@ -12,8 +12,8 @@ import { getLessonStore, type LessonState } from './lesson-state.ts'
  * Whether the simulation halted at this frame, or violated a safety property that Raft guarantees under the
  * current settings.
  */
-export const isHaltOrGuaranteeViolation = ({ end, safety, events }: Frame): boolean =>
-  end !== null || safety.pauseEvents.includes(events - 1)
+export const isHaltOrGuaranteeViolation = ({ end, safety, eventCount }: Frame): boolean =>
+  end !== null || safety.pauseEvents.includes(eventCount - 1)
 
 /**
  * Whether the UI should report a safety violation or halt in `frame`. During a lesson, a violation that the
@@ -29,10 +29,10 @@ export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 
 
 /** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
 export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
-  const { violation, end, safety, events, harmlessFaults = NO_HARMLESS_FAULTS } = frame
+  const { violation, end, safety, eventCount, harmlessFaults = NO_HARMLESS_FAULTS } = frame
   if (violation === null && end?.fact?.kind !== 'Impossible') return null
   return findViolationCause(
-    run.records.facts.slice(0, run.records.factsUpTo(events)),
+    run.records.facts.slice(0, run.records.factsUpTo(eventCount)),
     violation,
     safety.notes,
     harmlessFaults,
@@ -55,7 +55,7 @@ const getLastViolation = memoizePerRun((run) => {
 })
 
 const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
-  last !== null && last.epoch === frame.epoch && frame.events < last.events
+  last !== null && last.epoch === frame.epoch && frame.eventCount < last.eventCount
 
 /**
  * Returns up to two frames whose safety violations the UI should show: the given frame, and a later one if

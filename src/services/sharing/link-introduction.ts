@@ -23,8 +23,8 @@ const LEAD_IN_MS = { min: 4000, max: 20_000, margin: 500 } as const
 
 /** Returns the episode that a lead-in shows: the latest that has begun, or `undefined` if there is none. */
 export function findLeadInEpisode(run: Run): Episode | undefined {
-  const events = run.state.getState().frame?.events ?? 0
-  const begun = listEpisodes(run).filter(({ start }) => start.event < events)
+  const eventCount = run.state.getState().frame?.eventCount ?? 0
+  const begun = listEpisodes(run).filter(({ start }) => start.event < eventCount)
   const { schedule } = run.player
   const latest = begun.at(-1)
   if (latest === undefined) return undefined

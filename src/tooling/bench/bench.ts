@@ -200,10 +200,10 @@ async function experiments(): Promise<void> {
       tabMb: await measureTabMemoryMb(browser),
     }))
   const [few, many] = [1000, 20_000]
-  const { events, seconds } = runExperimentHeadless(withRuns(many))
+  const { eventCount, seconds } = runExperimentHeadless(withRuns(many))
   const [small, large] = [await onPage(few), await onPage(many)]
-  report('experiment, headless events/s', [Math.round(events / seconds)])
-  report('on the page with one worker, events/s', [Math.round(events / large.seconds)])
+  report('experiment, headless events/s', [Math.round(eventCount / seconds)])
+  report('on the page with one worker, events/s', [Math.round(eventCount / large.seconds)])
   report('the same, % of headless', [(100 * seconds) / large.seconds], { min: 50 })
   report('heap after 1,000 runs, MB', [small.heapBytes / 1e6])
   report('heap after 20,000 runs, MB', [large.heapBytes / 1e6])

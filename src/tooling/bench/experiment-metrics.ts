@@ -7,17 +7,20 @@ import { encodeExperimentLink } from '#features/experiments/model/experiment-fil
 import { METRICS } from '#features/experiments/model/metrics.ts'
 
 /** Runs an experiment on this thread, and returns the number of events and the seconds that it took. */
-export function runExperimentHeadless(definition: ExperimentDefinition): { events: number; seconds: number } {
+export function runExperimentHeadless(definition: ExperimentDefinition): {
+  eventCount: number
+  seconds: number
+} {
   const start = performance.now()
   const experiment = resolveExperiment(definition)
-  let events = 0
+  let eventCount = 0
   for (const series of experiment.series)
     for (let run = 0; run < experiment.runs; run++) {
       const world = new World(buildRunScenario(experiment, series, run))
       METRICS[experiment.metric].measure(world, experiment.limit)
-      events += world.events
+      eventCount += world.eventCount
     }
-  return { events, seconds: (performance.now() - start) / 1000 }
+  return { eventCount, seconds: (performance.now() - start) / 1000 }
 }
 
 /**

@@ -120,7 +120,7 @@ function buildScene(
         return buildVariablesScene(options)
       const record = moment.messages.find(({ serial }) => serial === flight.serial)
       const isLost = record?.lost === true && record.endsAt <= moment.now
-      const status = flight.cause >= moment.frame.events ? 'unsent' : isLost ? 'lost' : 'sent'
+      const status = flight.cause >= moment.frame.eventCount ? 'unsent' : isLost ? 'lost' : 'sent'
       return buildMessageScene(options, flight.message as PeerMessage, status)
     }
   }

@@ -29,7 +29,7 @@ export function replayToStep(scenario: Scenario, step: Step): StepReplay | null 
   const isSubject = matchSubject(step)
   let flight: InFlightMessage | null = null
   while (!hasRunAllEventsBefore(world, { kind: 'time', at: step.at, skip: step.skip }) && world.advance()) {
-    if (world.events > MAX_EVENTS) return null
+    if (world.eventCount > MAX_EVENTS) return null
     if (isSubject === null) continue
     for (const candidate of world.network.inFlight.first(world.network.inFlight.size))
       if (isSubject(candidate) && candidate.serial >= (flight?.serial ?? 0)) flight = candidate

@@ -86,7 +86,7 @@ export function DebuggerCaption({ hasHeadline = true }) {
   const run = useRun()
   const tab = useDebuggerTab()
   const isOpen = tab === 'causes'
-  const hasBegun = useRunState(({ frame }) => frame !== null && frame.events > 0)
+  const hasBegun = useRunState(({ frame }) => frame !== null && frame.eventCount > 0)
   const button = (
     <Button className="why-button" aria-expanded={isOpen} onClick={() => toggleDebuggerTab(run, 'causes')}>
       {t('Why?')}

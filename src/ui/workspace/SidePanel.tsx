@@ -47,9 +47,9 @@ function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
   )
 }
 
-function getSafetyWarning({ end, safety, events }: Frame): string | null {
+function getSafetyWarning({ end, safety, eventCount }: Frame): string | null {
   if (end !== null) return t('The run ends here')
-  return safety.pauseEvents.includes(events - 1) ? t('A safety property is violated here') : null
+  return safety.pauseEvents.includes(eventCount - 1) ? t('A safety property is violated here') : null
 }
 
 /** One scrolling page with `children` above the safety properties. It scrolls to those when they are requested. */

@@ -52,13 +52,13 @@ function withSettings(setup: SimulationConfig, settings: Partial<Settings>): Sim
 function expectSameUntilReported(setup: SimulationConfig, rule: BugId, maxEvents: number): void {
   const start = (isBroken: boolean) => new RecordingTestSimulation(withSettings(setup, { [rule]: isBroken }))
   const scout = start(true)
-  let events = 0
-  while (events < maxEvents && scout.world.advance()) {
+  let eventCount = 0
+  while (eventCount < maxEvents && scout.world.advance()) {
     if (scout.facts.splice(0).some(({ fact }) => fact.kind === 'BugTriggered')) break
-    events++
+    eventCount++
   }
   const [broken, intact] = [start(true), start(false)].map(({ world, flights }) => {
-    while (world.events < events && world.advance());
+    while (world.eventCount < eventCount && world.advance());
     const state = world.snapshot()
     return [hashWorldState({ ...state, settings: setup.settings }), JSON.stringify(flights)]
   })
@@ -98,7 +98,7 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
   it('reports the bug, and follows Raft until then', () => {
     const { run } = runChecked(scenario, outcome.atMs)
     expect(new Set(run.factsOfKind('BugTriggered').map(({ bug }) => bug))).toEqual(new Set([rule]))
-    expectSameUntilReported(scenario, rule, run.world.events)
+    expectSameUntilReported(scenario, rule, run.world.eventCount)
   })
 
   if (outcome.kind !== 'violation') return
@@ -144,7 +144,7 @@ describe('in random runs', { tags: 'slow' }, () => {
     const mayBreak = BUGS[rule].harm === 'safety'
     for (const plan of plansFor(rule)) {
       const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
-      expectSameUntilReported(setup, rule, world.events)
+      expectSameUntilReported(setup, rule, world.eventCount)
     }
   })
 })

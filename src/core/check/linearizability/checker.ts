@@ -11,9 +11,9 @@ import { PerKeyLinearizationSet } from './key-linearizations.ts'
 
 /** The saved state of a `LinearizabilityChecker`, for rolling back with `restore`. */
 export interface LinearizabilityCheckpoint {
-  readonly places: number
-  readonly operations: number
-  readonly answers: number
+  readonly placeCount: number
+  readonly operationCount: number
+  readonly answerCount: number
   readonly open: readonly OpenOperation[]
   readonly keys: ReadonlyMap<string, PerKeyLinearizationSet>
   readonly evidence: LinearizabilityEvidence | null
@@ -41,7 +41,7 @@ interface MutableOperation extends Omit<ObservedClientOperation, 'answered'> {
  * irrelevant history is pruned, so the cost of an operation does not grow with the length of the run.
  */
 export class LinearizabilityChecker {
-  private places = 0
+  private placeCount = 0
   /** The client operations in invocation order. An operation's ID is its index here. */
   private readonly operations: MutableOperation[] = []
   /** The IDs of the answered operations, in response order. */
@@ -134,9 +134,9 @@ export class LinearizabilityChecker {
   checkpoint(): LinearizabilityCheckpoint {
     this.areKeysShared = true
     return {
-      places: this.places,
-      operations: this.operations.length,
-      answers: this.answers.length,
+      placeCount: this.placeCount,
+      operationCount: this.operations.length,
+      answerCount: this.answers.length,
       open: this.open.slice(),
       keys: this.keys,
       evidence: this.evidence,
@@ -144,11 +144,19 @@ export class LinearizabilityChecker {
   }
 
   /** Rolls back to an earlier checkpoint. */
-  restore({ places, operations, answers, open, keys, evidence }: LinearizabilityCheckpoint): void {
-    assert(places <= this.places, 'the checkpoint was made earlier')
-    for (const id of this.answers.splice(answers)) (this.operations[id] as MutableOperation).answered = null
-    this.operations.length = operations
-    this.places = places
+  restore({
+    placeCount,
+    operationCount,
+    answerCount,
+    open,
+    keys,
+    evidence,
+  }: LinearizabilityCheckpoint): void {
+    assert(placeCount <= this.placeCount, 'the checkpoint was made earlier')
+    for (const id of this.answers.splice(answerCount))
+      (this.operations[id] as MutableOperation).answered = null
+    this.operations.length = operationCount
+    this.placeCount = placeCount
     this.open = open.slice()
     this.keys = new Map(keys)
     this.areKeysShared = false
@@ -162,7 +170,7 @@ export class LinearizabilityChecker {
   }
 
   private nextTimestamp(event: number, at: Micros): ClientOperationTimestamp {
-    return { place: this.places++, event, at }
+    return { place: this.placeCount++, event, at }
   }
 
   private statesOf(key: string): PerKeyLinearizationSet {

@@ -297,8 +297,8 @@ export function hashDeterminismCorpus(): Record<string, number[]> {
 /** Runs a simulation and returns its state hash at each of `EVENT_COUNTS_TO_HASH_AT`. */
 export function computeStateHashesDuringRun(setup: SimulationConfig): number[] {
   const world = new World(setup)
-  return EVENT_COUNTS_TO_HASH_AT.map((events) => {
-    while (world.events < events && world.advance());
+  return EVENT_COUNTS_TO_HASH_AT.map((eventCount) => {
+    while (world.eventCount < eventCount && world.advance());
     return hashWorldState(world)
   })
 }

@@ -74,11 +74,11 @@ export class FuzzRun {
     this.recordViolation(this.checker.initialViolation)
   }
 
-  run(events: number): void {
+  run(eventCount: number): void {
     const { world } = this
-    const goal = world.events + events
+    const goal = world.eventCount + eventCount
     try {
-      while (world.events < goal && world.advance()) this.check()
+      while (world.eventCount < goal && world.advance()) this.check()
     } catch (error) {
       this.fail(error instanceof Error ? error.message : error)
     }
@@ -126,7 +126,7 @@ export class FuzzRun {
     // A change at time 0 is an initial condition, which a world that has already started cannot take.
     if (intervention.kind === 'Change' && this.world.now === 0) return
     if (this.world.halted !== null) return
-    const item = { at: this.world.now, skip: this.world.eventsNow, act: intervention }
+    const item = { at: this.world.now, skip: this.world.eventCountNow, act: intervention }
     if (!this.mayBreak && isEditKind(intervention.kind) && !this.isTolerated(item)) return
     this.drifted ||= intervention.kind === 'SetClock' && intervention.rate !== 1000
     this.script.push(item)
@@ -147,13 +147,13 @@ export class FuzzRun {
 }
 
 function disksAfter(
-  events: number,
+  eventCount: number,
   setup: Pick<SimulationConfig, 'seed' | 'servers' | 'settings'>,
 ): InitialServerState[] {
   // Initial logs can contain only client commands.
   const settings = { ...setup.settings, noOp: false, sessions: false, snapshotAt: 0 }
   const world = new World({ ...setup, settings, initial: null, script: [] })
-  while (world.events < events && world.advance());
+  while (world.eventCount < eventCount && world.advance());
   return world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,
     votedFor,

@@ -15,7 +15,7 @@ import { editFuzzPlans } from './fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from './fuzz-run.ts'
 
 /** Returns a random run whose only edits give an entry in a log or in a message another command, and its length. */
-export function planRewrittenCommands(seed: number): { setup: SimulationConfig; events: number } {
+export function planRewrittenCommands(seed: number): { setup: SimulationConfig; eventCount: number } {
   const [plan] = fc.sample(editFuzzPlans, { seed, numRuns: 1 }) as [FuzzPlan]
   const moves = plan.moves.map((move) =>
     isEditKind(move.kind) ? { ...move, kind: 'Command' as const } : move,
@@ -26,11 +26,11 @@ export function planRewrittenCommands(seed: number): { setup: SimulationConfig; 
     script.push(item)
     if ((seed + i) % 3 !== 0) continue
     const sofar = new World({ ...setup, script })
-    while (sofar.scriptDone < script.length && sofar.events < world.events && sofar.advance());
+    while (sofar.scriptDone < script.length && sofar.eventCount < world.eventCount && sofar.advance());
     const act = rewriteCommand(sofar, seed + 7 * i)
     if (act !== undefined) script.push({ ...item, act })
   }
-  return { setup: { ...setup, script }, events: world.events }
+  return { setup: { ...setup, script }, eventCount: world.eventCount }
 }
 
 function rewriteCommand({ hosts, network }: World, choice: number): Edit | undefined {

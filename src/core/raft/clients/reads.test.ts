@@ -486,7 +486,9 @@ it('a server that may have extended a lease starts no election, even if it is ma
     .receive(buildAppendEntries({ from: 3, term: 4 }))
     .wait(149_999)
     .step({ kind: 'ElectionTimeout' })
-  expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([{ rule: 'Thesis §6.4.1', why: 'LeaseMayBeValid' }])
+  expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([
+    { rule: 'Thesis §6.4.1', why: 'LeaseMayBeValid' },
+  ])
   expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, electionDue: bench.now + 50_001 })
   expect(bench.wait(1).step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })

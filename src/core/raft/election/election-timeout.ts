@@ -27,7 +27,8 @@ export function campaign(server: Server, forced: boolean, context: RaftContext):
 /** In basic Raft, every server may. Extensions hold back one that has no vote, or that a read lease depends on. */
 function mayBecomeCandidate(server: Server, forced: boolean, context: RaftContext): boolean {
   const ineligibility = findReasonNotToStartElection(server)
-  const obstacle = ineligibility ?? (forced && mustWaitForLeaderLease(server, context) ? 'LeaseMayBeValid' : null)
+  const obstacle =
+    ineligibility ?? (forced && mustWaitForLeaderLease(server, context) ? 'LeaseMayBeValid' : null)
   report.electionTimedOut(server, forced, obstacle, context)
   if (ineligibility !== null) server.electionDue = NEVER
   return obstacle === null

@@ -118,7 +118,10 @@ export type LeaderEligibilityFact =
         | { readonly kind: 'NoQuorum'; readonly heard: readonly ServerId[] }
         | { readonly kind: 'Removed' }
     }
-  | { readonly kind: 'ElectionNotStarted'; readonly why: 'NoConfiguration' | 'NotAMember' | 'Learner' | 'LeaseMayBeValid' }
+  | {
+      readonly kind: 'ElectionNotStarted'
+      readonly why: 'NoConfiguration' | 'NotAMember' | 'Learner' | 'LeaseMayBeValid'
+    }
 
 /** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
 export type VoteRefusalReason =

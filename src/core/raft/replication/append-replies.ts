@@ -124,7 +124,12 @@ export function findReasonToIgnoreAppendReply(
 /** Leaves nextIndex and matchIndex as they are. */
 export const ignoreAppendReply = report.appendReplyIgnored
 
-function assertInLog(server: Server, { id }: RaftPeerState, acknowledged: LogIndex, context: RaftContext): void {
+function assertInLog(
+  server: Server,
+  { id }: RaftPeerState,
+  acknowledged: LogIndex,
+  context: RaftContext,
+): void {
   const last = lastIndex(server.log)
   if (acknowledged <= last || context.wasStateEdited) return
   throw new InvariantViolationError(server, {

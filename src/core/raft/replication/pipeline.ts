@@ -76,7 +76,8 @@ export function acknowledgePipelinedRpcs(
   if (pipeline === 0 || peer.mode === 'snapshot') return
   // Only progress extends the wait: the answer to a heartbeat says nothing about lost entries.
   const hasMoved = peer.inFlight.length < waiting
-  if (hasMoved && hasUnacknowledgedData(peer, acknowledged)) peer.retryDue = (context.now + rpcTimeout) as Micros
+  if (hasMoved && hasUnacknowledgedData(peer, acknowledged))
+    peer.retryDue = (context.now + rpcTimeout) as Micros
   const isMatchKnown = acknowledged >= peer.nextIndex - 1
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
 }

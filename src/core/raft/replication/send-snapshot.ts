@@ -89,12 +89,12 @@ export function onInstallSnapshotReply(
 
 /** Whether an InstallSnapshot reply is still relevant to the transfer, rather than late or duplicated. */
 function isFreshReply(
-  { unanswered }: RaftPeerState,
+  { unackedRpcId }: RaftPeerState,
   { snapshot, offset }: NonNullable<RaftPeerState['sending']>,
   { lastIncludedIndex, done, received, rpcId }: InstallSnapshotReply,
 ): boolean {
   if (snapshot.lastIncludedIndex !== lastIncludedIndex) return false
-  return done || received > offset || rpcId === unanswered
+  return done || received > offset || rpcId === unackedRpcId
 }
 
 /** Goes on with the entries after a snapshot that the follower now has. */

@@ -102,7 +102,7 @@ export interface Client {
   done: ClientOperation[]
   /** When the client sends its next automatic random command, or `NEVER`. */
   nextAt: Micros
-  ticks: number
+  tickCount: number
 }
 
 /** The environment of a simulated client: clock, settings, network and fact reporting. */
@@ -122,7 +122,7 @@ export interface ClientContext {
 
 /** Creates an idle client with no session and no known leader. */
 export function createClient(id: ClientId): Client {
-  return { id, leader: null, session: null, lastSerial: 0, open: [], done: [], nextAt: NEVER, ticks: 0 }
+  return { id, leader: null, session: null, lastSerial: 0, open: [], done: [], nextAt: NEVER, tickCount: 0 }
 }
 
 /** Returns an independent copy of a client. Operations are immutable and so are shared. */
@@ -360,7 +360,7 @@ export function fireDueClientTimers(client: Client, context: ClientContext): voi
   }
   if (client.nextAt > context.now) return
   client.nextAt = (context.now + commandInterval(context)) as Micros
-  client.ticks++
+  client.tickCount++
   if (client.open.length >= MAX_OPEN_OPERATIONS) return
   const command = randomWorkloadCommand(client, context)
   const isSpread = command.kind === 'Get' && context.settings.followerReads !== 'off'
@@ -410,7 +410,7 @@ export function retryOrAbandonClientOperation(
 
 /** Returns a Put (80%) or a Get (20%) for one of three keys. */
 function randomWorkloadCommand(client: Client, { seed }: ClientContext): KeyValueCommand {
-  const chance = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.ticks)
+  const chance = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.tickCount)
   const key = 'xyz'[chance % 3] as string
   if ((chance >>> 8) % 5 === 0) return { kind: 'Get', key }
   return { kind: 'Put', key, value: String((chance >>> 16) % 10) }

@@ -41,7 +41,7 @@ interface DiskWriteState {
   /** When the current disk write finishes, or `NEVER` if the disk is idle or stalled. */
   doneAt: Micros
   /** The number of disk writes that the server has requested so far. */
-  requestedWrites: number
+  requestedWriteCount: number
   /** The number of write requests that will be durable once the current write finishes. */
   lastRequestInWrite: number
   /**
@@ -63,7 +63,7 @@ interface DiskWriteState {
 const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   content: null,
   doneAt: NEVER,
-  requestedWrites: 0,
+  requestedWriteCount: 0,
   lastRequestInWrite: 0,
   heldMessages: [],
   latency,
@@ -276,7 +276,7 @@ export function persistServerState(
     server.durableTerm = server.currentTerm
     return true
   }
-  writing.requestedWrites++
+  writing.requestedWriteCount++
   if (writing.content !== null && writing.cause !== cause) return true
   beginWrite(host, server, latency, now, cause)
   return true
@@ -295,7 +295,7 @@ function beginWrite({ writing }: Host, server: Server, latency: number, now: Mic
     logVersion: server.logVersion,
     cache: writing.cache,
   }
-  writing.lastRequestInWrite = writing.requestedWrites
+  writing.lastRequestInWrite = writing.requestedWriteCount
   writing.doneAt = writing.stall === null ? ((now + latency) as Micros) : NEVER
   writing.cause = cause
 }
@@ -335,7 +335,7 @@ export function finishDiskWrite(
   writing.content = null
   writing.doneAt = NEVER
   writing.heldMessages = heldMessages.filter(({ needs }) => needs > lastRequestInWrite)
-  if (writing.requestedWrites > lastRequestInWrite)
+  if (writing.requestedWriteCount > lastRequestInWrite)
     beginWrite(host, server, writing.latency ?? settings.diskLatency, now, cause)
   const released = heldMessages
     .filter(({ needs }) => needs <= lastRequestInWrite)
@@ -354,7 +354,7 @@ export function holdMessageForDiskWrite(
   if (writing.content === null || !requiresPersistence(message)) return false
   // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
-  writing.heldMessages.push({ message, needs: writing.requestedWrites })
+  writing.heldMessages.push({ message, needs: writing.requestedWriteCount })
   return true
 }
 

@@ -26,8 +26,8 @@ export function hashWorldState(world: WorldState): number {
 export function* hashWorldStateIncrementally(world: WorldState): Generator<void, number> {
   const hash = new Hasher()
     .number(world.now)
-    .number(world.events)
-    .number(world.eventsNow)
+    .number(world.eventCount)
+    .number(world.eventCountNow)
     .number(world.scriptDone)
   hashValue(hash, world.settings)
   for (const host of world.hosts) yield* hashHost(hash, host)
@@ -73,8 +73,8 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
     [[quorumDue, batchDue], quorumDue !== Infinity || batchDue !== Infinity],
     [compactDue, compactDue !== Infinity],
     [
-      [writing.doneAt, writing.requestedWrites, writing.latency, disk.log.length],
-      writing.requestedWrites > 0 || writing.latency !== null,
+      [writing.doneAt, writing.requestedWriteCount, writing.latency, disk.log.length],
+      writing.requestedWriteCount > 0 || writing.latency !== null,
     ],
     [null, false], // Unused. A row's position is hashed, so it keeps the place.
     [[writing.cache?.flushAt, disk.log.length], writing.cache !== null],
@@ -106,7 +106,7 @@ function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Gener
 
 function hashClient(hash: Hasher, client: Client): void {
   if (client.session !== null) hash.string('session').number(client.session)
-  hash.number(client.leader).number(client.lastSerial).number(client.nextAt).number(client.ticks)
+  hash.number(client.leader).number(client.lastSerial).number(client.nextAt).number(client.tickCount)
   for (const operation of client.open) hashValue(hash, operation)
   for (const operation of client.done) hashValue(hash, operation)
 }

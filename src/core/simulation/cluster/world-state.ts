@@ -13,8 +13,8 @@ import type { StaleReadDetector } from './stale-reads.ts'
 /** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
 export interface WorldState {
   readonly now: Micros
-  readonly events: number
-  readonly eventsNow: number
+  readonly eventCount: number
+  readonly eventCountNow: number
   readonly committed: LogIndex
   /**
    * The first committed entry of each term, in log order. Kept here because compaction removes entries from
@@ -22,9 +22,9 @@ export interface WorldState {
    */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
   readonly scriptDone: number
-  readonly entries: number
-  readonly terms: number
-  readonly skippedTerms: number
+  readonly entryCount: number
+  readonly termCount: number
+  readonly skippedTermCount: number
   readonly settings: Settings
   readonly hosts: readonly Host[]
   readonly clients: readonly Client[]
@@ -57,15 +57,20 @@ export const DEFAULT_RUN_LIMITS: RunLimits = {
 
 /** Returns a report that the run is too long if it has reached any of its size limits, otherwise `null`. */
 export function findExceededRunLimit(
-  { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
+  {
+    eventCount,
+    entryCount,
+    termCount,
+    clients,
+  }: Pick<WorldState, 'eventCount' | 'entryCount' | 'termCount' | 'clients'>,
   limits: RunLimits,
 ): Fact | null {
-  let commands = 0
-  for (const { lastSerial } of clients) commands += lastSerial
-  if (events >= limits.events) return tooLong('events', limits)
-  if (entries >= limits.entries) return tooLong('entries', limits)
-  if (commands >= limits.commands) return tooLong('commands', limits)
-  return terms >= limits.terms ? tooLong('terms', limits) : null
+  let commandCount = 0
+  for (const { lastSerial } of clients) commandCount += lastSerial
+  if (eventCount >= limits.events) return tooLong('events', limits)
+  if (entryCount >= limits.entries) return tooLong('entries', limits)
+  if (commandCount >= limits.commands) return tooLong('commands', limits)
+  return termCount >= limits.terms ? tooLong('terms', limits) : null
 }
 
 const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
@@ -92,17 +97,18 @@ export const committedTermAt = (
 
 /** Returns a copy of the state that shares nothing mutable with it. */
 export function copyWorldState(from: WorldState): WorldState {
-  const { now, events, eventsNow, committed, scriptDone, entries, terms, settings, halted } = from
+  const { now, eventCount, eventCountNow, committed, scriptDone, entryCount, termCount, settings, halted } =
+    from
   return {
     now,
-    events,
-    eventsNow,
+    eventCount,
+    eventCountNow,
     committed,
     committedTerms: from.committedTerms,
     scriptDone,
-    entries,
-    terms,
-    skippedTerms: from.skippedTerms,
+    entryCount,
+    termCount,
+    skippedTermCount: from.skippedTermCount,
     settings,
     hosts: from.hosts.map(copyHost),
     clients: from.clients.map(copyClient),

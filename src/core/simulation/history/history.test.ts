@@ -51,11 +51,11 @@ test('an invariant violation ends the run with both the halt fact and the checke
 
 test('seeking stops at the end of the run', () => {
   const { history, end } = ended()
-  for (const events of [end.event + 2, 1_000_000]) expect(history.seek(events)).toBe(end.event + 1)
+  for (const eventCount of [end.event + 2, 1_000_000]) expect(history.seek(eventCount)).toBe(end.event + 1)
   expect(history.nextEventTime()).toBe(Infinity)
   expect(history.world.advance()).toBe(false)
   expect(history.goTo(FAR)).toBe(true)
-  expect(history.world.events).toBe(end.event + 1)
+  expect(history.world.eventCount).toBe(end.event + 1)
   for (const what of ['notable', 'election', 'commit', 'act'] as const)
     expect(history.findNextEvent(what, end.event + 1, () => false)).toBe(-1)
   expect(history.recording.facts.filter(({ fact }) => fact.kind === 'Impossible')).toHaveLength(1)
@@ -65,11 +65,11 @@ test('replaying after seeking back reaches the same end', () => {
   const { history, end } = ended()
   history.seek(1_000_000)
   const hash = hashWorldState(history.world)
-  for (const events of [end.event, end.event - 3, 256, 0]) {
-    expect(history.seek(events)).toBe(events)
+  for (const eventCount of [end.event, end.event - 3, 256, 0]) {
+    expect(history.seek(eventCount)).toBe(eventCount)
     expect(history.world.halted).toBeNull()
     const until = history.nextEventTime()
-    history.seek(events + 1)
+    history.seek(eventCount + 1)
     expect(history.world.now).toBe(until)
     expect(history.seek(1_000_000)).toBe(end.event + 1)
     expect(history.lastEvent?.facts.at(-1)).toEqual(end.fact)
@@ -110,7 +110,7 @@ test('checker notes survive seeking and are discarded with their events', () => 
       ...createChecker(),
       notes: [],
       afterEvent(world: World) {
-        notingChecker.notes = world.events % 100 === 0 ? [{ event: world.event }] : []
+        notingChecker.notes = world.eventCount % 100 === 0 ? [{ event: world.event }] : []
         return null
       },
     }

@@ -149,24 +149,24 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    */
   goTo(position: RunPosition, shouldYield = never): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
-    if (hasRunAnyEventAfter(this.world, position) || keyframe.state.events > this.world.events)
+    if (hasRunAnyEventAfter(this.world, position) || keyframe.state.eventCount > this.world.eventCount)
       this.restore(keyframe)
     this.isFastForwarding = this.isLongSeek(position)
     return this.run(() => hasRunAllEventsBefore(this.world, position), shouldYield)
   }
 
   /** Seeks to the point where the given number of events have run. Returns the number actually reached. */
-  seek(events: number): number {
-    this.goTo({ kind: 'events', events })
-    return this.world.events
+  seek(eventCount: number): number {
+    this.goTo({ kind: 'events', eventCount })
+    return this.world.eventCount
   }
 
   /**
    * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
    * event that has just run at that position is skipped. Changes the seek position.
    */
-  findPreviousEvent(kind: SeekableEventKind | RuleId, events: number): number {
-    this.seek(Math.max(0, events - 1))
+  findPreviousEvent(kind: SeekableEventKind | RuleId, eventCount: number): number {
+    this.seek(Math.max(0, eventCount - 1))
     return this.latestEvents.last[kind] ?? -1
   }
 
@@ -176,17 +176,17 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Returns the event's index, -1 if it found none, or `'later'` if `shouldYield` interrupted it; call again to
    * continue.
    */
-  findNextEvent(kind: SeekableEventKind | RuleId, events: number, shouldYield = never): number | 'later' {
+  findNextEvent(kind: SeekableEventKind | RuleId, eventCount: number, shouldYield = never): number | 'later' {
     const lastIn = ({ last }: LastEventsByKind) => last[kind] ?? -1
-    const isFound = () => lastIn(this.latestEvents) >= events
+    const isFound = () => lastIn(this.latestEvents) >= eventCount
     // Skip to the last keyframe that precedes any such landmark, or resume an interrupted search.
-    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < events)
-    this.seek(Math.max(events, state.events, isFound() ? 0 : this.world.events))
+    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < eventCount)
+    this.seek(Math.max(eventCount, state.eventCount, isFound() ? 0 : this.world.eventCount))
     const isExhausted = () => {
       const { world, count, interventionEvents } = this
       if (world.scriptDone < world.setup.script.length) return false
-      const start = Math.max(events, interventionEvents.at(-1) ?? 0)
-      return kind === 'act' || world.events >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
+      const start = Math.max(eventCount, interventionEvents.at(-1) ?? 0)
+      return kind === 'act' || world.eventCount >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
     }
     if (!this.run(() => isFound() || isExhausted(), shouldYield)) return 'later'
     return isFound() ? lastIn(this.latestEvents) : -1
@@ -199,7 +199,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   rewindToFirstRuleEffect(rules: readonly RuleId[], from: number): RuleId | null {
     const findHit = () => rules.find((rule) => (this.latestEvents.last[rule] ?? -1) >= from) ?? null
     if (findHit() === null) return null
-    if (this.world.events > from + 1) this.seek(from)
+    if (this.world.eventCount > from + 1) this.seek(from)
     this.run(() => findHit() !== null, never)
     return findHit()
   }
@@ -208,15 +208,17 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Finds the event that made a condition true, searching backward from a position at which it holds. Returns
    * the event's index, or -1 if the condition held from the start. Changes the seek position.
    */
-  findEventThatMadeTrue(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
-    const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
+  findEventThatMadeTrue(eventCount: number, predicate: (hosts: readonly Host[]) => boolean): number {
+    const before = this.keyframes.last(
+      ({ state }) => state.eventCount <= eventCount && !predicate(state.hosts),
+    )
     if (before === null) return -1
     // The condition can change several times before the next keyframe, and the last change counts.
-    const end = Math.min(events, this.keyframes.firstAfter(before)?.state.events ?? events)
-    let lastFalse = this.seek(before.state.events)
-    while (this.world.events < end && this.advance())
-      if (!predicate(this.world.hosts)) lastFalse = this.world.events
-    this.seek(Math.min(lastFalse + 1, events))
+    const end = Math.min(eventCount, this.keyframes.firstAfter(before)?.state.eventCount ?? eventCount)
+    let lastFalse = this.seek(before.state.eventCount)
+    while (this.world.eventCount < end && this.advance())
+      if (!predicate(this.world.hosts)) lastFalse = this.world.eventCount
+    this.seek(Math.min(lastFalse + 1, eventCount))
     return this.world.event
   }
 
@@ -231,7 +233,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    */
   record(eventCount: number, shouldYield = never): boolean {
     if (this.isRecordedAround(eventCount)) return true
-    if (this.world.events === eventCount) this.keyframes.pin('displayed', this.keyframe(false))
+    if (this.world.eventCount === eventCount) this.keyframes.pin('displayed', this.keyframe(false))
     const isDone = this.recordAround(eventCount, shouldYield)
     if (!isDone) this.keyframes.pin('recorder', this.keyframe(false))
     return isDone
@@ -241,7 +243,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     const { records } = this.budget
     if (!this.isNearRecord(eventCount)) {
       const start = Math.max(0, Math.floor(eventCount - records / 2))
-      if (!this.goTo({ kind: 'events', events: start }, shouldYield)) return false
+      if (!this.goTo({ kind: 'events', eventCount: start }, shouldYield)) return false
       this.startRecording()
     }
     this.seek(this.recording.end)
@@ -262,13 +264,13 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.restore(keyframe)
     this.checker.restore(checker?.checkpoint, this.world)
     this.keyframes.discardAfter(keyframe)
-    this.count = state.events
+    this.count = state.eventCount
     this.knownTo = state.now
     this.interventionEvents.length = state.scriptDone
-    this.notes = this.notes.filter(({ event }) => event < state.events)
-    if (this.end !== null && this.end.event >= state.events) this.end = null
-    if (this.recording.end <= state.events) return
-    if (this.recording.completeFromEvent <= state.events) this.recording.rewindTo(this.world)
+    this.notes = this.notes.filter(({ event }) => event < state.eventCount)
+    if (this.end !== null && this.end.event >= state.eventCount) this.end = null
+    if (this.recording.end <= state.eventCount) return
+    if (this.recording.completeFromEvent <= state.eventCount) this.recording.rewindTo(this.world)
     else this.startRecording()
   }
 
@@ -329,10 +331,10 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   /** Whether a seek target is far enough ahead to skip recording the messages and facts on the way there. */
   private isLongSeek(position: RunPosition): boolean {
-    const { now, events } = this.world
+    const { now, eventCount } = this.world
     return position.kind === 'time'
       ? position.at - now > MAX_RECORDED_SEEK_MICROS
-      : position.events - events > this.budget.records
+      : position.eventCount - eventCount > this.budget.records
   }
 
   /**
@@ -361,16 +363,16 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   /** Whether the run has ended at the current seek position. */
   hasEnded(): boolean {
-    return this.end !== null && this.world.events > this.end.event
+    return this.end !== null && this.world.eventCount > this.end.event
   }
 
   private advance(): boolean {
     const { world, recording } = this
     if (this.hasEnded() || !world.advance()) return false
     if (this.isRecording) recording.finishEvent(world)
-    const isNew = world.events > this.count
+    const isNew = world.eventCount > this.count
     if (isNew) {
-      this.count = world.events
+      this.count = world.eventCount
       this.knownTo = world.now
       this.checkLastEvent()
     }

@@ -59,19 +59,19 @@ export class KeyframeStore {
 
   /** Whether enough events have passed to add another keyframe. `isNew` is false during a replay. */
   isDue(world: World, isNew: boolean): boolean {
-    const since = world.events - this.latest
+    const since = world.eventCount - this.latest
     if (
       since < MIN_EVENTS_BETWEEN_KEYFRAMES ||
       since * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()
     )
       return false
     const capacity = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
-    return !isNew || since >= world.events / capacity
+    return !isNew || since >= world.eventCount / capacity
   }
 
   add(keyframe: Keyframe): void {
     const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latest) }
-    this.latest = keyframe.state.events
+    this.latest = keyframe.state.eventCount
     if (keyframe.checker === null) {
       this.replayed.push(sized)
       this.replayedBytes += sized.bytes
@@ -94,8 +94,8 @@ export class KeyframeStore {
     let last = this.lastFirstPass(isUpTo)
     for (const others of [this.replayed, this.bookmarks.values()])
       for (const keyframe of others)
-        if (keyframe.state.events > last.state.events && isUpTo(keyframe)) last = keyframe
-    this.latest = last.state.events
+        if (keyframe.state.eventCount > last.state.eventCount && isUpTo(keyframe)) last = keyframe
+    this.latest = last.state.eventCount
     return last
   }
 
@@ -116,13 +116,13 @@ export class KeyframeStore {
   }
 
   /** Returns the next keyframe after the given one, or `null`. Ignores keyframes saved during replays. */
-  firstAfter({ state: { events } }: Keyframe): Keyframe | null {
-    return this.firstPass.find(({ state }) => state.events > events) ?? null
+  firstAfter({ state: { eventCount } }: Keyframe): Keyframe | null {
+    return this.firstPass.find(({ state }) => state.eventCount > eventCount) ?? null
   }
 
-  discardAfter({ state: { events } }: Keyframe): void {
-    this.keep((keyframe) => keyframe.state.events <= events)
-    this.replayed = this.replayed.filter(({ state }) => state.events <= events)
+  discardAfter({ state: { eventCount } }: Keyframe): void {
+    this.keep((keyframe) => keyframe.state.eventCount <= eventCount)
+    this.replayed = this.replayed.filter(({ state }) => state.eventCount <= eventCount)
     this.replayedBytes = totalBytes(this.replayed)
     this.bookmarks.clear()
   }
@@ -131,9 +131,9 @@ export class KeyframeStore {
   private thin(): void {
     const spacing = (2 * this.latest) / this.firstPass.length
     let last = -Infinity
-    this.keep(({ state: { events } }) => {
-      if (events - last < spacing) return false
-      last = events
+    this.keep(({ state: { eventCount } }) => {
+      if (eventCount - last < spacing) return false
+      last = eventCount
       return true
     })
   }

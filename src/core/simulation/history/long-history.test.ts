@@ -34,7 +34,7 @@ function createChecker(): SimulationChecker<string> {
   let seen = 0
   return {
     initialViolation: null,
-    afterEvent: (world: World) => (++seen === world.events ? null : `${seen} of ${world.events}`),
+    afterEvent: (world: World) => (++seen === world.eventCount ? null : `${seen} of ${world.eventCount}`),
     checkpoint: () => seen,
     restore: (checkpoint: unknown) => {
       seen = checkpoint as number
@@ -44,16 +44,16 @@ function createChecker(): SimulationChecker<string> {
 
 const long = () => {
   const history = new SimulationHistory(setup, createChecker, BUDGET)
-  for (let events = 0; events <= EVENTS; events += 100) history.seek(events)
+  for (let eventCount = 0; eventCount <= EVENTS; eventCount += 100) history.seek(eventCount)
   return history
 }
 /** The same run with the default budget, so that nothing is evicted. */
 const whole = new SimulationHistory(setup, createChecker)
-for (let events = 0; events <= EVENTS; events += 100) whole.seek(events)
+for (let eventCount = 0; eventCount <= EVENTS; eventCount += 100) whole.seek(eventCount)
 
-const hashAfter = (events: number): number => {
+const hashAfter = (eventCount: number): number => {
   const world = new World(setup)
-  while (world.events < events) world.advance()
+  while (world.eventCount < eventCount) world.advance()
   return hashWorldState(world)
 }
 
@@ -72,19 +72,19 @@ describe('a long history', () => {
     >
     expect(firstPass.length).toBeGreaterThan(10)
     expect(firstPass.length).toBeLessThan(EVENTS / 256 / 1.5)
-    for (let events = EVENTS; events > 0; events -= 50) history.seek(events)
+    for (let eventCount = EVENTS; eventCount > 0; eventCount -= 50) history.seek(eventCount)
     expect(replayed.length).toBeLessThan(20)
   })
 
   test.each(splitByTestSize([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000], 4))(
     'matches a straight run after seeking to event %i',
     { tags: 'sized' },
-    (events) => {
+    (eventCount) => {
       const history = long()
       history.seek(5000)
-      expect(history.seek(events)).toBe(events)
-      expect(hashWorldState(history.world)).toBe(hashAfter(events))
-      whole.seek(events)
+      expect(history.seek(eventCount)).toBe(eventCount)
+      expect(hashWorldState(history.world)).toBe(hashAfter(eventCount))
+      whole.seek(eventCount)
       expect(history.lastEvent).toEqual(whole.lastEvent)
       expect(history.nextEventTime()).toBe(whole.nextEventTime())
     },
@@ -122,7 +122,7 @@ describe('a long history', () => {
 
   test('has the same landmarks', () => {
     const history = long()
-    const isOver = () => whole.world.events > EVENTS
+    const isOver = () => whole.world.eventCount > EVENTS
     const events = (what: SeekableEventKind): number[] => {
       const found: number[] = []
       for (let from = 0; from <= EVENTS; ) {
@@ -149,7 +149,7 @@ describe('a long history', () => {
     const edited = { ...setup, script: [...script.slice(0, 3), scriptItemAt(4000, { kind: 'Heal' })] }
     history.replaceScript(edited)
     const straight = new World(edited)
-    while (straight.events < 9000) straight.advance()
+    while (straight.eventCount < 9000) straight.advance()
     history.seek(9000)
     expect(history.end).toBeNull()
     expect(hashWorldState(history.world)).toBe(hashWorldState(straight))
@@ -168,9 +168,9 @@ describe('a long history', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)
     history.seek(EVENTS - 100)
     history.record(EVENTS - 100)
-    let events = 0
-    expect(history.goTo({ kind: 'events', events: EVENTS - 100 }, () => ++events > 0)).toBe(true)
-    expect(events).toBe(0)
+    let eventCount = 0
+    expect(history.goTo({ kind: 'events', eventCount: EVENTS - 100 }, () => ++eventCount > 0)).toBe(true)
+    expect(eventCount).toBe(0)
   })
 
   test.each([100, 1500])(
@@ -191,7 +191,7 @@ describe('a long history', () => {
   test('makes progress when a seek yields after every event', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)
     let steps = 1
-    while (!history.goTo({ kind: 'events', events: EVENTS }, () => true)) steps++
+    while (!history.goTo({ kind: 'events', eventCount: EVENTS }, () => true)) steps++
     expect(steps).toBe(EVENTS)
     expect(hashWorldState(history.world)).toBe(hashAfter(EVENTS))
   })

@@ -17,10 +17,10 @@ test.each([
   [1000, 9, 3],
   [1000, null, 3],
   [1001, 0, 3],
-] as const)('advancing to %i µs with skip %s executes %i events', (time, skip, events) => {
+] as const)('advancing to %i µs with skip %s executes %i events', (time, skip, eventCount) => {
   const world = new World(setup)
   advanceWorldTo(world, micros(time), skip)
-  expect(world.events).toBe(events)
+  expect(world.eventCount).toBe(eventCount)
   advanceWorldTo(world, micros(time), skip)
-  expect(world.events).toBe(events)
+  expect(world.eventCount).toBe(eventCount)
 })

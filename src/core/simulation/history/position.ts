@@ -7,26 +7,26 @@ import type { World } from '../world.ts'
  * Several events can share one time, so `skip` says how many of them have run (`null` for all).
  */
 export type RunPosition =
-  | { readonly kind: 'events'; readonly events: number }
+  | { readonly kind: 'events'; readonly eventCount: number }
   | { readonly kind: 'time'; readonly at: Micros; readonly skip: number | null }
 
 /** Whether the world has already executed an event that comes after `position`. */
 export function hasRunAnyEventAfter(
-  { now, events, eventsNow }: Pick<WorldState, 'now' | 'events' | 'eventsNow'>,
+  { now, eventCount, eventCountNow }: Pick<WorldState, 'now' | 'eventCount' | 'eventCountNow'>,
   position: RunPosition,
 ): boolean {
-  if (position.kind === 'events') return events > position.events
+  if (position.kind === 'events') return eventCount > position.eventCount
   const { at, skip } = position
-  return now > at || (now === at && skip !== null && eventsNow > skip)
+  return now > at || (now === at && skip !== null && eventCountNow > skip)
 }
 
 /** Whether the world has executed every event before `position`. */
 export function hasRunAllEventsBefore(world: World, position: RunPosition): boolean {
-  if (position.kind === 'events') return world.events >= position.events
+  if (position.kind === 'events') return world.eventCount >= position.eventCount
   const next = world.nextAt()
   const { at, skip } = position
   if (next !== at) return next > at
-  return skip !== null && (world.now === at ? world.eventsNow : 0) >= skip
+  return skip !== null && (world.now === at ? world.eventCountNow : 0) >= skip
 }
 
 /**

@@ -28,8 +28,8 @@ export class RunRecorder extends RunRecords {
    */
   constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
     super(minRetained)
-    this.completeFromEvent = world.events
-    this.end = world.events
+    this.completeFromEvent = world.eventCount
+    this.end = world.eventCount
     this.facts.push(...initialFacts)
     this.messages.push(...listUndeliveredMessages(world).map((flight) => recordMessage(flight, world)))
     this.recordStatusChanges(world)
@@ -54,13 +54,13 @@ export class RunRecorder extends RunRecords {
   /** Finishes recording the current event. */
   finishEvent(world: World): void {
     this.recordStatusChanges(world)
-    this.end = world.events
+    this.end = world.eventCount
     this.evictOldest()
   }
 
   /** Discards the records after the world's current event, once the world has been rewound. */
   rewindTo(world: World): void {
-    this.end = world.events
+    this.end = world.eventCount
     this.truncateFrom(this.end)
     this.latest = []
     for (const status of this.statusChanges) this.latest[status.server] = status

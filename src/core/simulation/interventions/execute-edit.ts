@@ -25,7 +25,7 @@ import { applyEntry, lastSnapshotIndex, listStoredConfigurations } from '../../r
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import { type Host, overwriteStoredState, simulationTimeToHostClock } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
-import { type EditedEntry, readMessageField, getMessageProperty } from '../model/edit.ts'
+import { type EditedEntry, getMessageProperty, readMessageField } from '../model/edit.ts'
 import type { EditFact } from '../model/edit-facts.ts'
 import type { Edit } from '../model/script.ts'
 import { findEditObstacle } from './edit-obstacles.ts'
@@ -242,7 +242,10 @@ function editMessageField(
   const before = readMessageField(flight.message, field) as number | boolean
   if (value === before) return null
   if (field === 'term') world.skipToTerm(term(Number(value)))
-  const edited = withConsistentFields({ ...flight.message, [getMessageProperty(field)]: value }) as PeerMessage
+  const edited = withConsistentFields({
+    ...flight.message,
+    [getMessageProperty(field)]: value,
+  }) as PeerMessage
   replaceMessage(world, flight, edited)
   const isTolerated = isMessageEditTolerated(world, edited, field, value < before)
   const { from, to, kind: message } = flight.message

@@ -42,7 +42,8 @@ export const isBooleanField = (field: MessageField): boolean => field === 'voteG
 
 /** The fields that `SetMessageField` can change in each kind of message. */
 export const EDITABLE_MESSAGE_FIELDS: {
-  readonly [Kind in MessageKind]: readonly (MessageField & (keyof Extract<Message, { kind: Kind }> | 'lastVouchedIndex'))[]
+  readonly [Kind in MessageKind]: readonly (MessageField &
+    (keyof Extract<Message, { kind: Kind }> | 'lastVouchedIndex'))[]
 } = {
   RequestVote: ['term', 'lastLogIndex', 'lastLogTerm'],
   RequestVoteReply: ['term', 'voteGranted'],
@@ -62,9 +63,7 @@ export const EDITABLE_MESSAGE_FIELDS: {
 /** Returns the value of an editable field, or `undefined` if this kind of message has no such field. */
 export function readMessageField(message: Message, field: MessageField): number | boolean | undefined {
   const fields: readonly MessageField[] = EDITABLE_MESSAGE_FIELDS[message.kind]
-  return fields.includes(field)
-    ? Reflect.get(message, getMessageProperty(field))
-    : undefined
+  return fields.includes(field) ? Reflect.get(message, getMessageProperty(field)) : undefined
 }
 
 /**

@@ -51,7 +51,7 @@ describe('an entry is committed once, however many leaders learn of it', () => {
     ])
     expect(run.factsOfKind('NoOpAppended').at(-1)).not.toHaveProperty('alreadyCommitted')
     const history = new SimulationHistory(run.world.setup, (world) => new RunChecker(world))
-    history.seek(history.findPreviousEvent('commit', run.world.events) + 1)
+    history.seek(history.findPreviousEvent('commit', run.world.eventCount) + 1)
     expect(history.lastEvent?.facts).toContainEqual(expect.objectContaining({ kind: 'Committed', last: 4 }))
   })
 

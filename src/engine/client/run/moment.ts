@@ -42,7 +42,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     now,
     transition,
     facts: records.facts,
-    factCount: records.factsUpTo(frame.events),
+    factCount: records.factsUpTo(frame.eventCount),
     messages: records.messages,
     statusChanges: records.statusChanges,
     ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),

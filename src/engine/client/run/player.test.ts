@@ -55,7 +55,7 @@ const momentOf = ({ player }: Run): PlaybackMoment => player.getMoment() ?? expe
 
 /** Reduces a moment to what a scene can see of it. */
 const summarize = ({ frame, now, transition, facts, factCount, ageOf }: PlaybackMoment) => ({
-  events: frame.events,
+  eventCount: frame.eventCount,
   now: now.toFixed(3),
   transition: transition.toFixed(6),
   ages: facts.slice(0, factCount).map((record) => ageOf(record).toFixed(3)),
@@ -101,7 +101,7 @@ test('pausing freezes a transition, resuming continues it, and a seek finishes i
   run.state.setState({ playing: true })
   await playFrames(1)
   expect(momentOf(run).transition).toBeCloseTo(frozen.transition + 16 / TRANSITION_MS)
-  void run.player.seek({ kind: 'events', events: frozen.frame.events })
+  void run.player.seek({ kind: 'events', eventCount: frozen.frame.eventCount })
   await respond()
   expect(momentOf(run)).toMatchObject({ now: frozen.now, transition: 1 })
 })
@@ -110,7 +110,7 @@ test.for([true, false])('an edit during a hold is shown at once (playing: %s)', 
   const run = await open(FRESH_SCENARIO)
   await playUntil(() => momentOf(run).transition < 1)
   run.state.setState({ playing })
-  const { at, eventsNow: skip } = momentOf(run).frame
+  const { at, eventCountNow: skip } = momentOf(run).frame
   const script = [{ at, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
   void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at, skip: skip + 1 })
   await respond()
@@ -135,7 +135,7 @@ test('the position while playback waits for an event does not include that event
   const { frame } = momentOf(run)
   void run.player.seek(run.player.currentPosition(frame))
   await respond()
-  expect(momentOf(run).frame.events).toBe(frame.events)
+  expect(momentOf(run).frame.eventCount).toBe(frame.eventCount)
 })
 
 test.for([

@@ -46,7 +46,7 @@ type PlayerMode =
   | {
       readonly kind: 'approaching'
       readonly destination: Destination
-      readonly end: Pick<Frame, 'at' | 'events'>
+      readonly end: Pick<Frame, 'at' | 'eventCount'>
       readonly speedup: number
     }
   /** Another run's clock sets the time, even while paused, and handles all seeks. */
@@ -256,15 +256,15 @@ export class Player {
     const frame = await this.run.frameAt(position, this.playhead.window, isDropped)
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
-    const end = { at: position.kind === 'time' ? position.at : frame.at, events: frame.events }
+    const end = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
     const durationMs = this.schedule.viewingTimeOf(end) - this.getViewingTime()
     this.mode = { kind: 'approaching', destination, end, speedup: Math.max(1, durationMs / maxMs) }
   }
 
-  private pauseAfterTransition({ at, events }: Frame): void {
-    const position = { kind: 'events', events } as const
+  private pauseAfterTransition({ at, eventCount }: Frame): void {
+    const position = { kind: 'events', eventCount } as const
     const destination = { position, playsOn: false, resolve: () => undefined }
-    this.mode = { kind: 'approaching', destination, end: { at, events }, speedup: 1 }
+    this.mode = { kind: 'approaching', destination, end: { at, eventCount }, speedup: 1 }
   }
 
   private getDestination(): Destination | null {
@@ -368,7 +368,7 @@ export class Player {
     const step = follower.sync(
       playhead.isSettledAt(frame) ? frame : null,
       playhead.epoch,
-      this.clock.getPoint()?.events ?? null,
+      this.clock.getPoint()?.eventCount ?? null,
     )
     if (step === null) return
     if ('now' in step) this.now = step.now
@@ -391,7 +391,7 @@ export class Player {
     const point = schedule.pointAt(viewingMs)
     if (isFrameAt(frame, point)) return this.playhead.showPoint(frame, point, viewingMs)
     // Keep moving up to the next event while its frame is on the way.
-    const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, events: frame.events })
+    const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, eventCount: frame.eventCount })
     if (edgeMs > from && edgeMs < viewingMs) this.playhead.showPoint(frame, schedule.pointAt(edgeMs), edgeMs)
     this.playhead.requestForPlayback(toSeekPosition(point), viewingMs)
   }
@@ -399,7 +399,7 @@ export class Player {
   /** Whether the records up to the displayed position are still to come from a working worker. */
   private lacksRecords(): boolean {
     const { frame, status } = this.state.getState()
-    return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.events))
+    return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.eventCount))
   }
 }
 

@@ -215,7 +215,7 @@ export class Playhead {
     this.stale = false
     const stopsAtBreakpoints = pending?.kind === 'playback' && this.playback.isOrdinary()
     const breakpoints =
-      stopsAtBreakpoints && frame !== null && rules.length > 0 ? { rules, from: frame.events } : undefined
+      stopsAtBreakpoints && frame !== null && rules.length > 0 ? { rules, from: frame.eventCount } : undefined
     const onResponse = (response: Frame) => {
       if (this.client !== client) return
       if (!(response.time >= 0)) throw new Error('it has no time')
@@ -273,11 +273,11 @@ export class Playhead {
     }
     if (request.kind === 'playback') {
       const stop = findPlaybackStop(frame, {
-        fromEvents: (this.state.getState().frame ?? frame).events,
+        fromEventCount: (this.state.getState().frame ?? frame).eventCount,
         isInTransition: point !== null && point.transition < 1,
         stopsAtViolations: this.playback.isOrdinary(),
       })
-      if (stop?.kind === 'atEvent') return this.pauseAt(stop.events, frame)
+      if (stop?.kind === 'atEvent') return this.pauseAt(stop.eventCount, frame)
       if (stop?.kind === 'afterTransition') this.playback.pauseAfterTransition(frame)
     }
     if (point !== null && viewingMs !== null) this.showPoint(frame, point, viewingMs)
@@ -291,12 +291,12 @@ export class Playhead {
   }
 
   /** Pauses playback just after a number of events. `frame` is displayed unless it lies beyond that. */
-  private pauseAt(events: number, frame: Frame): void {
-    const request: PositionRequest = { kind: 'seek', position: { kind: 'events', events } }
+  private pauseAt(eventCount: number, frame: Frame): void {
+    const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
     this.clock.requestedMs = null
     this.state.setState({ playing: false })
-    if (events < frame.events || frame.time > frame.at) return
+    if (eventCount < frame.eventCount || frame.time > frame.at) return
     this.now = frame.at
     this.clock.displayedMs = null
     this.display(frame)
@@ -305,21 +305,21 @@ export class Playhead {
 
   private display(frame: Frame): void {
     const stop = frame.breakpoint && {
-      ruleStop: { rule: frame.breakpoint, event: frame.events - 1, isBreakpoint: true },
+      ruleStop: { rule: frame.breakpoint, event: frame.eventCount - 1, isBreakpoint: true },
     }
     this.state.setState({ frame, status: { kind: 'ready' }, ...stop })
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
-  private isAheadOfDisplay({ epoch, events }: Frame): boolean {
+  private isAheadOfDisplay({ epoch, eventCount }: Frame): boolean {
     const displayed = this.state.getState().frame
-    return displayed?.epoch === epoch && displayed.events <= events
+    return displayed?.epoch === epoch && displayed.eventCount <= eventCount
   }
 
   private setUnfinishedFrame(frame: Frame | null): void {
     if (frame === this.unfinishedFrame) return
     this.unfinishedFrame = frame
-    this.state.setState({ seekProgress: frame && { time: frame.time, events: frame.events } })
+    this.state.setState({ seekProgress: frame && { time: frame.time, eventCount: frame.eventCount } })
   }
 
   /**
@@ -327,7 +327,7 @@ export class Playhead {
    * put a viewing time elsewhere, such as in the hold of an event on the way.
    */
   private isMissed(frame: Frame, point: SchedulePoint, requested: Position): boolean {
-    if (!frame.reached || this.records.lacksFactsUpTo(frame.events)) return true
+    if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
     if (frame.breakpoint) return isFramePast(frame, point)
     return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
   }
@@ -335,11 +335,11 @@ export class Playhead {
   /** Sets the viewing time for a frame that was requested by position, just before it is displayed. */
   private resetViewingTime(frame: Frame, { kind }: PositionRequest): void {
     const { playing, frame: previous } = this.state.getState()
-    const isEdit = kind === 'load' && frame.events !== previous?.events
+    const isEdit = kind === 'load' && frame.eventCount !== previous?.eventCount
     // What the user has just done skips the rest of any hold, but gets its own transition.
     if (playing && isEdit)
       this.clock.displayedMs = this.clock.schedule.viewingTimeOfEvent({
-        event: frame.events - 1,
+        event: frame.eventCount - 1,
         at: frame.time,
       })
     else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayedMs = null

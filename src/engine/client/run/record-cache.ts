@@ -12,9 +12,9 @@ export class RunRecordsCache extends RunRecords {
   /** Incremented on every update. */
   version = 0
   /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
-  rewrites = 0
+  rewriteCount = 0
   /** Incremented when records are removed from the end, or all replaced. */
-  truncations = 0
+  truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
   /** The index of the first event whose records may not have arrived from the worker yet. */
@@ -26,8 +26,8 @@ export class RunRecordsCache extends RunRecords {
 
   applyDelta(delta: RunRecordsDelta): void {
     const { from, changed } = delta
-    if (from < this.upTo || changed.length > 0) this.rewrites++
-    if (from < this.upTo) this.truncations++
+    if (from < this.upTo || changed.length > 0) this.rewriteCount++
+    if (from < this.upTo) this.truncationCount++
     if (from < this.upTo) this.copyLists()
     this.truncateFrom(from)
     for (const record of delta.messages) this.messages.push(record)
@@ -55,12 +55,12 @@ export class RunRecordsCache extends RunRecords {
    * Whether the cache has yet to receive some of the facts about the run's first events, up to the given
    * count.
    */
-  lacksFactsUpTo(events: number): boolean {
-    return this.upTo < events
+  lacksFactsUpTo(eventCount: number): boolean {
+    return this.upTo < eventCount
   }
 
   /** Counts the cached facts that precede the given event index. */
-  factsUpTo(events: number): number {
-    return countLeadingMatches(this.facts, (fact) => fact.event < events)
+  factsUpTo(eventCount: number): number {
+    return countLeadingMatches(this.facts, (fact) => fact.event < eventCount)
   }
 }

@@ -32,17 +32,17 @@ export class SharedClockFollower {
    * Returns the time at which to draw the displayed frame, or the position to fetch, or `null` if it is on its way.
    * @param frame The displayed frame, or `null` if it is about to be replaced.
    * @param epoch The revision number of the player's scenario.
-   * @param heldEvents The number of events to show while the shared clock waits for this run's own schedule.
+   * @param heldEventCount The number of events to show while the shared clock waits for this run's own schedule.
    */
   sync(
     frame: Frame | null,
     epoch: number,
-    heldEvents: number | null,
+    heldEventCount: number | null,
   ): { readonly now: number } | { readonly position: Position } | null {
     const { now, skip } = this.clock.getTime()
     const at = Math.floor(now) as Micros
     const position: Position =
-      heldEvents === null ? { kind: 'time', at, skip } : { kind: 'events', events: heldEvents }
+      heldEventCount === null ? { kind: 'time', at, skip } : { kind: 'events', eventCount: heldEventCount }
     const isRequested = dequal({ epoch, position }, this.lastRequest)
     if (frame !== null && (isRequested || isWithinFrame(position, frame))) return { now }
     if (isRequested) return null
@@ -51,7 +51,7 @@ export class SharedClockFollower {
   }
 }
 
-function isWithinFrame(position: Position, { events, at, until, end }: Frame): boolean {
-  if (position.kind === 'events') return position.events === events
+function isWithinFrame(position: Position, { eventCount, at, until, end }: Frame): boolean {
+  if (position.kind === 'events') return position.eventCount === eventCount
   return at < position.at && (position.at < until || end !== null)
 }

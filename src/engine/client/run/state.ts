@@ -36,7 +36,7 @@ export interface RunState extends EditHistory {
   /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
-  readonly seekProgress: Pick<Frame, 'time' | 'events'> | null
+  readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
   /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
   readonly autoRate: number

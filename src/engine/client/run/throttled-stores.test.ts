@@ -18,8 +18,8 @@ afterAll(() => {
   vi.useRealTimers()
 })
 
-const frameOf = (events: number) => ({ events }) as Frame
-const shown = () => getThrottledRunStores(run).throttled.getState().frame?.events
+const frameOf = (eventCount: number) => ({ eventCount }) as Frame
+const shown = () => getThrottledRunStores(run).throttled.getState().frame?.eventCount
 
 test('passes on about ten frames a second, including the last', () => {
   let changes = 0
@@ -70,7 +70,7 @@ test.each([
     expect(changes).toBeGreaterThanOrEqual(min)
     expect(changes).toBeLessThanOrEqual(max)
     run.state.setState({ playing: false })
-    expect(live.getState().frame?.events).toBe(60)
+    expect(live.getState().frame?.eventCount).toBe(60)
   },
 )
 
@@ -80,7 +80,7 @@ test('lag stays bounded with several runs', () => {
   for (let i = 1; i <= 120; i++) {
     for (const eachRun of runs) {
       eachRun.state.setState({ frame: { ...frameOf(i), inFlightCount: 200 } })
-      lag = Math.max(lag, i - (getThrottledRunStores(eachRun).live.getState().frame?.events ?? 0))
+      lag = Math.max(lag, i - (getThrottledRunStores(eachRun).live.getState().frame?.eventCount ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)
   }
@@ -100,7 +100,7 @@ test('a long seek passes on few frames, and its final frame immediately', () => 
   expect(changes).toBeGreaterThanOrEqual(2)
   expect(changes).toBeLessThanOrEqual(3)
   run.state.setState({ frame: { ...frameOf(301), reached: true } })
-  expect([live, throttled].map((store) => store.getState().frame?.events)).toEqual([301, 301])
+  expect([live, throttled].map((store) => store.getState().frame?.eventCount)).toEqual([301, 301])
 })
 
 test('a single step is not delayed', () => {

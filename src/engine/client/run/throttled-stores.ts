@@ -21,7 +21,7 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0
   let factsPerSecond = 0
   const measureFactRate = (elapsedMs: number) => {
-    const count = records.evicted.facts + records.factsUpTo(state.getState().frame?.events ?? 0)
+    const count = records.evicted.facts + records.factsUpTo(state.getState().frame?.eventCount ?? 0)
     factsPerSecond = ((count - factCount) * 1000) / elapsedMs
     factCount = count
   }

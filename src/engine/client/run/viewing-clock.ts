@@ -19,7 +19,7 @@ export class ViewingClock {
   private readonly records: RunRecordsCache
   private current: PlaybackSchedule
   private version = 0
-  private truncations = 0
+  private truncationCount = 0
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
     this.state = state
@@ -30,17 +30,17 @@ export class ViewingClock {
   /** The schedule of the records received so far. It is replaced when records are, as after an edit. */
   get schedule(): PlaybackSchedule {
     const { records } = this
-    if (records.truncations !== this.truncations) this.rebuild()
+    if (records.truncationCount !== this.truncationCount) this.rebuild()
     else if (records.version !== this.version) this.current.extend(records)
     this.version = records.version
-    this.truncations = records.truncations
+    this.truncationCount = records.truncationCount
     return this.current
   }
 
   /** Returns the displayed viewing time, given the displayed frame and simulated time (µs). */
   getTime(frame: Frame, now: number): number {
     const { schedule } = this
-    return this.displayedMs ?? schedule.viewingTimeOf({ at: now, events: frame.events })
+    return this.displayedMs ?? schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })
   }
 
   /** Returns the point of the schedule that playback has reached, or `null` if the position came from a seek. */
@@ -53,7 +53,7 @@ export class ViewingClock {
     const { schedule, records } = this
     const viewingMs = this.getTime(frame, now)
     const point = schedule.pointAt(viewingMs)
-    const transition = point.events === frame.events ? point.transition : 1
+    const transition = point.eventCount === frame.eventCount ? point.transition : 1
     return createPlaybackMoment({ frame, now, transition, viewingMs, records, schedule })
   }
 
@@ -64,7 +64,7 @@ export class ViewingClock {
     this.current.extend(this.records)
     if (frame === null) return
     // In a long run, the new records may cover another part of it, which shifts all later viewing times.
-    const last = { event: frame.events - 1, at: frame.at }
+    const last = { event: frame.eventCount - 1, at: frame.at }
     const shift = this.current.viewingTimeOfEvent(last) - previous.viewingTimeOfEvent(last)
     if (shift === 0) return
     this.displayedMs = null

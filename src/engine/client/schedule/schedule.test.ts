@@ -56,7 +56,7 @@ describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', { tags: 'sized' }, ({ 
     expect(Math.min(...gaps)).toBeGreaterThan(MIN_SUBJECT_MS - ROUNDING_MS)
     for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
       const point = schedule.pointAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
-      expect(point).toEqual({ now: record.at, events: record.event + 1, transition: expect.closeTo(0.5) })
+      expect(point).toEqual({ now: record.at, eventCount: record.event + 1, transition: expect.closeTo(0.5) })
     }
   })
 
@@ -103,7 +103,7 @@ describe('the pace', () => {
     const { scenario, until } = LIBRARY_RUNS.find(({ id }) => id === 'figure-7') ?? expect.unreachable()
     const { schedule, records } = simulate(scenario, until)
     const held = records.facts.filter(
-      (record) => schedule.pointAt(schedule.viewingTimeOfEvent(record)).events === record.event + 1,
+      (record) => schedule.pointAt(schedule.viewingTimeOfEvent(record)).eventCount === record.event + 1,
     )
     const refusers = held.flatMap(({ fact }) => (fact.kind === 'AppendRefused' ? [fact.server] : []))
     expect(refusers).toEqual([7, 7])

@@ -20,7 +20,7 @@ export interface SchedulePoint {
   /** The simulated time in µs. It may be fractional. */
   readonly now: number
   /** While time stands still, the number of events that have happened. Otherwise `null`: all up to `now` have. */
-  readonly events: number | null
+  readonly eventCount: number | null
   /** How far the transition into the last event has run, from 0 to 1. */
   readonly transition: number
 }
@@ -29,7 +29,7 @@ export interface SchedulePoint {
 interface Segment extends Stretch {
   readonly startMs: number
   /** The number of events that have happened, if time stands still. */
-  readonly events: number | null
+  readonly eventCount: number | null
   /** Whether it starts with the transition into its last event, as opposed to waiting before the next. */
   readonly isHold: boolean
 }
@@ -70,19 +70,19 @@ export class PlaybackSchedule {
   }
 
   /** Returns the latest group that has started once the given number of events have happened, or `null`. */
-  findKeyEventGroup(events: number): KeyEventGroup | null {
-    return this.groups[countLeadingMatches(this.groups, ({ event }) => event < events) - 1] ?? null
+  findKeyEventGroup(eventCount: number): KeyEventGroup | null {
+    return this.groups[countLeadingMatches(this.groups, ({ event }) => event < eventCount) - 1] ?? null
   }
 
   /** Returns what playback shows at a viewing time. */
   pointAt(viewingMs: number): SchedulePoint {
     const ms = Math.max(0, viewingMs)
     const index = countLeadingMatches(this.segments, ({ startMs }) => startMs <= ms) - 1
-    const { at, rate, startMs, events, isHold } = this.segments[index] as Segment
+    const { at, rate, startMs, eventCount, isHold } = this.segments[index] as Segment
     const latest = Math.max(at, (this.segments[index + 1]?.at ?? Infinity) - EPSILON_MICROS)
     // Adding and subtracting viewing times must not leave a finished transition just short of 1.
     const transition = isHold && ms < startMs + TRANSITION_MS ? (ms - startMs) / TRANSITION_MS : 1
-    return { now: Math.min(at + (ms - startMs) * rate, latest), events, transition }
+    return { now: Math.min(at + (ms - startMs) * rate, latest), eventCount, transition }
   }
 
   /** Returns the viewing time at which an event happens. For a key event, that is the start of its hold. */
@@ -90,7 +90,7 @@ export class PlaybackSchedule {
     const { segments } = this
     const count = countLeadingMatches(
       segments,
-      (segment) => segment.at < at || (segment.at === at && (segment.events ?? Infinity) <= event),
+      (segment) => segment.at < at || (segment.at === at && (segment.eventCount ?? Infinity) <= event),
     )
     const last = segments[count - 1]
     if (last === undefined) return 0
@@ -102,10 +102,16 @@ export class PlaybackSchedule {
    * Returns the first viewing time that shows a position with its transition finished.
    * @param position.events The number of events that have happened. By default, all those up to `at` (µs).
    */
-  viewingTimeOf({ at, events = Infinity }: { readonly at: number; readonly events?: number }): number {
-    const ms = this.viewingTimeOfEvent({ event: events - 1, at })
+  viewingTimeOf({
+    at,
+    eventCount = Infinity,
+  }: {
+    readonly at: number
+    readonly eventCount?: number
+  }): number {
+    const ms = this.viewingTimeOfEvent({ event: eventCount - 1, at })
     const point = this.pointAt(ms)
-    return point.events === events && point.transition < 1 ? ms + TRANSITION_MS : ms
+    return point.eventCount === eventCount && point.transition < 1 ? ms + TRANSITION_MS : ms
   }
 
   /** Extends the schedule with the records that were appended since the last call. Events must be whole. */
@@ -171,7 +177,7 @@ export class PlaybackSchedule {
     const { event, at } = facts[0] as FactRecord
     // The previous hold could not know how soon this event would come, so the rest of its time is spent here.
     const waitMs = this.getRemainingSubjectMs()
-    if (waitMs > 0) this.standStill({ events: event, isHold: false }, waitMs)
+    if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
   }
 
@@ -180,11 +186,11 @@ export class PlaybackSchedule {
   }
 
   private hold(event: number, ms: number): void {
-    this.standStill({ events: event + 1, isHold: true }, ms)
+    this.standStill({ eventCount: event + 1, isHold: true }, ms)
     this.pace.restartAfterHold()
   }
 
-  private standStill(position: Pick<Segment, 'events' | 'isHold'>, ms: number): void {
+  private standStill(position: Pick<Segment, 'eventCount' | 'isHold'>, ms: number): void {
     this.segments.push({ at: this.at, rate: 0, startMs: this.endMs, ...position })
     this.endMs += ms
     this.stillMs += ms
@@ -209,7 +215,7 @@ export class PlaybackSchedule {
       if (last?.rate === rate) continue
       const startMs =
         last === undefined || last.rate === 0 ? this.endMs : last.startMs + (at - last.at) / last.rate
-      this.segments.push({ at, rate, startMs, events: null, isHold: false })
+      this.segments.push({ at, rate, startMs, eventCount: null, isHold: false })
     }
   }
 
@@ -219,7 +225,7 @@ export class PlaybackSchedule {
     if (segments.length < 2 * MIN_RETAINED_SEGMENTS) return
     const count = segments.length - MIN_RETAINED_SEGMENTS
     const { at, startMs } = segments[count] as Segment
-    segments.splice(0, count, { at: 0, rate: at / startMs, startMs: 0, events: null, isHold: false })
+    segments.splice(0, count, { at: 0, rate: at / startMs, startMs: 0, eventCount: null, isHold: false })
     groups.splice(
       0,
       countLeadingMatches(groups, ({ viewingMs }) => viewingMs < startMs),

@@ -67,6 +67,6 @@ export class InProcessSimulationWorker {
 export function buildInitialFrame(scenario: Scenario): Frame {
   const session = new SimulationWorkerSession()
   session.load({ scenario, epoch: 1 })
-  const position = { kind: 'events', events: 0 } as const
+  const position = { kind: 'events', eventCount: 0 } as const
   return session.frame({ position, window: { first: 'head', columns: 12 }, lastDelta: 0 })
 }

@@ -64,11 +64,11 @@ export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): Fai
   let budget = SHRINK_BUDGET_EVENTS
   const reproduce = (candidate: SimulationConfig, best: FailedRun): FailedRun | null => {
     if (!isSensible(candidate)) return null
-    const { events } = best.position
+    const { eventCount } = best.position
     let run: ProgramRun | undefined
     const play: StageTest['play'] = (start) => {
       run = start({ ...candidate, script: [...candidate.script] })
-      run.advanceTo(Infinity, events, () => isStall && run?.world.scriptDone === candidate.script.length)
+      run.advanceTo(Infinity, eventCount, () => isStall && run?.world.scriptDone === candidate.script.length)
       return run
     }
     const found = playStageTest(sandbox, stage, {
@@ -77,8 +77,10 @@ export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): Fai
       expectGoal: isStall ? test.expectGoal : undefined,
     })
     budget =
-      found !== null && isFatal(found.failure) ? 0 : budget - (run?.world.events ?? 0) - RUN_OVERHEAD_EVENTS
-    return found !== null && found.position.events <= events && isSameFailure(found.failure, failure)
+      found !== null && isFatal(found.failure)
+        ? 0
+        : budget - (run?.world.eventCount ?? 0) - RUN_OVERHEAD_EVENTS
+    return found !== null && found.position.eventCount <= eventCount && isSameFailure(found.failure, failure)
       ? found
       : null
   }

@@ -40,13 +40,13 @@ export type ProgramFailure = { readonly line: number } & (
 )
 
 /** A position in a run, just after an event. */
-export type RunPosition = Pick<World, 'events' | 'now' | 'scriptDone'>
+export type RunPosition = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
 
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_RUN_EVENTS = 20_000
 
 /** It takes long to be sure of a stall, but this much of it shows what keeps happening. */
-const STALL_SHOWN = { time: millis(600), events: 120 }
+const STALL_SHOWN = { time: millis(600), eventCount: 120 }
 
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
 export class ProgramRun {
@@ -97,22 +97,22 @@ export class ProgramRun {
   }
 
   /** Executes at most the given number of events. Returns false if the run has failed. */
-  advance(events: number): boolean {
+  advance(eventCount: number): boolean {
     const { world } = this
-    for (let i = 0; i < events && this.failure === null && world.advance(); i++) {
+    for (let i = 0; i < eventCount && this.failure === null && world.advance(); i++) {
       if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
       const isSoonAfter =
         world.now - this.lastProgress.now <= STALL_SHOWN.time &&
-        world.events - this.lastProgress.events <= STALL_SHOWN.events
+        world.eventCount - this.lastProgress.eventCount <= STALL_SHOWN.eventCount
       if (isSoonAfter) this.stallPosition = this.getPosition()
-      if (world.halted !== null || world.events > MAX_RUN_EVENTS) this.fail({ stall: 'flood' })
+      if (world.halted !== null || world.eventCount > MAX_RUN_EVENTS) this.fail({ stall: 'flood' })
     }
     return this.failure === null
   }
 
   /** Like `advance`, but also stops at the given time (µs), or as soon as `isDone`. */
-  advanceTo(at: number, events: number, isDone = () => false): boolean {
-    for (let i = 0; i < events && this.world.nextAt() <= at && !isDone(); i++) if (!this.advance(1)) break
+  advanceTo(at: number, eventCount: number, isDone = () => false): boolean {
+    for (let i = 0; i < eventCount && this.world.nextAt() <= at && !isDone(); i++) if (!this.advance(1)) break
     return this.failure === null
   }
 
@@ -124,7 +124,7 @@ export class ProgramRun {
   /** Executes interventions now. The script so far must have been played. */
   intervene(...interventions: readonly Intervention[]): void {
     for (const act of interventions) {
-      this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+      this.script.push({ at: this.world.now, skip: this.world.eventCountNow, act })
       this.advance(1)
     }
   }
@@ -161,7 +161,7 @@ export class ProgramRun {
 
   private getPosition(): RunPosition {
     // The servers start while the world is still being constructed.
-    const { events = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
-    return { events, now, scriptDone }
+    const { eventCount = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
+    return { eventCount, now, scriptDone }
   }
 }

@@ -93,7 +93,8 @@ export class ProgramSession {
     const stopWatching = run.state.subscribe(({ status, scenario, edited, frame }, before) => {
       // A program that hangs would keep a processor busy.
       if (status.kind === 'failed') this.port?.terminate()
-      const isBeforeFailure = frame !== null && frame.events < (state.getState().shownFailure?.events ?? 0)
+      const isBeforeFailure =
+        frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
       if (edited && scenario !== before.scenario && isBeforeFailure) this.setShownFailure(null)
     })
     this.restartCluster(run.state.getState().scenario)
@@ -155,7 +156,7 @@ export class ProgramSession {
     // The logs follow the selected server.
     if (failure.server !== undefined)
       setSelection(this.run, { kind: 'server', server: serverId(failure.server) })
-    seekToEvent(this.run, failure.events)
+    seekToEvent(this.run, failure.eventCount)
   }
 
   /** Sets the lines of the editor's text after which playback pauses. They take effect once that text runs. */
@@ -187,7 +188,11 @@ export class ProgramSession {
   private sendPauses(): void {
     const { source, runningSource, shownFailure } = this.state.getState()
     const lines = source === runningSource ? this.breakpoints : []
-    void this.run.request({ kind: 'pauseAt', lines, events: shownFailure ? [shownFailure.events - 1] : [] })
+    void this.run.request({
+      kind: 'pauseAt',
+      lines,
+      events: shownFailure ? [shownFailure.eventCount - 1] : [],
+    })
   }
 
   private async check(): Promise<void> {

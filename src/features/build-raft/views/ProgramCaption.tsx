@@ -16,7 +16,7 @@ export function ProgramCaption() {
   const run = useRun()
   const playing = useRunState((state) => state.playing)
   const hasEnded = useRunState(({ frame }) => frame?.end != null && run.isCurrentFrame(frame))
-  const isAtStart = useRunState(({ frame }) => frame?.events === 0)
+  const isAtStart = useRunState(({ frame }) => frame?.eventCount === 0)
   const event = useShownEvent()
   const error = useProgramError()
   const isFailure = useFailureHere() !== null || error !== null

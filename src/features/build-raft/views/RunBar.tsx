@@ -27,7 +27,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
   const result = check.kind === 'done' && !isEdited ? check : null
   const { verdict, counterexample = null } = result ?? {}
   const nextStage = verdict?.passed && verdict.stage < session.lastStage ? verdict.stage + 1 : null
-  const canShow = counterexample !== null && counterexample.events > 0
+  const canShow = counterexample !== null && counterexample.eventCount > 0
   const run = () => {
     session.runCode()
     onShowCluster()
@@ -110,9 +110,9 @@ function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
   const check = useProgramState((state) => state.check)
   const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)
   if (check.kind !== 'done' || check.verdict.passed) return null
-  const { finding, hint = null, events = 0 } = { ...check.verdict, ...check.counterexample }
+  const { finding, hint = null, eventCount = 0 } = { ...check.verdict, ...check.counterexample }
   const { sentence, section, line } = finding
-  if (section !== null && events > 0 && !isShown) return null
+  if (section !== null && eventCount > 0 && !isShown) return null
   return (
     <div className="build-raft-finding">
       <p>
@@ -121,7 +121,7 @@ function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
         </button>{' '}
         <span>{sentence}</span> {section !== null && <PaperSectionLink rule={section} />}
       </p>
-      {events > 0 && !isShown && (
+      {eventCount > 0 && !isShown && (
         <p>{t('This happened in the test “{test}”.', { test: check.verdict.test ?? '' })}</p>
       )}
       {hint !== null && isShown && (

@@ -46,6 +46,6 @@ export function useFailureHere(): ProgramCounterexample | null {
   const run = useRun()
   const failure = useProgramState(({ shownFailure }) => shownFailure)
   return useRunState(({ frame }) =>
-    frame !== null && run.isCurrentFrame(frame) && frame.events === failure?.events ? failure : null,
+    frame !== null && run.isCurrentFrame(frame) && frame.eventCount === failure?.eventCount ? failure : null,
   )
 }

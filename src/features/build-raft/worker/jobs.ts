@@ -34,7 +34,7 @@ async function check(
     const text = { finding: describeFailure(failure), hint: findHint(failed) }
     report({
       kind: 'counterexample',
-      counterexample: { ...text, server, setup: toPlayableSetup(failed), events: position.events },
+      counterexample: { ...text, server, setup: toPlayableSetup(failed), eventCount: position.eventCount },
     })
   }
   let aliveAt = performance.now()

@@ -16,10 +16,10 @@ export type ProgramJob = {
   | { readonly kind: 'trace'; readonly test: StageTestId }
 )
 
-/** A run that shows a failure after `events` events. Its finding may name other servers than the test's. */
+/** A run that shows a failure after `eventCount` events. Its finding may name other servers than the test's. */
 export interface ProgramCounterexample {
   readonly setup: SimulationConfig
-  readonly events: number
+  readonly eventCount: number
   readonly finding: ProgramFinding
   /** The server that the finding is about, if there is one. */
   readonly server: number | undefined

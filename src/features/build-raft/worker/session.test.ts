@@ -30,7 +30,7 @@ async function open(source: string, scenario: Scenario) {
   return {
     session,
     at: (ms: number) => frameAt({ kind: 'time', at: millis(ms), skip: null }),
-    after: (events: number) => frameAt({ kind: 'events', events }),
+    after: (eventCount: number) => frameAt({ kind: 'events', eventCount }),
   }
 }
 
@@ -107,8 +107,8 @@ test('playback pauses after exactly the events that run a breakpoint’s line', 
   const run = await open(SOLUTION_PROGRAM, scenarioOf(3))
   const line = 1 + SOLUTION_PROGRAM.split('\n').findIndex((text) => text.includes("this.role = 'leader'"))
   run.session.pauseAt({ lines: [line], events: [] })
-  const countLeaders = (events: number) =>
-    run.after(events).servers.filter(({ role }) => role === 'leader').length
+  const countLeaders = (eventCount: number) =>
+    run.after(eventCount).servers.filter(({ role }) => role === 'leader').length
   expect(
     run.at(2000).safety.pauseEvents.map((event) => countLeaders(event + 1) - countLeaders(event)),
   ).toEqual([1, 1])
@@ -117,8 +117,8 @@ test('playback pauses after exactly the events that run a breakpoint’s line', 
 test('each call’s summary agrees with the states around it', async () => {
   const run = await open(SOLUTION_PROGRAM, scenarioOf(6))
   const seen = new Set<string>()
-  for (let events = 1; events < 150; events++) {
-    const [before, after] = [run.after(events - 1), run.after(events)]
+  for (let eventCount = 1; eventCount < 150; eventCount++) {
+    const [before, after] = [run.after(eventCount - 1), run.after(eventCount)]
     const call = getProgramView(after)?.lastEvent?.calls[0]
     if (call === undefined) continue
     const read = ({ servers }: Frame): Record<string, unknown> => {
@@ -133,7 +133,7 @@ test('each call’s summary agrees with the states around it', async () => {
       seen.add(name)
     }
     const sent = after.inFlightMessages.filter(
-      ({ cause, message }) => cause === events - 1 && !message.kind.endsWith('Reply'),
+      ({ cause, message }) => cause === eventCount - 1 && !message.kind.endsWith('Reply'),
     )
     expect(call.sends.map(({ peer }) => peer).sort()).toEqual(sent.map(({ message }) => message.to).sort())
   }
@@ -193,13 +193,13 @@ test.for(splitByTestSize(BUGGY_PROGRAMS, 8))(
   'planted bug %$ opens as a short run that can be shared, and ends at the line',
   { tags: 'sized' },
   async (source) => {
-    const [original, { setup, events, finding, hint }] = await findCounterexamples(source)
-    expect(events).toBeLessThanOrEqual(Math.min(original.events, 40))
+    const [original, { setup, eventCount, finding, hint }] = await findCounterexamples(source)
+    expect(eventCount).toBeLessThanOrEqual(Math.min(original.eventCount, 40))
     expect(finding).toMatchObject({ rule: original.finding.rule, line: original.finding.line })
     expect(hint).toContain('?')
     const scenario = { ...FRESH_SCENARIO, ...setup }
     expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
-    const call = getProgramView((await open(source, scenario)).after(events))?.lastEvent?.calls[0]
+    const call = getProgramView((await open(source, scenario)).after(eventCount))?.lastEvent?.calls[0]
     expect(call?.ran.map(({ first }) => first)).toContain(finding.line)
     expect(finding.sentence).toContain(`S${call?.server}`)
   },
@@ -209,10 +209,10 @@ test('a stall opens soon after it begins, in the state that its sentence describ
   tags: 'slow',
 }, async () => {
   const source = SOLUTION_PROGRAM.replace('leaderCommit: this.commitIndex', 'leaderCommit: 0')
-  const [, { setup, events, finding }] = await findCounterexamples(source)
+  const [, { setup, eventCount, finding }] = await findCounterexamples(source)
   expect(finding.rule).toBe('commitNotLearned')
-  expect(events).toBeLessThan(100)
-  const { servers } = (await open(source, { ...FRESH_SCENARIO, ...setup })).after(events)
+  expect(eventCount).toBeLessThan(100)
+  const { servers } = (await open(source, { ...FRESH_SCENARIO, ...setup })).after(eventCount)
   expect(servers.map(({ lastIndex, commitIndex }) => lastIndex - commitIndex)).toEqual([0, 1, 1])
 })
 
@@ -221,9 +221,9 @@ test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
   { tags: 'slow' },
   async (correct) => {
     const source = correct.replace(OWN_TERM_CHECK, '')
-    const [, { setup, events }] = await findCounterexamples(source)
+    const [, { setup, eventCount }] = await findCounterexamples(source)
     const run = await open(source, { ...FRESH_SCENARIO, ...setup })
-    const { servers } = run.after(events)
+    const { servers } = run.after(eventCount)
     expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tail: [1, 2] })
     expect(servers[4]).toMatchObject({ tail: [1, 3], pendingTruncationIndex: null })
     expect(run.at(400).servers.slice(1)).toMatchObject(Array(4).fill({ tail: [1, 3] }))
@@ -237,8 +237,8 @@ test('§5.4.2: playing on also overwrites the batch that a leader with a no-op h
 }, async () => {
   const choices = { noOp: true, batch: 5, backUp: 'byOne', sends: 'withHeartbeat' } as const
   const source = writeProgramWith(choices).replace(OWN_TERM_CHECK, '')
-  const [, { setup, events }] = await findCounterexamples(source)
+  const [, { setup, eventCount }] = await findCounterexamples(source)
   const run = await open(source, { ...FRESH_SCENARIO, ...setup })
-  expect(run.after(events).servers[0]).toMatchObject({ role: 'leader', commitIndex: 6 })
-  expect(run.after(events + 60).servers[1]?.tail.slice(0, 2)).toEqual([1, 3])
+  expect(run.after(eventCount).servers[0]).toMatchObject({ role: 'leader', commitIndex: 6 })
+  expect(run.after(eventCount + 60).servers[1]?.tail.slice(0, 2)).toEqual([1, 3])
 })

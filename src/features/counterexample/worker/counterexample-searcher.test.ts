@@ -72,10 +72,10 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(reports).toEqual([{ kind: 'started', targets: ['ElectionSafety'] }])
     expect(worker.runSlice()).toBe(true)
     const before = last('progress')
-    expect(before?.scenarios).toBe(20)
+    expect(before?.scenarioCount).toBe(20)
     expect(worker.runSlice()).toBe(true)
-    expect(last('progress')?.scenarios).toBe(40)
-    expect(last('progress')?.events).toBeGreaterThan(before?.events ?? 0)
+    expect(last('progress')?.scenarioCount).toBe(40)
+    expect(last('progress')?.eventCount).toBeGreaterThan(before?.eventCount ?? 0)
   })
 
   test.for([
@@ -105,7 +105,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     worker.handleRequest(task({ countMinority: true }))
     expect(runSlices(worker, 100)).toBe(false)
     const found = last('found')
-    expect(found?.scenario).toBe((last('progress')?.scenarios ?? 0) - 1)
+    expect(found?.scenario).toBe((last('progress')?.scenarioCount ?? 0) - 1)
     worker.handleRequest({ kind: 'upTo', scenario: 1 })
     expect(worker.runSlice()).toBe(false)
     expect(reports.at(-1)).toEqual(found)
@@ -167,7 +167,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(runSlices(worker, 100)).toBe(false)
     expect(last('done')).toBeDefined()
     // 1, 4, … 97
-    expect(last('progress')?.scenarios).toBe(33)
+    expect(last('progress')?.scenarioCount).toBe(33)
   })
 
   test('finishes immediately if it is already past that index', () => {
@@ -177,7 +177,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     worker.handleRequest({ kind: 'upTo', scenario: 5 })
     expect(worker.runSlice()).toBe(false)
     expect(reports.at(-1)).toEqual({ kind: 'done' })
-    expect(last('progress')?.scenarios).toBe(20)
+    expect(last('progress')?.scenarioCount).toBe(20)
   })
 
   test('finds the same first violation with any number of workers', { tags: 'slow' }, () => {

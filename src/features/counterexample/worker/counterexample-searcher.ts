@@ -54,13 +54,14 @@ export class CounterexampleSearcher {
 
   private searchSlice({ search }: SearchJob, { first, stride }: Task): boolean {
     const deadline = this.clock() + SLICE_MS
-    const remaining = () => Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarios)
+    const remaining = () =>
+      Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarioCount)
     do search.step(Math.min(SCENARIOS_PER_CLOCK_CHECK, remaining()))
     while (search.progress().found === null && remaining() > 0 && this.clock() < deadline)
-    const { scenarios, events, found } = search.progress()
-    this.post({ kind: 'progress', scenarios, events })
+    const { scenarioCount, eventCount, found } = search.progress()
+    this.post({ kind: 'progress', scenarioCount, eventCount })
     if (found !== null) {
-      const scenario = first + (scenarios - 1) * stride
+      const scenario = first + (scenarioCount - 1) * stride
       this.post({ kind: 'found', scenario, size: found.setup.script.length })
     } else if (remaining() === 0) {
       this.post({ kind: 'done' })

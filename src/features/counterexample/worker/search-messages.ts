@@ -34,7 +34,7 @@ export type ViolationSearchRequest =
 export type ViolationSearchWorkerMessage =
   /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
   | { readonly kind: 'started'; readonly targets: readonly SearchableViolationKind[] | null }
-  | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
+  | { readonly kind: 'progress'; readonly scenarioCount: number; readonly eventCount: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** The worker has searched its share of the remaining scenarios without finding a violation. */
   | { readonly kind: 'done' }

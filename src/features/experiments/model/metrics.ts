@@ -175,8 +175,9 @@ function observeCommands(world: World, limit: Micros) {
     .map(({ issuedAt }) => observedUntil(world, limit) - issuedAt)
   // A command that is still within the client timeout has had no fair chance of an answer.
   const overdue = waits.filter((wait) => wait > world.settings.clientTimeout)
-  const { ticks, open } = world.client(WORKLOAD_CLIENT_ID)
-  const unsent = ticks - finishedSteady - open.filter(({ command }) => command.kind !== 'OpenSession').length
+  const { tickCount, open } = world.client(WORKLOAD_CLIENT_ID)
+  const unsent =
+    tickCount - finishedSteady - open.filter(({ command }) => command.kind !== 'OpenSession').length
   return { answered, abandoned, overdue, waits, unsent, messages }
 }
 

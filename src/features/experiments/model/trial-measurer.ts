@@ -34,21 +34,21 @@ export class TrialMeasurer {
     const variant = series[trial % series.length] as ExperimentSeries
     const scenario = buildRunScenario(this.experiment, variant, Math.floor(trial / series.length))
     this.eventsLeft += MAX_TOTAL_EVENTS / (runs * series.length)
-    const events = Math.min(this.eventsLeft, EXPERIMENT_RUN_LIMITS.events)
-    const world = createTrialWorld(scenario, { ...EXPERIMENT_RUN_LIMITS, events })
+    const eventCount = Math.min(this.eventsLeft, EXPERIMENT_RUN_LIMITS.events)
+    const world = createTrialWorld(scenario, { ...EXPERIMENT_RUN_LIMITS, events: eventCount })
     const measurement = METRICS[metric].measure(world, limit)
-    if (world.events >= events) {
+    if (world.eventCount >= eventCount) {
       const problem = t(
         'This experiment would take too long, because the series “{label}” has too many messages and timers to simulate.',
         { label: translateStoredName(variant.label) },
       )
       const advice =
-        events < this.eventsLeft
+        eventCount < this.eventsLeft
           ? t('Lower the time limit, or use longer heartbeat intervals and timeouts.')
           : t('Lower the time limit or the number of runs, or use longer heartbeat intervals and timeouts.')
       throw new InvalidExperimentError(joinSentences(problem, advice))
     }
-    this.eventsLeft -= world.events
+    this.eventsLeft -= world.eventCount
     return measurement
   }
 }

@@ -48,7 +48,7 @@ export const createClusterStep = (servers: number): LessonStep => ({
 export function getMoment({ player, state }: Run): Moment {
   const { frame } = state.getState()
   const at = Math.floor(player.now) as Micros
-  return { at, skip: frame?.at === at ? frame.eventsNow : null }
+  return { at, skip: frame?.at === at ? frame.eventCountNow : null }
 }
 
 /** Returns a step for the moment that a run shows. Its text and subject are those of the caption. */
@@ -102,7 +102,7 @@ function formatFaultTitle(act: Intervention): string | null {
 /** Lists the ends of a run's episodes and its faults, as far as it has been simulated, in order. */
 function listKeyMoments(run: Run, { script }: Scenario) {
   const ends = listEpisodes(run).map((episode) => {
-    const position: Position = { kind: 'events', events: episode.end.event + 1 }
+    const position: Position = { kind: 'events', eventCount: episode.end.event + 1 }
     return { at: episode.end.at, order: episode.end.event, title: formatEpisodeTitle(episode), position }
   })
   const faults = script.flatMap(({ at, act }, i) => {

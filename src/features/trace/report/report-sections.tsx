@@ -30,10 +30,10 @@ export function TraceOutcome({ result, Heading }: Props) {
 }
 
 /** Formats a trace's size as "3 servers · 120 events", with the number of runs if there are several. */
-export const formatTraceSize = (servers: number, events: number, runs: number): string =>
+export const formatTraceSize = (servers: number, eventCount: number, runs: number): string =>
   [
     t('{count, plural, one {# server} other {# servers}}', { count: servers }),
-    t('{count, plural, one {# event} other {# events}}', { count: events }),
+    t('{count, plural, one {# event} other {# events}}', { count: eventCount }),
     ...(runs > 1 ? [t('{count, plural, one {# run} other {# runs}}', { count: runs })] : []),
   ].join(' · ')
 

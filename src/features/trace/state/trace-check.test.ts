@@ -14,7 +14,7 @@ afterEach(unloadTraceFile)
 
 const currentCheck = () => traceCheckStore.getState().check
 const request = { files: 'example', mapping: {} } as const
-const result = { problems: [], warnings: [], events: 7 } as unknown as TraceCheckResult
+const result = { problems: [], warnings: [], eventCount: 7 } as unknown as TraceCheckResult
 
 test('a check reports progress, then its result, and terminates its worker', () => {
   startTraceCheck('a.ndjson', request)
@@ -30,7 +30,7 @@ test('a trace is playable during the check, then seeks to the first problem', ()
     names: ['0', '1', '2'],
     files: [],
     numbering: PAPER_NUMBERING,
-    events: 9,
+    eventCount: 9,
     latencyMicros: 3000,
     hasUnloggedEntries: false,
     hasClock: true,
@@ -44,9 +44,9 @@ test('a trace is playable during the check, then seeks to the first problem', ()
   expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
   workers[0]?.respond({
     kind: 'checked',
-    result: { problems: [{ events: 7 }] } as unknown as TraceCheckResult,
+    result: { problems: [{ eventCount: 7 }] } as unknown as TraceCheckResult,
   })
-  expect(run?.player.seekTarget).toEqual({ kind: 'events', events: 7 })
+  expect(run?.player.seekTarget).toEqual({ kind: 'events', eventCount: 7 })
   expect(workers[0]?.isTerminated).toBe(false)
   unloadTraceFile()
   expect(workers[0]?.isTerminated).toBe(true)

@@ -156,7 +156,7 @@ function estimateSettings(latencyMicros: number): Settings {
 /** Creates a paused run that plays back a trace from `engine`. */
 function createRecordedRun(
   name: string,
-  { names, events, latencyMicros }: TraceMetadata,
+  { names, eventCount, latencyMicros }: TraceMetadata,
   engine: FrameSourcePort,
 ): Run {
   const settings = estimateSettings(latencyMicros)
@@ -164,7 +164,7 @@ function createRecordedRun(
   pausePlayback(run)
   // Pause at the end of the trace.
   run.state.subscribe(({ frame, playing }) => {
-    if (!playing || frame === null || frame.events < events) return
+    if (!playing || frame === null || frame.eventCount < eventCount) return
     pausePlayback(run)
     run.player.finishTransition()
   })
@@ -177,5 +177,5 @@ function seekToFirstProblem(run: Run, { problems, warnings }: TraceCheckResult):
   const first = problems[0] ?? warnings[0]
   // Trace times are normalized so that the first event is at 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0
-  if (first !== undefined && isAtStart) seekToEvent(run, first.events)
+  if (first !== undefined && isAtStart) seekToEvent(run, first.eventCount)
 }

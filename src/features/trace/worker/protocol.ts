@@ -34,7 +34,7 @@ export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
   /** The servers' display names. */
   readonly names: readonly string[]
   readonly numbering: Numbering
-  readonly events: number
+  readonly eventCount: number
   /** The median message latency, or 0 if unknown. */
   readonly latencyMicros: number
   /** Whether the trace has timestamps. Without them, events are spaced 1 ms apart. */
@@ -64,7 +64,7 @@ export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'
 /** Where a trace line is in playback, and which server wrote it. */
 export interface TraceLinePosition {
   /** The number of trace events up to and including the line's. */
-  readonly events: number
+  readonly eventCount: number
   readonly at: Micros
   readonly server: ServerId
 }
@@ -77,4 +77,4 @@ export interface SeekableTraceProblem extends ReportedTraceProblem, TraceLinePos
 }
 
 /** A sentence about a line, with the playback position just after that line's event. */
-export type SeekableLineNote = LineNote & { readonly events: number }
+export type SeekableLineNote = LineNote & { readonly eventCount: number }

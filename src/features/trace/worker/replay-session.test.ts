@@ -44,12 +44,12 @@ test('the causes of a problem are derived from the trace', () => {
 })
 
 const window = { first: logIndex(1), columns: 5 }
-const frameAfter = (events: number) =>
-  session.frame({ position: { kind: 'events', events }, window, lastDelta: 0 })
+const frameAfter = (eventCount: number) =>
+  session.frame({ position: { kind: 'events', eventCount }, window, lastDelta: 0 })
 
 test('finds elections and commits in both directions', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
-    session.find({ what, from, direction }).events
+    session.find({ what, from, direction }).eventCount
   const first = Number(find('election', 0, 1))
   expect(frameAfter(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
   const second = Number(find('election', first, 1))
@@ -76,7 +76,7 @@ test('a message without a receive line ends halfway and is not marked lost', () 
 
 test('finds the event that added a log entry', () => {
   const { event } = session.origin({
-    events: replay.length,
+    eventCount: replay.length,
     server: serverId(1),
     index: logIndex(2),
   })
@@ -87,7 +87,7 @@ function lastFrameOf(...lines: readonly object[]) {
   const parser = new TraceParser()
   for (const line of lines) parser.take(line)
   const session = new TraceReplaySession(new TraceReplay(parser.end()), new TraceLineStore())
-  return session.frame({ position: { kind: 'events', events: lines.length }, window, lastDelta: 0 })
+  return session.frame({ position: { kind: 'events', eventCount: lines.length }, window, lastDelta: 0 })
 }
 
 test('a trace with only messages has unknown states, and no reason is given for a refusal', () => {
@@ -111,8 +111,8 @@ test('no state carries over into the next run', () => {
 test('a frame lists the known variables that differ from the previous frame', () => {
   const fields = { currentTerm: 'term', votedFor: 'vote', commitIndex: 'commit' } as const
   let count = 0
-  for (let events = 1; events <= replay.length; events++) {
-    const [before, { servers, changes }] = [frameAfter(events - 1), frameAfter(events)]
+  for (let eventCount = 1; eventCount <= replay.length; eventCount++) {
+    const [before, { servers, changes }] = [frameAfter(eventCount - 1), frameAfter(eventCount)]
     const expected = servers.flatMap((server, s) =>
       (['currentTerm', 'votedFor', 'commitIndex'] as const).flatMap((name) => {
         const old = before.servers[s]
@@ -127,7 +127,7 @@ test('a frame lists the known variables that differ from the previous frame', ()
 })
 
 test('Why? follows a trace from an election win back to the timeout, newest first', () => {
-  const elected = Number(session.find({ what: 'election', from: 0, direction: 1 }).events)
+  const elected = Number(session.find({ what: 'election', from: 0, direction: 1 }).eventCount)
   const links = captionCausalEvents(session.causes({ event: elected - 1, of: 'event' }).links)
   const kinds = links.map(({ event }) => deriveReplayFacts(replay, event).at(-1)?.kind)
   expect(kinds).toEqual(['BecameLeader', 'VoteGranted', 'BecameCandidate'])

@@ -64,7 +64,7 @@ export class TraceReplaySession implements TraceWorkerApi {
       names: shortenServerNames(recording.names),
       numbering: recording.conventions,
       files: recording.files,
-      events: length,
+      eventCount: length,
       latencyMicros: medianLatency,
       hasClock: timeline.hasClock,
       hasUnloggedEntries: timeline.events.some(({ after }) => (after.log?.base ?? 0) > (after.snapshot ?? 0)),
@@ -72,9 +72,9 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   positionOf(line: number): TraceLinePosition {
-    const events = this.replay.stepsThroughLine(line)
-    const server = nodeIndexToServerId(this.replay.timeline.events[events - 1]?.node ?? 0)
-    return { events, at: this.replay.timeOf(events - 1), server }
+    const eventCount = this.replay.stepsThroughLine(line)
+    const server = nodeIndexToServerId(this.replay.timeline.events[eventCount - 1]?.node ?? 0)
+    return { eventCount, at: this.replay.timeOf(eventCount - 1), server }
   }
 
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
@@ -82,16 +82,16 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { links: find(this.replay, event) }
   }
 
-  async lines({ events }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
+  async lines({ eventCount }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
-    const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
+    const { line } = replay.timeline.events[Math.max(0, eventCount - 1)] ?? { line: 1 }
     const texts = this.file.readLines(replay.recording, listLinesAround(replay.recording, line))
     const lines = [...texts].map(([near, text]): TraceFileLine => {
       const eventCount = replay.stepsThroughLine(near)
       const event = replay.timeline.events[eventCount - 1]
       return event === undefined
-        ? { line: near, text, server: null, events: null }
-        : { line: near, text, server: nodeIndexToServerId(event.node), events: eventCount }
+        ? { line: near, text, server: null, eventCount: null }
+        : { line: near, text, server: nodeIndexToServerId(event.node), eventCount }
     })
     return { lines }
   }
@@ -99,30 +99,30 @@ export class TraceReplaySession implements TraceWorkerApi {
   frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
     const { times } = replay.timeline
-    const events = this.stepsAt(position)
+    const eventCount = this.stepsAt(position)
     const end = replay.timeOf(times.length - 1)
-    const at = events === 0 ? (0 as Micros) : replay.timeOf(events - 1)
+    const at = eventCount === 0 ? (0 as Micros) : replay.timeOf(eventCount - 1)
     const time = position.kind === 'time' ? (Math.max(at, Math.min(position.at, end)) as Micros) : at
-    if (!this.records.isNear(events)) this.records = new TraceTimelineCache(replay, events)
+    if (!this.records.isNear(eventCount)) this.records = new TraceTimelineCache(replay, eventCount)
     const deadline = this.clock() + TIME_BUDGET_MS
-    const isFilled = this.records.fillAround(events, () => this.clock() >= deadline)
+    const isFilled = this.records.fillAround(eventCount, () => this.clock() >= deadline)
     const delta = this.sync.next(this.records, lastDelta)
-    const { flights, until } = this.flights.at(events, time)
-    const first = firstVisibleIndex(replay, events, window)
-    const next = events < times.length ? replay.timeOf(events) : Number.POSITIVE_INFINITY
-    const facts = events === 0 ? [] : deriveReplayFacts(replay, events - 1)
+    const { flights, until } = this.flights.at(eventCount, time)
+    const first = firstVisibleIndex(replay, eventCount, window)
+    const next = eventCount < times.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
+    const facts = eventCount === 0 ? [] : deriveReplayFacts(replay, eventCount - 1)
     return {
       epoch: RECORDED_TRACE_EPOCH,
-      events,
+      eventCount,
       time,
       reached: true,
       until: Math.min(next, Math.ceil(until)) as Micros,
-      eventsNow: events === 0 ? 0 : events - replay.stepsBy(at - 1),
-      committed: replay.committedBy(events),
+      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.stepsBy(at - 1),
+      committed: replay.committedBy(eventCount),
       at,
       scriptDone: 0,
       servers: replay.ids.map((_, node) =>
-        buildRecordedServerFrame(replay, node, events, first, window.columns),
+        buildRecordedServerFrame(replay, node, eventCount, first, window.columns),
       ),
       inFlightMessages: flights.slice(0, MAX_MESSAGES_PER_FRAME),
       inFlightCount: flights.length,
@@ -136,12 +136,12 @@ export class TraceReplaySession implements TraceWorkerApi {
         facts.length === 0
           ? null
           : {
-              event: events - 1,
+              event: eventCount - 1,
               at,
-              cause: replay.timeline.senders[events - 1] ?? -1,
+              cause: replay.timeline.senders[eventCount - 1] ?? -1,
               facts,
             },
-      changes: listRecordedChanges(replay, events - 1),
+      changes: listRecordedChanges(replay, eventCount - 1),
       end: null,
       violation: null,
       safety: NO_SAFETY_SUMMARY,
@@ -151,7 +151,7 @@ export class TraceReplaySession implements TraceWorkerApi {
 
   private stepsAt(position: RunPosition): number {
     const { replay } = this
-    if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.events))
+    if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
     const { at, skip } = position
     return skip === null ? replay.stepsBy(at) : Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + skip)
   }
@@ -160,8 +160,8 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
     for (let step = direction === 1 ? from : from - 2; step >= 0 && step < replay.length; step += direction)
-      if (this.isLandmark(what, step)) return { events: step + 1, searchedTo }
-    return { events: null, searchedTo }
+      if (this.isLandmark(what, step)) return { eventCount: step + 1, searchedTo }
+    return { eventCount: null, searchedTo }
   }
 
   private isLandmark(what: WorkerRequestParams['find']['what'], step: number): boolean {
@@ -181,12 +181,12 @@ export class TraceReplaySession implements TraceWorkerApi {
     }
   }
 
-  origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
+  origin({ eventCount, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
     const entryIn = ({ log }: TraceServerState) =>
       log === null || index > log.length ? undefined : log.buffer[index - 1 - log.base]?.term
-    const entry = entryIn(this.replay.serverAt(node, events).state)
-    for (let step = events - 1; step >= 0; step--) {
+    const entry = entryIn(this.replay.serverAt(node, eventCount).state)
+    for (let step = eventCount - 1; step >= 0; step--) {
       const event = this.replay.timeline.events[step]
       if (event?.node === node && entryIn(event.before) !== entry) return { event: step }
     }

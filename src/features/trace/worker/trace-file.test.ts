@@ -35,24 +35,28 @@ test('line numbers and texts are correct across chunk boundaries', async () => {
   const note = `${JSON.stringify({ t: 0, node: 1, event: 'state', note: '←'.repeat(1000) })}\n`
   const before = 700
   const fractions: number[] = []
-  const { problems, texts, events } = await checkFile(
-    new Blob([note.repeat(before), example]),
-    (fractionRead) => fractions.push(fractionRead),
+  const {
+    problems,
+    texts,
+    events: eventCount,
+  } = await checkFile(new Blob([note.repeat(before), example]), (fractionRead) =>
+    fractions.push(fractionRead),
   )
   const { problems: known, events: knownEvents } = await checkFile(new Blob([example]), () => undefined)
   expect(problems[0]?.line).toBe((known[0]?.line ?? 0) + before)
   expect(texts.get(problems[0]?.line ?? 0)).toBe(example.split('\n')[(known[0]?.line ?? 0) - 1])
-  expect(events).toBe(knownEvents + before)
+  expect(eventCount).toBe(knownEvents + before)
   expect(fractions.length).toBeGreaterThan(2)
   expect(fractions.at(-1)).toBe(1)
 })
 
 test('the list of unreadable lines is capped, but all are counted', async () => {
-  const { unreadable, unreadableLines, events } = await checkFile(
-    new Blob(['no trace\n'.repeat(5000)]),
-    () => {},
-  )
-  expect(events).toBe(0)
+  const {
+    unreadable,
+    unreadableLines,
+    events: eventCount,
+  } = await checkFile(new Blob(['no trace\n'.repeat(5000)]), () => {})
+  expect(eventCount).toBe(0)
   expect(unreadable[0]?.line).toBe(1)
   expect(unreadable.length).toBeLessThan(1000)
   expect(unreadableLines).toBe(5000)

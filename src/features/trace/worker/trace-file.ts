@@ -16,7 +16,7 @@ const MAX_UNREADABLE_LINES = 100
 /** How long the checker runs before it yields to the event loop. */
 const TIME_SLICE_MS = 30
 const CHUNK_BYTES = 1_000_000
-const START_POSITION: TraceLinePosition = { events: 0, at: 0 as Micros, server: serverId(1) }
+const START_POSITION: TraceLinePosition = { eventCount: 0, at: 0 as Micros, server: serverId(1) }
 
 /** Parses files as one trace and keeps their text. Calls `onProgress` with the fraction read (0 to 1). */
 export async function parseTraceFiles(
@@ -71,7 +71,7 @@ export function buildTraceCheckResult(
   const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
   const withEvents = <Note extends LineNote>(note: Note) => ({
     ...note,
-    events: positionOf(note.line).events,
+    eventCount: positionOf(note.line).eventCount,
   })
   const locate = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
     ...finding,

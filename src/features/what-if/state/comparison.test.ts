@@ -137,7 +137,7 @@ test('the what-if run never shows an event and then takes it back, even if frame
     script: ELECT_S1_SCRIPT,
   })
   const shown: number[] = []
-  variant.state.subscribe(({ frame }) => shown.push(frame?.events ?? 0))
+  variant.state.subscribe(({ frame }) => shown.push(frame?.eventCount ?? 0))
   original.state.setState({ autoRate: 4 })
   togglePlayback(original)
   for (let i = 0; i < 60; i++) await settle(100)

@@ -104,7 +104,7 @@ const MAX_PLAYBACK_MS = 30_000
 
 function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
   const toTimePosition = (position: Position) =>
-    position.kind === 'time' ? position : positionAt(timeOf(variant, position.events))
+    position.kind === 'time' ? position : positionAt(timeOf(variant, position.eventCount))
   return {
     getTime() {
       const { now } = original.player
@@ -138,9 +138,9 @@ const countInterventionsAt = ({ state }: Run, at: number): number =>
  * Estimates the simulated time at which a run has processed the given number of events, using its recorded
  * messages and facts.
  */
-function timeOf({ records }: Run, events: number) {
-  const message = records.messages.findLast(({ event }) => event < events)
-  const fact = records.facts.findLast(({ event }) => event < events)
+function timeOf({ records }: Run, eventCount: number) {
+  const message = records.messages.findLast(({ event }) => event < eventCount)
+  const fact = records.facts.findLast(({ event }) => event < eventCount)
   const isLater = (message?.event ?? -1) > (fact?.event ?? -1)
   return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
 }

@@ -81,7 +81,7 @@ function findCrown(options: FigureOptions, { id }: ServerViewModel): SceneCrown 
   const { statusChanges, frame } = options.moment
   const findBefore = (end: number) =>
     statusChanges.findLast(({ server, event }) => server === id && event < end)
-  const latest = findBefore(frame.events)
+  const latest = findBefore(frame.eventCount)
   if (latest === undefined) return null
   const before = findBefore(latest.event)
   const wasLeader = before?.role === 'leader' && before.state !== 'down'

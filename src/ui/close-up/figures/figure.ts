@@ -37,7 +37,7 @@ export const colorTermOf = ({ omitted }: FigureOptions, term: number): number =>
 export const listStatusChanges = ({ statusChanges, frame }: PlaybackMoment): ServerStatusChange[] =>
   statusChanges.slice(
     0,
-    countLeadingMatches(statusChanges, ({ event }) => event < frame.events),
+    countLeadingMatches(statusChanges, ({ event }) => event < frame.eventCount),
   )
 
 /** A recorded fact of a known kind. */
@@ -60,6 +60,6 @@ export function listFacts<Kind extends FactRecord['fact']['kind']>(
 /** Returns the first event whose change may still be under way. */
 export function findFirstMovingEvent(options: FigureOptions): number {
   const { facts, frame } = options.moment
-  const isDone = (record: FactRecord) => record.event < frame.events && progressOf(options, record) === 1
-  return facts[countLeadingMatches(facts, isDone)]?.event ?? frame.events
+  const isDone = (record: FactRecord) => record.event < frame.eventCount && progressOf(options, record) === 1
+  return facts[countLeadingMatches(facts, isDone)]?.event ?? frame.eventCount
 }

@@ -111,11 +111,11 @@ const CAUSES_AT_EACH_END = 3
 
 function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
   const chain = useCausalChain(event, topic)
-  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   const [showAll, setShowAll] = useState(false)
   if (chain === null) return <p>{t('Looking for the causes…')}</p>
   const hidden = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
-  const current = Math.max(...chain.map((link) => link.event).filter((other) => other < events))
+  const current = Math.max(...chain.map((link) => link.event).filter((other) => other < eventCount))
   const items = chain.map((link, i) => (
     <CausalChainItem key={i} link={link} isAtPlayhead={link.event === current} />
   ))

@@ -4,7 +4,7 @@ import { lazyComponent } from '../../lazy/lazy-component.tsx'
 
 /** A `ScreenReaderAnnouncer` that loads after the run's first event, so that its sentences do not delay startup. */
 export function LazyScreenReaderAnnouncer() {
-  const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
+  const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.eventCount > 0)
   return <ToastErrorBoundary>{hasBegun && <ScreenReaderAnnouncer />}</ToastErrorBoundary>
 }
 

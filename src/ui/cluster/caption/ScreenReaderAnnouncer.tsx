@@ -57,8 +57,8 @@ function announceSteps(run: Run, announce: (text: string) => void): () => void {
   let spokenEvents = -1
   const update = () => {
     const { frame, playing } = throttled.getState()
-    if (frame === null || frame.events === spokenEvents) return
-    spokenEvents = frame.events
+    if (frame === null || frame.eventCount === spokenEvents) return
+    spokenEvents = frame.eventCount
     const text = playing ? '' : describeStep(frame)
     if (text !== '') announce(text)
   }

@@ -41,7 +41,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, (
   for (const { id, scenario } of SCENARIO_LIBRARY)
     checker.checkRun(id, scenario, {
       time: (scenario.steps.at(-1)?.at ?? 0) + millis(100),
-      events: MAX_LIBRARY_EVENTS,
+      eventCount: MAX_LIBRARY_EVENTS,
     })
   for (const [name, setup] of Object.entries(RARE_CAPTION_SCENARIOS))
     checker.checkRun(name, setup, { time: (setup.script.at(-1)?.at ?? 0) + millis(400) })
@@ -89,13 +89,13 @@ const plans = fc.oneof(
 function checkRandomRun(checker: ClaimChecker, seed: number, source = plans): number {
   const [plan] = fc.sample(source, { seed, numRuns: 1 })
   const { setup, world } = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
-  return checker.checkRun(`seed ${seed}`, setup, { events: world.events })
+  return checker.checkRun(`seed ${seed}`, setup, { eventCount: world.eventCount })
 }
 
 test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'sized' }, () => {
   const checker = new ClaimChecker()
-  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, events = 0; events < RANDOM_EVENTS; seed++)
-    events += checkRandomRun(checker, seed)
+  for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++)
+    eventCount += checkRandomRun(checker, seed)
   expect([...checker.failures.values()]).toEqual([])
 })
 
@@ -116,7 +116,7 @@ test('a leader whose snapshot has passed its commitIndex can be shown', () => {
     put(),
   ])
   const checker = new ClaimChecker()
-  checker.checkRun('snapshot past commitIndex', setup, { events: 30 })
+  checker.checkRun('snapshot past commitIndex', setup, { eventCount: 30 })
   expect([...checker.failures.values()]).toEqual([])
 })
 
@@ -137,7 +137,7 @@ test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * EDITED_RUNS + 1; seed <= FUZZ_SEED * EDITED_RUNS; seed++) {
     const { setup, world } = runRandomEdits(seed)
-    checker.checkRun(`edits with seed ${seed}`, setup, { events: world.events })
+    checker.checkRun(`edits with seed ${seed}`, setup, { eventCount: world.eventCount })
   }
   expect([...checker.failures.values()]).toEqual([])
 })
@@ -149,8 +149,8 @@ test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change onl
 }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * REWRITTEN_RUNS + 1; seed <= FUZZ_SEED * REWRITTEN_RUNS; seed++) {
-    const { setup, events } = planRewrittenCommands(seed)
-    checker.checkRun(`rewritten commands with seed ${seed}`, setup, { events })
+    const { setup, eventCount } = planRewrittenCommands(seed)
+    checker.checkRun(`rewritten commands with seed ${seed}`, setup, { eventCount })
   }
   expect([...checker.failures.values()]).toEqual([])
 })
@@ -168,6 +168,6 @@ test.each([
 ])('every sentence is true with the edits of seed %i, in which %s', (seed) => {
   const checker = new ClaimChecker()
   const { setup, world } = runRandomEdits(seed)
-  checker.checkRun(`edits with seed ${seed}`, setup, { events: world.events })
+  checker.checkRun(`edits with seed ${seed}`, setup, { eventCount: world.eventCount })
   expect([...checker.failures.values()]).toEqual([])
 })

@@ -41,12 +41,12 @@ export function findCaptionSubject(
 ): CaptionSubject | null {
   const { frame, facts, factCount } = moment
   const { lastEvent } = frame
-  const group = schedule.findKeyEventGroup(frame.events)
+  const group = schedule.findKeyEventGroup(frame.eventCount)
   const latest = group ? (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment)) : null
   if (isPaused && lastEvent !== null && moment.transition === 1 && moment.now === frame.at)
     return latest?.record.event === lastEvent.event ? latest : findSubjectOfStep(lastEvent, moment)
   if (latest !== null) return latest
-  const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.events)
+  const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.eventCount)
   // What sets a scenario up, such as its sites, does not replace the opening caption.
   return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
 }
@@ -63,11 +63,11 @@ function findSubjectOfStep(step: DisplayedEvent, { facts, factCount }: PlaybackM
  */
 function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): CaptionSubject | null {
   const { frame, facts, factCount } = moment
-  const groupAgeMs = moment.ageOf(group.facts.findLast(({ event }) => event < frame.events) ?? group)
+  const groupAgeMs = moment.ageOf(group.facts.findLast(({ event }) => event < frame.eventCount) ?? group)
   if (groupAgeMs < 2 * ROUTINE_INTERVAL_MS) return null
   const sampleAgeMs = groupAgeMs % ROUTINE_INTERVAL_MS
   const count = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
-  const record = findCaptionFact({ facts, factsUpTo: () => Math.min(count, factCount) }, frame.events)
+  const record = findCaptionFact({ facts, factsUpTo: () => Math.min(count, factCount) }, frame.eventCount)
   if (record === null || groupAgeMs - moment.ageOf(record) < ROUTINE_INTERVAL_MS) return null
   return { firstEvent: group.event, record, neighbors: [record] }
 }
@@ -76,7 +76,7 @@ function findSubjectOfGroup(
   group: KeyEventGroup,
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
-  const neighbors = group.facts.filter(({ event }) => event < frame.events)
+  const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)
   const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
   const [first] = keys
   // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
@@ -92,14 +92,14 @@ function findSubjectOfGroup(
 /**
  * Picks the most important thing that happened in the latest notable event, or `null` if there is none. Like changes
  * made at the same instant are combined.
- * @param events How many events have run.
+ * @param eventCount How many events have run.
  */
 export function findCaptionFact(
-  records: { readonly facts: readonly FactRecord[]; factsUpTo(events: number): number },
-  events: number,
+  records: { readonly facts: readonly FactRecord[]; factsUpTo(eventCount: number): number },
+  eventCount: number,
 ): FactRecord | null {
   const { facts } = records
-  const end = records.factsUpTo(events)
+  const end = records.factsUpTo(eventCount)
   let last = end - 1
   while (last >= 0 && factImportance((facts[last] as FactRecord).fact) !== 'notable') last--
   const first = countLeadingMatches(facts, ({ event }) => event < (facts[last]?.event ?? 0))

@@ -95,12 +95,12 @@ test.for([
 ] as const)('in %s, each step describes its own event, forward and backward', ([, scenario]) => {
   const playback = new HeadlessPlayback(scenario)
   const { schedule, records } = playback
-  const stepTo = (events: number) => {
-    const frame = playback.frameAt({ kind: 'events', events })
+  const stepTo = (eventCount: number) => {
+    const frame = playback.frameAt({ kind: 'events', eventCount })
     const viewingMs = schedule.viewingTimeOf(frame)
     const moment = createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
     const subject = findCaptionSubject(moment, { schedule, isPaused: true })
-    expect(subject?.record.event).toBe(events - 1)
+    expect(subject?.record.event).toBe(eventCount - 1)
     const text = subject && buildCaptionText(subject, moment)
     expect(text?.isIdle).toBeUndefined()
     return text?.headline
@@ -135,7 +135,7 @@ test('at Auto speed, the caption samples a steady workload slowly enough to read
   for (let viewingMs = 60_000; viewingMs < 80_000; viewingMs += STEP_MS) {
     const moment = playback.momentAt(viewingMs)
     const record = findCaptionSubject(moment, { schedule: playback.schedule, isPaused: false })?.record
-    expect(record?.event).toBeLessThan(moment.frame.events)
+    expect(record?.event).toBeLessThan(moment.frame.eventCount)
     expect(record && moment.ageOf(record)).toBeLessThan(6000)
     if (!shownSince.has(record?.event)) shownSince.set(record?.event, viewingMs)
   }

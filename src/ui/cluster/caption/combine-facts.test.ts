@@ -10,8 +10,11 @@ function openAt(name: keyof typeof RARE_RUNS, ms: number) {
   const history = new SimulationHistory(RARE_RUNS[name], (world) => new RunChecker(world))
   history.goTo({ kind: 'time', at: millis(ms), skip: null })
   const { facts } = history.recording
-  const records = { facts, factsUpTo: (events: number) => facts.filter(({ event }) => event < events).length }
-  return { records, events: history.world.events }
+  const records = {
+    facts,
+    factsUpTo: (eventCount: number) => facts.filter(({ event }) => event < eventCount).length,
+  }
+  return { records, eventCount: history.world.eventCount }
 }
 
 test.each([
@@ -30,14 +33,14 @@ test.each([
   ['powerCutBeforeFsync', 125, { kind: 'ServersCrashed', unsynced: [1, 2, 3] }],
   ['twoServersAreAdded', 100, { kind: 'ServersAdded', servers: [4, 5] }],
 ] as const)('the caption of %s at %i ms names the whole action', (name, ms, fact) => {
-  const { records, events } = openAt(name, ms)
-  const record = findCaptionFact(records, events)
-  expect(record).toMatchObject({ event: events - 1, fact })
+  const { records, eventCount } = openAt(name, ms)
+  const record = findCaptionFact(records, eventCount)
+  expect(record).toMatchObject({ event: eventCount - 1, fact })
   // During playback, the search starts before the action.
-  expect(findCaptionFact(records, events)).toBe(record)
+  expect(findCaptionFact(records, eventCount)).toBe(record)
 })
 
 test('halfway through an action, the caption names only what has happened', () => {
-  const { records, events } = openAt('linkIsSetBothWays', 100)
-  expect(findCaptionFact(records, events - 1)?.fact).toEqual({ kind: 'LinkCut', from: 1, to: 2 })
+  const { records, eventCount } = openAt('linkIsSetBothWays', 100)
+  expect(findCaptionFact(records, eventCount - 1)?.fact).toEqual({ kind: 'LinkCut', from: 1, to: 2 })
 })

@@ -49,7 +49,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   )
   const lines: string[] = []
   while (history.nextEventTime() <= millis(untilMs)) {
-    history.seek(history.world.events + 1)
+    history.seek(history.world.eventCount + 1)
     for (const fact of history.lastEvent?.facts ?? [])
       lines.push(formatEventSentenceAsText(describeFact(fact)))
   }
@@ -62,7 +62,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     { first: 'head', columns: 1 },
     {} as RunRecordsDelta,
   )
-  const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
+  const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.eventCount) as FactRecord
   const { headline, detail } = buildEventCaptionText(record, frame)
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
 }

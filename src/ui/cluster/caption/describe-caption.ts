@@ -26,7 +26,7 @@ import { getLastIndexOnDisk } from '../selectors/storage.ts'
 export function listCurrentClaims({ fact, event }: FactRecord, frame: Frame): readonly Claim[] {
   const { summary = [] } = listFactClaims(fact)
   const [headline] = summary
-  if (headline === undefined || !(stillHolds(fact, frame) ?? event === frame.events - 1)) return []
+  if (headline === undefined || !(stillHolds(fact, frame) ?? event === frame.eventCount - 1)) return []
   const update = currentDetail(fact, frame)
   if (update === null) return summary
   if (fact.kind !== 'CommandAppended' || !isBeingCopied(fact.server, update, frame)) return [headline, update]

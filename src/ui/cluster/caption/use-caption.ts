@@ -42,7 +42,7 @@ export const getCaptionStore = memoizePerRun((run) => {
     const moment = run.player.getMoment()
     // After an edit, the caption stands still with the picture until the new frame arrives.
     if (moment === null || !run.isCurrentFrame(moment.frame)) return
-    if (run.records.lacksFactsUpTo(moment.frame.events)) {
+    if (run.records.lacksFactsUpTo(moment.frame.eventCount)) {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }

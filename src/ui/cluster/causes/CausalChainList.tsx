@@ -16,14 +16,14 @@ type CausalChain = readonly CaptionedEvent[]
 interface Props {
   readonly event: number
   /** The number of events that have run at the current playback position. */
-  readonly events: number
+  readonly eventCount: number
 }
 
 /**
  * Lists the chain of events that caused event number `event`. Clicking one seeks to it. Renders nothing while
  * loading.
  */
-export function CausalChainList({ event, events }: Props) {
+export function CausalChainList({ event, eventCount }: Props) {
   const links = useCausalChain(event, 'violation')
   const [showAll, setShowAll] = useState(false)
   const all = links ?? []
@@ -34,14 +34,14 @@ export function CausalChainList({ event, events }: Props) {
     <>
       <h4 className="safety-chain-heading">
         {t('How it happened')}
-        <ChainNavigation links={shown} events={events} />
+        <ChainNavigation links={shown} eventCount={eventCount} />
       </h4>
       <ol className="causal-chain" aria-label={t('How it happened')}>
         {shown.map((link) => (
           <CausalChainItem
             key={link.event}
             link={link}
-            isAtPlayhead={link.event === shown[currentLinkIndex(shown, events)]?.event}
+            isAtPlayhead={link.event === shown[currentLinkIndex(shown, eventCount)]?.event}
           />
         ))}
       </ol>
@@ -71,13 +71,13 @@ export function useCausalChain(event: number, of: CauseTopic): CausalChain | nul
 }
 
 /** Returns the index of the last event in a causal chain that playback has reached, or −1 if none. */
-const currentLinkIndex = (links: CausalChain, events: number): number =>
-  links.findLastIndex(({ event }) => event < events)
+const currentLinkIndex = (links: CausalChain, eventCount: number): number =>
+  links.findLastIndex(({ event }) => event < eventCount)
 
-function ChainNavigation({ links, events }: { links: CausalChain; events: number }) {
+function ChainNavigation({ links, eventCount }: { links: CausalChain; eventCount: number }) {
   const run = useRun()
-  const index = currentLinkIndex(links, events)
-  const isExactlyAtLink = links[index]?.event === events - 1
+  const index = currentLinkIndex(links, eventCount)
+  const isExactlyAtLink = links[index]?.event === eventCount - 1
   const earlier = links[isExactlyAtLink ? index - 1 : index]
   const later = links[index + 1]
   const seekHandler = (link: CausalChain[number] | undefined) => () => {

@@ -75,8 +75,8 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
    * event.
    */
   const [pinnedAt, setPinnedAt] = useState<number | null>(null)
-  const upTo = run.records.factsUpTo(frame.events)
-  const isLoading = run.records.lacksFactsUpTo(frame.events)
+  const upTo = run.records.factsUpTo(frame.eventCount)
+  const isLoading = run.records.lacksFactsUpTo(frame.eventCount)
   const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.evicted.facts)
   const pastRows = getThrottledRunStores(run).isCrowded() ? MAX_PAST_EVENT_ROWS_WHEN_BUSY : undefined
   const list = buildEventListSlice(
@@ -108,7 +108,7 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
   const scroller = useRef<HTMLDivElement>(null)
   const { isScrolledAway, setScrolledAway, onScroll, inView } = useAutoScroll(
     scroller,
-    frame.events,
+    frame.eventCount,
     playing,
     isTruncated,
   )
@@ -181,7 +181,7 @@ function EmptyState({ frame }: { frame: Frame }) {
         title={t('No events yet.')}
         note={t('Each server waits a random amount of time. The first one to time out starts an election.')}
       >
-        <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
+        <Button small onClick={() => seekToEvent(run, frame.eventCount + 1)}>
           {t('Go to the first event')}
         </Button>
       </PanelNotice>

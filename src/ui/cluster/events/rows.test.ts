@@ -43,10 +43,10 @@ const record = (event: number, fact: Fact): FactRecord => ({
 /** Every tenth fact is notable. */
 const facts = Array.from({ length: 300 }, (_, i) => record(i, i % 10 === 0 ? crashed(1) : moved(2)))
 
-const at = (events: number, own: readonly Fact[] = []) => {
-  const event = events - 1
+const at = (eventCount: number, own: readonly Fact[] = []) => {
+  const event = eventCount - 1
   return {
-    events,
+    eventCount,
     lastEvent: { event, at: event as Micros, cause: event - 1, what: null as never, facts: own },
   }
 }

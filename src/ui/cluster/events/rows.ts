@@ -76,14 +76,14 @@ export interface EventListSlice {
 export function buildEventListSlice(
   facts: readonly FactRecord[],
   upTo: number,
-  frame: Pick<Frame, 'events' | 'lastEvent'>,
+  frame: Pick<Frame, 'eventCount' | 'lastEvent'>,
   filter: EventListFilter,
   expandCurrent: boolean,
   from: number | null,
   isLoading = false,
   pastRows = PAST_ROWS,
 ): EventListSlice {
-  const currentEvent = frame.events - 1
+  const currentEvent = frame.eventCount - 1
   const passesFilter = ({ fact }: FactRecord): boolean =>
     (filter.server === null || getFactServer(fact) === filter.server) &&
     (filter.importance === 'all' || describeFactCached(fact).importance === 'notable')

@@ -20,7 +20,7 @@ const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,
-  events: number,
+  eventCount: number,
   playing: boolean,
   isTruncated: boolean,
 ) {
@@ -28,12 +28,12 @@ export function useAutoScroll(
   const [height, setHeight] = useState(Infinity)
   const target = useRef(0)
   const isOwnScroll = useRef(false)
-  const before = useRef({ events, playing })
+  const before = useRef({ eventCount, playing })
   useLayoutEffect(() => {
-    const moved = !playing && !before.current.playing && events !== before.current.events
-    before.current = { events, playing }
+    const moved = !playing && !before.current.playing && eventCount !== before.current.eventCount
+    before.current = { eventCount, playing }
     if (moved) setScrolledAway(false)
-  }, [events, playing])
+  }, [eventCount, playing])
   // The target depends only on element sizes. A ResizeObserver runs after layout, whereas measuring after
   // each render would force an extra one.
   useLayoutEffect(() => {

@@ -37,10 +37,10 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
     return layOutEpisodeMarks(placed, { width, minWidth })
   }, [player, episodes, spanMs, width, minWidth])
   const latest = useThrottledRunState(({ frame }) =>
-    marks.findLastIndex(({ start }) => start.event < (frame?.events ?? 0)),
+    marks.findLastIndex(({ start }) => start.event < (frame?.eventCount ?? 0)),
   )
   const isInLatest = useThrottledRunState(
-    ({ frame }) => (frame?.events ?? 0) <= (marks[latest]?.end.event ?? -2) + 1,
+    ({ frame }) => (frame?.eventCount ?? 0) <= (marks[latest]?.end.event ?? -2) + 1,
   )
   const [focused, setFocused] = useState<number | null>(null)
   const tabStop = Math.min(marks.length - 1, focused ?? Math.max(0, latest))

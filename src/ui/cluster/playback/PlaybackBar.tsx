@@ -63,7 +63,7 @@ const EditableClock = lazyComponent(() =>
 
 function StepButtons() {
   const playing = useRunState((state) => state.playing)
-  const beforeFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
+  const beforeFirst = useRunState(({ frame }) => frame === null || frame.eventCount === 0)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
   const nothingNext = useRunState(({ frame }) => frame?.until === Infinity)
   // These keys move through a lesson, unless the debugger is open.

@@ -70,7 +70,7 @@ async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElemen
 test('one click replays a repair from before it starts, and pauses once the picture has settled', async () => {
   await open('minority-leader', 800, <SeekBar />)
   const repair = listEpisodes(run).findLast(({ kind }) => kind === 'repair')
-  const events = () => run.state.getState().frame?.events
+  const events = () => run.state.getState().frame?.eventCount
   fireEvent.click(screen.getByRole('button', { name: /repair/ }))
   await wait(100)
   expect(run.state.getState().playing).toBe(true)

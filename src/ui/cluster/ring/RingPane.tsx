@@ -141,8 +141,8 @@ function progressText(target: Position | null, frame: RunState['seekProgress']):
   if (target === null || frame === null) return ''
   if (target.kind === 'events')
     return t('{done} of {total} events', {
-      done: formatInteger(frame.events),
-      total: formatInteger(target.events),
+      done: formatInteger(frame.eventCount),
+      total: formatInteger(target.eventCount),
     })
   return t('{done} of {total} s', { done: formatSeconds(frame.time), total: formatSeconds(target.at) })
 }

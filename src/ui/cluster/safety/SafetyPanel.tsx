@@ -55,9 +55,9 @@ export function SafetyPanel() {
     <div className="panel">
       {listFramesWithVisibleViolations(run, frame).map((violationFrame) => (
         <ViolationDetails
-          key={`${violationFrame.epoch} ${violationFrame.events}`}
+          key={`${violationFrame.epoch} ${violationFrame.eventCount}`}
           frame={violationFrame}
-          events={frame.events}
+          eventCount={frame.eventCount}
         />
       ))}
       <FeatureSlot name="safetyActions" />
@@ -149,14 +149,14 @@ interface ViolationDetailsProps {
   /** The frame in which the violation occurred. */
   readonly frame: Frame
   /** How many events have been played. The user may have rewound to before the violation. */
-  readonly events: number
+  readonly eventCount: number
 }
 
 /** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
-function ViolationDetails({ frame, events }: ViolationDetailsProps) {
+function ViolationDetails({ frame, eventCount }: ViolationDetailsProps) {
   const run = useRun()
   const { end, violation, epoch } = frame
-  const isAtPlayhead = events === frame.events
+  const isAtPlayhead = eventCount === frame.eventCount
   const isGuaranteed = isHaltOrGuaranteeViolation(frame)
   const name =
     violation === null
@@ -179,13 +179,17 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
       {isAtPlayhead && <Evidence violation={violation} />}
       {isAtPlayhead && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="button-row">
-        <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
+        <FeatureSlot
+          name="violationActions"
+          key={`walk ${epoch} ${frame.eventCount}`}
+          event={frame.eventCount - 1}
+        />
         {isAtPlayhead ? (
-          <Button small onClick={() => seekToEvent(run, events - 1)}>
+          <Button small onClick={() => seekToEvent(run, eventCount - 1)}>
             {t('Rewind one event')}
           </Button>
         ) : (
-          <Button small onClick={() => seekToEvent(run, frame.events)}>
+          <Button small onClick={() => seekToEvent(run, frame.eventCount)}>
             {t('Jump to this event')}
           </Button>
         )}
@@ -195,7 +199,11 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
           </Button>
         )}
       </span>
-      <CausalChainList key={`${epoch} ${frame.events}`} event={frame.events - 1} events={events} />
+      <CausalChainList
+        key={`${epoch} ${frame.eventCount}`}
+        event={frame.eventCount - 1}
+        eventCount={eventCount}
+      />
     </section>
   )
 }

@@ -63,7 +63,7 @@ export function ViolationBanner() {
         {joinSentences(...bannerSentences(run, frame), replayMismatch ?? '')}
       </p>
       <div className="button-row failure-actions">
-        <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
+        <Button small onClick={() => seekToEvent(run, frame.eventCount - 1)}>
           {t('Previous event')}
         </Button>
         {canUndo && (

@@ -36,8 +36,8 @@ export function useSubject(): Subject {
   const isAtStep = useIsAtStep()
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || isAtStep) return null
-    const found = findCaptionFact(run.records, frame.events)
-    return found?.event === frame.events - 1 ? found : null
+    const found = findCaptionFact(run.records, frame.eventCount)
+    return found?.event === frame.eventCount - 1 ? found : null
   })
   const deciding = useDecidingRule()
   return useMemo(() => {

@@ -63,6 +63,6 @@ function restAt(scenario: Scenario, { at, skip }: StepPosition): PlaybackMoment 
   const frame = playback.frameAt({ kind: 'time', at, skip })
   const { records, schedule } = playback
   const now = frame.end?.at ?? at
-  const viewingMs = schedule.viewingTimeOf({ at: now, events: frame.events })
+  const viewingMs = schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })
   return createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
 }

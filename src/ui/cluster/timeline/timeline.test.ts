@@ -38,9 +38,9 @@ const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = 
   ...more,
 })
 
-const records = (messages: MessageRecord[], rewrites = 0, evicted = 0) => ({
+const records = (messages: MessageRecord[], rewriteCount = 0, evicted = 0) => ({
   messages,
-  rewrites,
+  rewriteCount,
   evicted: { messages: evicted },
 })
 

@@ -12,11 +12,11 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
 import { buildVariableCells, listVariableGroups, type StateCell } from './table-model.ts'
 
-function openScenario(scenario: Scenario): (events: number) => Frame {
+function openScenario(scenario: Scenario): (eventCount: number) => Frame {
   const session = new SimulationWorkerSession(() => 0)
   session.load({ scenario, epoch: 1 })
   const window = { first: 'head', columns: 1 } as const
-  return (events) => session.frame({ position: { kind: 'events', events }, window, lastDelta: 0 })
+  return (eventCount) => session.frame({ position: { kind: 'events', eventCount }, window, lastDelta: 0 })
 }
 
 /** Returns the table's cells by address, such as "S1 currentTerm" or "S2 nextIndex on S1". */
@@ -76,13 +76,13 @@ test('in random runs, the table marks exactly what each event changed, however t
     const [play, seek] = [openScenario(scenario), openScenario(scenario)]
     const world = new World(setup)
     const changesByEvent: Frame['changes'][] = []
-    while (world.events < 520) {
+    while (world.eventCount < 520) {
       const [before, serverCount] = [readHosts(world.hosts), world.hosts.length]
       const storesBefore = readStores(world.hosts)
       if (!world.advance()) break
-      const frame = play(world.events)
-      if (frame.events < world.events) break
-      changesByEvent[world.events] = frame.changes
+      const frame = play(world.eventCount)
+      if (frame.eventCount < world.eventCount) break
+      changesByEvent[world.eventCount] = frame.changes
       const [after, afterCrash] = [readHosts(world.hosts), readHosts(crashAll(world.hosts))]
       const cells = readCells(frame)
       const wrong = [...after.keys()].filter((address) => !cells.has(address))
@@ -114,8 +114,8 @@ test('in random runs, the table marks exactly what each event changed, however t
       expect(wrong, `seed ${plan.seed}, event ${world.event}`).toEqual([])
     }
     // Going backward restores keyframes, one of which is at exactly 256 events.
-    for (const events of [512, 300, 257, 256, 255, 40, 39].filter((n) => n < changesByEvent.length))
-      expect(seek(events).changes).toEqual(changesByEvent[events])
+    for (const eventCount of [512, 300, 257, 256, 255, 40, 39].filter((n) => n < changesByEvent.length))
+      expect(seek(eventCount).changes).toEqual(changesByEvent[eventCount])
   }
   expect([...seen].sort().join()).toBe(
     'commitIndex,currentTerm,key,lastApplied,matchIndex,nextIndex,unwritten currentTerm,unwritten votedFor,votedFor',

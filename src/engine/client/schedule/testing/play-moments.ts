@@ -23,7 +23,7 @@ export class HeadlessPlayback {
     this.window = window
     this.schedule = new PlaybackSchedule(scenario.settings)
     this.session.load({ scenario, epoch: 1 })
-    this.frame = this.frameAt({ kind: 'events', events: 0 })
+    this.frame = this.frameAt({ kind: 'events', eventCount: 0 })
   }
 
   /** Returns the moment at a viewing time, in milliseconds. Past the end of the run, it is the last one. */

@@ -98,7 +98,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     return lines.length === 0 ? [] : this.events.flatMap(({ calls }, i) => (calls.some(ranLine) ? [i] : []))
   }
 
-  afterEvent({ hosts, events }: World): null {
+  afterEvent({ hosts, eventCount }: World): null {
     const { history } = this
     const calls = this.takeNewCalls(hosts)
     const fact =
@@ -108,7 +108,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       fact?.kind !== 'ClientAnswered' &&
       calls.every((call) => call.isRoutine)
     this.events.push({ calls, fact, isRoutine })
-    this.endsRun = events > MAX_RUN_EVENTS || hosts.some((host) => this.findError(host) !== null)
+    this.endsRun = eventCount > MAX_RUN_EVENTS || hosts.some((host) => this.findError(host) !== null)
     return null
   }
 
@@ -116,8 +116,8 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     return null
   }
 
-  restore(_: unknown, { hosts, events }: World): void {
-    this.events.length = events
+  restore(_: unknown, { hosts, eventCount }: World): void {
+    this.events.length = eventCount
     this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
   }
 

@@ -8,7 +8,7 @@ import { InMemoryTraceWriter } from '../testing/helpers.ts'
 test("a trace shows the term of the log's boundary, even if a bug has made it differ from the snapshot's", () => {
   const settings = { ...DEFAULT_SETTINGS, snapshotAt: 2, clientRate: 60 }
   const world = new World({ seed: 1, servers: 3, settings, initial: null, script: [] })
-  while (world.events < 500 && world.advance());
+  while (world.eventCount < 500 && world.advance());
   const server = world.hosts[0]?.server
   assert(server?.snapshot)
   const { lastIncludedIndex } = server.snapshot

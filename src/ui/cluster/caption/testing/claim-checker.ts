@@ -60,7 +60,7 @@ export class ClaimChecker {
     for (const event of history.observe(limit)) {
       const { after, what } = event
       const { facts = [], cause = -1 } = history.lastEvent ?? {}
-      this.where = `${name}, event ${after.events - 1} at ${after.now / 1000} ms`
+      this.where = `${name}, event ${after.eventCount - 1} at ${after.now / 1000} ms`
       if (facts.length === 0) {
         const { statement, explanation = [] } = listClaimsWithoutFacts(what)
         this.check(
@@ -70,9 +70,9 @@ export class ClaimChecker {
           after,
         )
       }
-      const records = facts.map((fact) => ({ event: after.events - 1, at: after.now, cause, fact }))
+      const records = facts.map((fact) => ({ event: after.eventCount - 1, at: after.now, cause, fact }))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
-      events[after.events - 1] = event
+      events[after.eventCount - 1] = event
       for (const record of records.filter(({ fact }) => factImportance(fact) !== 'quiet')) {
         recorded.push(record)
         this.checkGroup(record, recorded, events)
@@ -82,7 +82,7 @@ export class ClaimChecker {
         const { summary, statement, explanation = [] } = listFactClaims(fact)
         this.check([statement, ...explanation], event, sourceOf(fact), after)
         if (summary !== undefined)
-          captions.push({ record: { event: after.events - 1, at: after.now, cause, fact }, event })
+          captions.push({ record: { event: after.eventCount - 1, at: after.now, cause, fact }, event })
       }
       // Frames are slow to build, and routine traffic changes nothing that a caption says.
       if (captions.length === 0 || facts.every((fact) => factImportance(fact) === 'quiet')) continue
@@ -105,7 +105,7 @@ export class ClaimChecker {
         .filter(({ record }) => factImportance(record.fact) === 'notable')
         .slice(-LINGERING_CAPTIONS)
     }
-    return history.world.events
+    return history.world.eventCount
   }
 
   /** Checks the sentences about a fact that only `REPORT_ORACLES` can check. */
@@ -176,7 +176,7 @@ export class ClaimChecker {
 
 /** Where to stop checking a run. `time` is in microseconds. */
 interface RunLimit {
-  readonly events?: number
+  readonly eventCount?: number
   readonly time?: number
 }
 
@@ -235,7 +235,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
   }
 
   /** Runs one event at a time. Stops once a committed entry is lost, because the oracles assume that none is. */
-  *observe({ events = Infinity, time = Infinity }: RunLimit): Generator<ObservedEvent> {
+  *observe({ eventCount = Infinity, time = Infinity }: RunLimit): Generator<ObservedEvent> {
     const { world } = this
     const committedTerms: number[] = []
     const committedCommands: ObservedEvent['committedCommands'][number][] = []
@@ -243,11 +243,15 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
     let before = world.snapshot()
     let instant: WorldState[] = []
     const settingsSoFar = [before.settings]
-    while (world.events < events && this.nextEventTime() <= time) {
+    while (world.eventCount < eventCount && this.nextEventTime() <= time) {
       this.flights = []
       this.lost = []
       // A run that halts does so in the middle of an event.
-      if (this.seek(before.events + 1) === before.events || world.halted !== null || this.lastEvent === null)
+      if (
+        this.seek(before.eventCount + 1) === before.eventCount ||
+        world.halted !== null ||
+        this.lastEvent === null
+      )
         return
       const committedBefore = committedTerms.length
       for (const { server } of world.hosts)

@@ -42,7 +42,7 @@ test.for(SEEDS.map(loadedRun))(
     const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
     const end = playback.frameAt({ kind: 'time', at: millis(4000), skip: null })
     const duration = playback.schedule.viewingTimeOfEvent({
-      event: end.events - 1,
+      event: end.eventCount - 1,
       at: end.lastEvent?.at ?? 0,
     })
     const scenes = Array.from({ length: 60 }, (_, i) =>

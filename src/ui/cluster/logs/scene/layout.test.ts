@@ -62,7 +62,7 @@ describe('nothing is clipped, and what stands still does not overlap', () => {
           ).map((problem) => `at rest, ${problem}`),
           ...(moment.transition === 1 ? findOverlaps(scene) : []),
         ]
-        for (const problem of found) problems.add(`${pane}, event ${moment.frame.events}: ${problem}`)
+        for (const problem of found) problems.add(`${pane}, event ${moment.frame.eventCount}: ${problem}`)
       }
     }
     expect([...problems].slice(0, 5)).toEqual([])
@@ -106,7 +106,7 @@ describe('between two frames, no entry jumps or vanishes', () => {
               ? opacity > 0.2 && !isCompacted && !isAtEdge
               : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
           )
-            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.events}`)
+            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
         }
         before = after
       }

@@ -51,8 +51,8 @@ describe('the picture agrees with the simulation', () => {
     let checked = -1
     for (const moment of playRun(run, byTestSize({ quick: 450, long: 150 }))) {
       // The states between two events differ only in where things are, so look at each state once.
-      if (moment.frame.events === checked || moment.transition < 1) continue
-      checked = moment.frame.events
+      if (moment.frame.eventCount === checked || moment.transition < 1) continue
+      checked = moment.frame.eventCount
       oracle.advanceTo(checked)
       const scene = buildRunScene(run, moment)
       checkRows(scene, oracle)
@@ -205,6 +205,6 @@ function checkErasures(scene: LogsScene, oracle: LogOracle, { frame }: PlaybackM
     )
   }
   const { lastErasure } = oracle
-  if (lastErasure?.events === frame.events)
+  if (lastErasure?.eventCount === frame.eventCount)
     expect(scene.erasures.map(({ server }) => server)).toContain(lastErasure.server)
 }

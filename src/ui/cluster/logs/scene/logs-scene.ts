@@ -105,7 +105,7 @@ export function createLogsSceneBuilder(): typeof buildLogsScene {
   let last: { moment: PlaybackMoment; options: LogsSceneOptions; ageMs: number; scene: LogsScene } | undefined
   return (moment, options) => {
     const { frame, transition } = moment
-    const ageMs = moment.ageOf({ event: frame.events - 1, at: frame.at })
+    const ageMs = moment.ageOf({ event: frame.eventCount - 1, at: frame.at })
     if (last?.moment.frame === frame && dequal(last.options, options)) {
       const isLater = ageMs >= last.ageMs && transition >= last.moment.transition
       if (moment === last.moment || (isLater && ageMs - last.ageMs < last.scene.steadyMs)) return last.scene

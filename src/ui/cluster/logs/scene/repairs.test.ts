@@ -128,9 +128,9 @@ test('with reduced motion, the picture changes only at events and when marks exp
   const countChangesBetweenEvents = (reducedMotion: boolean) => {
     const pictures = new Map<number, Set<string>>()
     for (const moment of playRun(run, 50)) {
-      const seen = pictures.get(moment.frame.events) ?? new Set()
+      const seen = pictures.get(moment.frame.eventCount) ?? new Set()
       pictures.set(
-        moment.frame.events,
+        moment.frame.eventCount,
         seen.add(JSON.stringify(read(buildRunScene(run, moment, { reducedMotion })))),
       )
     }

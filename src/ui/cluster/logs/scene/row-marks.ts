@@ -184,5 +184,5 @@ function findNextIndexPosition({ timing, frame }: LogsLayout, { id, nextIndex }:
   const before = typeof change?.before === 'number' ? change.before : nextIndex
   return before === nextIndex
     ? before
-    : lerp(before, nextIndex, timing.transitionOf({ event: frame.events - 1 }))
+    : lerp(before, nextIndex, timing.transitionOf({ event: frame.eventCount - 1 }))
 }

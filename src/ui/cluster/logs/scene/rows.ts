@@ -83,7 +83,7 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
   const { frame, options, columns, timing } = layout
   const leaders = listLeaders(frame.servers)
   const violators = frame.violation === null ? [] : serversInViolation(frame.violation)
-  const lastFacts = timing.facts.filter(({ event }) => event === frame.events - 1)
+  const lastFacts = timing.facts.filter(({ event }) => event === frame.eventCount - 1)
   return frame.servers.map((server) => {
     const { y, height, scale } = rowOf(layout, server.id)
     const changes = lastFacts.filter(({ fact }) => 'server' in fact && fact.server === server.id)

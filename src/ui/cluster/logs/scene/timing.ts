@@ -56,7 +56,7 @@ export class SceneTiming {
   /** How far the change that an event made has been shown. It runs during one phase of the transition. */
   transitionOf({ event }: Pick<EventTime, 'event'>, phase: Phase = [0, 1]): number {
     const { frame, transition } = this.moment
-    return this.isStill || event !== frame.events - 1 ? 1 : this.ease(transition, phase)
+    return this.isStill || event !== frame.eventCount - 1 ? 1 : this.ease(transition, phase)
   }
 
   /** How far a message has come through one phase of its flight. */

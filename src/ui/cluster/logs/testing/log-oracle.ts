@@ -20,15 +20,15 @@ export class LogOracle {
   /** By server, the AppendEntries requests that have reached it. */
   readonly received = new Map<number, ReceivedRequest[]>()
   /** The number of events up to the last erasure, and whose it was. */
-  lastErasure: { readonly events: number; readonly server: number } | null = null
+  lastErasure: { readonly eventCount: number; readonly server: number } | null = null
 
   constructor(scenario: Scenario) {
     this.world = new World(scenario)
   }
 
-  advanceTo(events: number): void {
+  advanceTo(eventCount: number): void {
     const { world } = this
-    while (world.events < events) {
+    while (world.eventCount < eventCount) {
       const before = world.hosts.map(({ server }) => ({ ...server.log, buffer: entriesOf(server.log) }))
       const flights = world.network.inFlight.all().slice()
       world.advance()
@@ -56,6 +56,6 @@ export class LogOracle {
     )
     if (erased.length === 0) return
     this.erased.set(server, erased)
-    this.lastErasure = { events: this.world.events, server }
+    this.lastErasure = { eventCount: this.world.eventCount, server }
   }
 }

@@ -75,7 +75,7 @@ function chooseDecisions(
   const { frame } = moment
   const { servers, exchange, isExclusive } = subject
   if (exchange !== null) {
-    const answer = recent.find(({ fact, event }) => event === frame.events - 1 && hasCard(fact))?.fact
+    const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
     const isAsked = answer !== undefined && hasCard(answer) && answer.server === exchange.server
     return isAsked ? [{ fact: answer, opacity: 1 }] : []
   }

@@ -33,7 +33,7 @@ const MAX_LOSSES = 12
  */
 export function listLosses(moment: PlaybackMoment, layout: RingLayout, wall: Wall | null): SceneLoss[] {
   const { frame, messages, facts, now } = moment
-  const end = countLeadingMatches(messages, ({ event }) => event < frame.events)
+  const end = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
   const losses: SceneLoss[] = []
   let fadedUpTo = -1
   for (let i = end - 1; i >= Math.max(0, end - MAX_SEARCHED_MESSAGES) && losses.length < MAX_LOSSES; i--) {

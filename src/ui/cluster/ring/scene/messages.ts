@@ -91,7 +91,7 @@ const MIN_PROMINENCE = 0.15
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
   const { frame, facts, factCount, transition } = moment
   const flights = listUndelivered(frame)
-  const context = { events: frame.events, factCount, servers: frame.servers, facts }
+  const context = { eventCount: frame.eventCount, factCount, servers: frame.servers, facts }
   const { subject } = options
   const ranked = flights
     .map((flight) => {
@@ -104,7 +104,7 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
           isRoutine: false,
         }
       }
-      const isSequel = subject.isOutcome && flight.cause === frame.events - 1
+      const isSequel = subject.isOutcome && flight.cause === frame.eventCount - 1
       if (isSequel || (subject.isExclusive && !isPartOf(subject, flight)))
         return { flight, rank: ROUTINE_RANK, labels: [], isRoutine: true }
       const rank = rankMessage(flight, moment)
@@ -134,7 +134,7 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
       .concat(options.space.listTaken())
   return ranked.map(({ flight, isRoutine }, i) => {
     const { box, label, isShape, trail } = placed[i] as Placement
-    const opacity = flight.cause === frame.events - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1
+    const opacity = flight.cause === frame.eventCount - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1
     const isRaised = isShape && label !== null && VOTE_KINDS.has(flight.message.kind)
     const prominence = isShape && label !== null ? getProminence(box, listCovering(i, isRaised)) : 1
     return { flight, box, label, isShape, isRaised, isRoutine, opacity, prominence, trail }
@@ -148,7 +148,7 @@ const isNamedBy = (
   frame: Frame,
 ): boolean =>
   messages.some((id) => isSameMessageId(id, name)) ||
-  (name.from === exchange?.server && name.to === exchange.sender && cause === frame.events - 1)
+  (name.from === exchange?.server && name.to === exchange.sender && cause === frame.eventCount - 1)
 
 /** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
 function isPartOf(subject: Subject, flight: InFlightMessage): boolean {
@@ -183,7 +183,7 @@ function getProminence(box: Box, covering: readonly Box[]): number {
 const getLabels = memoizeByObject<
   InFlightMessage,
   Label[],
-  MessageContext & { events: number; factCount: number }
+  MessageContext & { eventCount: number; factCount: number }
 >(listMessageLabels)
 
 /** A message with the label that it is drawn with, or `null` for a dot. */

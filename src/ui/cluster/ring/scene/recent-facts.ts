@@ -54,7 +54,7 @@ export const listMarkedFacts = (moment: PlaybackMoment): RecentFact[] =>
       fact: record.fact,
       event: record.event,
       ageMs: moment.ageOf(record),
-      transition: record.event === moment.frame.events - 1 ? moment.transition : 1,
+      transition: record.event === moment.frame.eventCount - 1 ? moment.transition : 1,
     }))
     .reverse()
 

@@ -250,22 +250,22 @@ function check(scenario: Scenario, seen: Set<string>, quickEvents = 60): void {
   }
 }
 
-/** Between them, these show every common kind of decision and tally within their first `events`. */
+/** Between them, these show every common kind of decision and tally within their first `eventCount` events. */
 const VARIED_SCENARIOS = [
-  { id: 'split-vote', events: 40, shows: ['taken', 'votes', 'victory'] },
-  { id: 'figure-7', events: 30, shows: ['newer last term', 'older last term', 'shorter log'] },
-  { id: 'minority-leader', events: 185, shows: ['steps down'] },
-  { id: 'stale-read-read-index', events: 130, shows: ['read'] },
-  { id: 'maintenance-transfer', events: 100, shows: ['steps down'] },
-  { id: 'disruptive-rejoin-pre-vote', events: 20, shows: ['pre-vote won'] },
+  { id: 'split-vote', eventCount: 40, shows: ['taken', 'votes', 'victory'] },
+  { id: 'figure-7', eventCount: 30, shows: ['newer last term', 'older last term', 'shorter log'] },
+  { id: 'minority-leader', eventCount: 185, shows: ['steps down'] },
+  { id: 'stale-read-read-index', eventCount: 130, shows: ['read'] },
+  { id: 'maintenance-transfer', eventCount: 100, shows: ['steps down'] },
+  { id: 'disruptive-rejoin-pre-vote', eventCount: 20, shows: ['pre-vote won'] },
 ]
 
 test.for(VARIED_SCENARIOS)(
   'in $id, tallies, comparisons, reasons and entries agree with the simulation',
   { tags: 'sized' },
-  ({ id, events, shows }) => {
+  ({ id, eventCount, shows }) => {
     const seen = new Set<string>()
-    check(getLibraryScenario(id), seen, events)
+    check(getLibraryScenario(id), seen, eventCount)
     expect([...seen]).toEqual(expect.arrayContaining(shows))
   },
 )

@@ -108,7 +108,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
   // A count that was won earlier would be taken for the one that the message is about.
-  const counted = isAboutMessage ? recent.filter(({ event }) => event === frame.events - 1) : recent
+  const counted = isAboutMessage ? recent.filter(({ event }) => event === frame.eventCount - 1) : recent
   const counts = frame.servers.map((server) => countTowardMajority(server, frame.settings, counted))
   const still = placeStillParts(frame, {
     layout,
@@ -249,7 +249,7 @@ function getLayoutAt(moment: PlaybackMoment, pane: PaneSize): { layout: RingLayo
   const { facts: changes = [] } = lastEvent ?? {}
   const count = servers.length - changes.filter(({ kind }) => kind === 'ServerAdded').length
   const isMoving = changes.some(({ kind }) => kind === 'Partitioned' || kind === 'Healed')
-  const factsBefore = countLeadingMatches(facts, ({ event }) => event < frame.events - 1)
+  const factsBefore = countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1)
   const orderBefore = isMoving ? orderServers(frame, facts, factsBefore) : order.filter((id) => id <= count)
   if (dequal(orderBefore, order)) return { layout, isMoving: false }
   const before = getLayout({ servers: count, topology, order: orderBefore }, pane)

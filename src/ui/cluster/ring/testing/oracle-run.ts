@@ -74,7 +74,7 @@ export class OracleRun {
 
   act(act: Intervention): void {
     this.isSafe &&= !['RestartWithout', 'RestartWithoutTail', 'ForceConfiguration'].includes(act.kind)
-    this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+    this.script.push({ at: this.world.now, skip: this.world.eventCountNow, act })
     this.step()
   }
 

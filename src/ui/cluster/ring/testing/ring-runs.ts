@@ -75,11 +75,11 @@ export function getLibraryScenario(id: string): Scenario {
 export function* stepThrough(scenario: Scenario, maxEvents: number): Generator<PlaybackMoment> {
   const playback = new HeadlessPlayback(scenario)
   const until = (scenario.script.at(-1)?.at ?? 0) + millis(500)
-  for (let events = 1; events <= maxEvents; events++) {
-    const frame = playback.frameAt({ kind: 'events', events })
-    if (frame.events < events || frame.at > until) return
+  for (let eventCount = 1; eventCount <= maxEvents; eventCount++) {
+    const frame = playback.frameAt({ kind: 'events', eventCount })
+    if (frame.eventCount < eventCount || frame.at > until) return
     const { records, schedule } = playback
-    const viewingMs = schedule.viewingTimeOf({ at: frame.at, events })
+    const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
     yield createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
   }
 }

@@ -9,7 +9,7 @@ const BLOCK_SIZE = 64
  */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
-  readonly rewrites: number
+  readonly rewriteCount: number
   readonly evicted: { readonly messages: number }
 }
 
@@ -19,19 +19,19 @@ export class MessageIntervalIndex {
   private readonly seen: MessageRecord[] = []
   /** For each block of `BLOCK_SIZE` messages, the latest time (µs) at which one arrives or is lost. */
   private readonly ends: number[] = []
-  private rewrites = 0
+  private rewriteCount = 0
   private evicted = 0
 
   /** Brings the message index up to date. Calls `invalidate` for each period (µs) that needs redrawing. */
   update(
-    { messages, rewrites, evicted }: MessageRecordSource,
+    { messages, rewriteCount, evicted }: MessageRecordSource,
     invalidate: (from: number, to: number) => void,
   ): void {
     const { seen } = this
     if (evicted.messages > this.evicted) this.evict(evicted.messages - this.evicted)
     this.evicted = evicted.messages
-    let i = rewrites === this.rewrites ? seen.length : 0
-    this.rewrites = rewrites
+    let i = rewriteCount === this.rewriteCount ? seen.length : 0
+    this.rewriteCount = rewriteCount
     for (; i < messages.length; i++) {
       const record = messages[i] as MessageRecord
       const old = seen[i]

@@ -1,10 +1,10 @@
 import { dequal } from 'dequal'
-import { getMessageProperty } from '#core/simulation/model/edit.ts'
 import { serverId } from '#core/base/ids.ts'
 import { entriesBetween, firstIndex, lastIndex } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import { hostClockToSimulationTime } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import { getMessageProperty } from '#core/simulation/model/edit.ts'
 import { type Evidence, hostIn, type Oracles, peerOf, serverIn } from '../evidence.ts'
 import { findNextIndexAfterRejection } from './replication.ts'
 
@@ -98,7 +98,9 @@ export const EDIT_ORACLES: Oracles = {
     // A reply's prevLogIndex only identifies its request.
     const isEcho = message.kind === 'AppendEntriesReply' && field === 'prevLogIndex'
     const property = field === 'entries' ? field : getMessageProperty(field)
-    return (isEcho || !(property in message)) && { message: { kind: message.kind, from: message.from }, field }
+    return (
+      (isEcho || !(property in message)) && { message: { kind: message.kind, from: message.from }, field }
+    )
   },
 }
 
