@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
 import { millis } from '#core/base/ids.ts'
-import { BUG_DESCRIPTIONS } from '#core/scenario/bugs/descriptions.ts'
+import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -111,7 +111,7 @@ describe('settings', () => {
   })
 
   test('bugs travel with a link, and are flagged until they are turned off', async () => {
-    const ownTerm = BUG_DESCRIPTIONS.commitOldTerms.requirement
+    const ownTerm = BUG_TEXT.commitOldTerms.requirement
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), ownTerm)

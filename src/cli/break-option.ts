@@ -1,10 +1,6 @@
 // The `--break NAME` option that `search` and `sim` share.
 
-import {
-  findInjectableBugByName,
-  INJECTABLE_RAFT_BUGS,
-  type InjectableRaftBug,
-} from '#analysis/search/bugs.ts'
+import { findSearchableBug, SEARCHABLE_BUGS, type SearchableBug } from '#analysis/search/bugs.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
 import { UsageError } from './command.ts'
 
@@ -16,24 +12,24 @@ const HEADINGS: Readonly<Record<BugHarm, string>> = {
 const MAX_SUGGESTIONS = 5
 
 /** Lists the bugs for a help text, one to a line with its label, grouped by the harm that they do. */
-export function formatBugList(bugs: readonly InjectableRaftBug[]): string {
+export function formatBugList(bugs: readonly SearchableBug[]): string {
   const width = Math.max(...bugs.map(({ name }) => name.length))
   return Object.entries(HEADINGS)
     .flatMap(([harm, heading]) => {
       const lines = bugs
         .filter((bug) => bug.harm === harm)
-        .map(({ name, title }) => `  ${name.padEnd(width)}  ${title}`)
+        .map(({ name, label }) => `  ${name.padEnd(width)}  ${label}`)
       return lines.length === 0 ? [] : [[heading, ...lines].join('\n')]
     })
     .join('\n\n')
 }
 
 /** Looks up the argument of `--break`. Throws a `UsageError` that suggests similar names if there is no such bug. */
-export function parseBugName(name: string): InjectableRaftBug {
-  const found = findInjectableBugByName(name)
+export function parseBugName(name: string): SearchableBug {
+  const found = findSearchableBug(name)
   if (found !== undefined) return found
   const words = name.toLowerCase().split(/[^a-z]+/)
-  const similar = INJECTABLE_RAFT_BUGS.map((bug) => ({
+  const similar = SEARCHABLE_BUGS.map((bug) => ({
     name: bug.name,
     shared: bug.name.split('-').filter((word) => words.includes(word)).length,
   }))

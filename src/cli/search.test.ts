@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { INJECTABLE_RAFT_BUGS } from '#analysis/search/bugs.ts'
+import { SEARCHABLE_BUGS } from '#analysis/search/bugs.ts'
 import { describeOptionalFaults } from '#content/counterexample/optional-fault-text.ts'
 import { describeSettingsChange } from '#content/narration/settings.ts'
 import { millis } from '#core/base/ids.ts'
@@ -65,7 +65,7 @@ test.each(['--help', '-h'])('%s lists the options and the breakable rules', (opt
   expect([status, stderr]).toEqual([0, ''])
   expect(stdout).toMatch(/^Usage: search[\s\S]*--seconds/)
   const listed = [...stdout.matchAll(/^ {2}(\w[\w-]+) {2}/gm)].map(([, name]) => name)
-  expect(listed.toSorted()).toEqual(INJECTABLE_RAFT_BUGS.map(({ name }) => name).toSorted())
+  expect(listed.toSorted()).toEqual(SEARCHABLE_BUGS.map(({ name }) => name).toSorted())
 })
 
 test.each([

@@ -2,10 +2,11 @@
 // prints a link.
 
 import {
-  INJECTABLE_RAFT_BUGS,
-  type InjectableRaftBug,
+  getSearchHints,
   isOnlyProgressAtRisk,
   listViolationKindsExpectedFromBugs,
+  SEARCHABLE_BUGS,
+  type SearchableBug,
   settingsWithBugs,
 } from '#analysis/search/bugs.ts'
 import type { Counterexample, SearchableViolationKind } from '#analysis/search/counterexample.ts'
@@ -61,7 +62,7 @@ ${FAULT_LIST}
   --seconds   how long to search; 10 by default
   --seed      which scenarios to try; 1 by default
   --json      print one JSON object`
-const HELP = `${USAGE}\n\n${formatBugList(INJECTABLE_RAFT_BUGS)}`
+const HELP = `${USAGE}\n\n${formatBugList(SEARCHABLE_BUGS)}`
 
 /** Number of scenarios to try between checks of the time limit. */
 const BATCH_SIZE = 50
@@ -72,7 +73,7 @@ const BATCH_SIZE = 50
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {
-  readonly bugs: readonly InjectableRaftBug[]
+  readonly bugs: readonly SearchableBug[]
   readonly settings: Settings
   readonly wanted: readonly SearchableViolationKind[] | null | typeof RECOVERY
   readonly optionalFaults: readonly OptionalFaultGroup[]
@@ -187,11 +188,11 @@ const toSearchOptions = ({ settings, seed, bugs, optionalFaults }: Options) => (
   settings,
   seed,
   optionalFaults,
-  extraFaults: bugs.flatMap((bug) => bug.extraFaults),
+  extraFaults: bugs.flatMap((bug) => getSearchHints(bug).extraFaults),
 })
 
 const titleOf = ({ bugs: [only, ...others] }: Options): string =>
-  only !== undefined && others.length === 0 ? only.title : ''
+  only !== undefined && others.length === 0 ? only.label : ''
 
 function measureShrinking<Found extends { readonly setup: SimulationConfig }>(
   found: Found,
@@ -227,7 +228,7 @@ function readOptions(): Options {
   }
 }
 
-function parseProperty(name: string | undefined, bugs: readonly InjectableRaftBug[]): Options['wanted'] {
+function parseProperty(name: string | undefined, bugs: readonly SearchableBug[]): Options['wanted'] {
   if (name === undefined)
     return isOnlyProgressAtRisk(bugs) ? RECOVERY : listViolationKindsExpectedFromBugs(bugs)
   if (name === 'any') return null

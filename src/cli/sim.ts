@@ -1,7 +1,7 @@
 // `whitewater sim`: runs a scenario and prints its history and safety verdict as text, JSON or a trace.
 
 import { existsSync, readFileSync } from 'node:fs'
-import { INJECTABLE_RAFT_BUGS } from '#analysis/search/bugs.ts'
+import { getSearchHints, SEARCHABLE_BUGS } from '#analysis/search/bugs.ts'
 import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
@@ -49,7 +49,7 @@ const USAGE = `Usage: sim WHAT [--break NAME]… [--until MS] [--all] [--json] [
   --link   print only a link to the scenario
 Exits with 1 if a safety property is violated, and with 2 if the run could not be checked in full.`
 /** A bug that consists of faults is a matter of the script, not of the settings. */
-const SWITCHABLE_BUGS = INJECTABLE_RAFT_BUGS.filter(({ extraFaults }) => extraFaults.length === 0)
+const SWITCHABLE_BUGS = SEARCHABLE_BUGS.filter((bug) => getSearchHints(bug).extraFaults.length === 0)
 const HELP = `${USAGE}\n\n${formatBugList(SWITCHABLE_BUGS)}`
 
 const OPTIONS = {
@@ -138,7 +138,7 @@ function breakRules(loaded: LoadedScenario, names: readonly string[]): LoadedSce
       `"${scripted.name}" needs faults, so only a scenario's script or a search can cause it.`,
     )
   const { scenario } = loaded
-  const settings = Object.assign({ ...scenario.settings }, ...bugs.map((bug) => bug.settings))
+  const settings = Object.assign({ ...scenario.settings }, ...bugs.map((bug) => bug.unsafeSettings))
   return { scenario: { ...scenario, settings }, expectedHash: null }
 }
 

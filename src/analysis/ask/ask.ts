@@ -1,5 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
 import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
@@ -123,7 +124,7 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
   return {
     kind: 'commit',
     ...status,
-    commitsOldTerms: state.settings.commitOldTerms,
+    commitsOldTerms: isBugEffectActive(state.settings, 'commitsOldTerms'),
     knownBy: getCommitStateAtIndex(cluster, entry.index).knownBy,
     stored: countVotersTowardQuorum(clusterConfiguration(cluster.servers), state.settings, (id) =>
       holders.includes(id),

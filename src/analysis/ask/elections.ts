@@ -1,6 +1,7 @@
 import { unreachable } from '#core/base/assert.ts'
 import { type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
+import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { type Configuration, isLearner } from '#core/raft/model/configuration.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
@@ -13,7 +14,6 @@ import { World } from '#core/simulation/world.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import {
   canServerReachQuorum,
-  canVoteForOutdatedLog,
   carriesEntries,
   countVotersTowardQuorum,
   findOneWayLinks,
@@ -86,7 +86,7 @@ export function forecastElections(setup: SimulationConfig, from: WorldState): re
       reachesQuorum: canServerReachQuorum(cluster, server),
       oneWayLinks: findOneWayLinks(cluster, server),
       lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
-      ...(from.settings.skipOwnVote && { skipsOwnVote: true }),
+      ...(isBugEffectActive(from.settings, 'skipsOwnVote') && { skipsOwnVote: true }),
       isRuledOut: isCandidateUnableToWin(cluster, server),
     }
   })
@@ -120,7 +120,7 @@ function compareWithPresent(
     network.inFlight
       .all()
       .some(({ message, lost }) => lost === null && message.to === voter && carriesEntries(message))
-  const comparesLogs = !canVoteForOutdatedLog(settings)
+  const comparesLogs = !isBugEffectActive(settings, 'votesForOutdatedLog')
   return {
     futureReasons: [...new Set(future.map(({ why }) => why.kind))],
     areEntriesInFlight: future.every(({ voter, why }) => why.kind !== 'LogBehind' || awaitsEntries(voter)),

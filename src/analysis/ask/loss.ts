@@ -1,4 +1,5 @@
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
+import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
@@ -7,7 +8,6 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { hasBrokenRaftAssumptions } from '#core/simulation/interventions/intervention-traits.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import { HEAL_NETWORK } from '#core/simulation/model/script-builders.ts'
-import { canVoteForOutdatedLog } from '../queries/cluster.ts'
 import {
   type CommandConflict,
   findLeaderHost,
@@ -189,7 +189,8 @@ function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)
   const mayVote = ({ server }: Host) =>
-    canVoteForOutdatedLog(future.world.settings) || !isLogBehind(candidate.server.log, server.log)
+    isBugEffectActive(future.world.settings, 'votesForOutdatedLog') ||
+    !isLogBehind(candidate.server.log, server.log)
   const possibleVoters = hosts.filter((host) => host === candidate || (host !== leader && mayVote(host)))
   const group = possibleVoters.filter((host) => host === candidate || isHostRunning(host))
   const isEnough = () =>

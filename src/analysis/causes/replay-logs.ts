@@ -1,6 +1,7 @@
 // Replays the events before a timeout, and records what happened to leaders and messages on the way.
 
 import { isServer, type Micros, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
+import { hasBugEffect } from '#core/bugs/bugs.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
@@ -72,7 +73,9 @@ export class LeadershipLog implements ReplayObserver {
       if (
         executed?.facts.some(
           (fact) =>
-            fact.kind === 'BugTriggered' && fact.bug === 'skipHeartbeats' && fact.server === period.leader,
+            fact.kind === 'BugTriggered' &&
+            hasBugEffect(fact.bug, 'skipsHeartbeats') &&
+            fact.server === period.leader,
         )
       )
         period.skips.push(event)

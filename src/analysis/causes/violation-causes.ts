@@ -1,6 +1,7 @@
 // Finds what to blame for a safety violation: the point at which the run left what Raft allows or assumes.
 
 import type { ServerId } from '#core/base/ids.ts'
+import { hasBugEffect } from '#core/bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
 import type { ObservedClientOperation } from '#core/check/linearizability/client-operation.ts'
 import type {
@@ -305,7 +306,7 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
     case 'ElectionSafety':
       return changesVoters || fact.kind === 'StorageLost' || byRule
     case 'IndexOrder': {
-      const appliesEarly = fact.kind === 'BugTriggered' && fact.bug === 'applyUncommitted'
+      const appliesEarly = fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'appliesUncommitted')
       const isAppliedEarly = violation.lastApplied > violation.commitIndex
       return canViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
     }

@@ -2,7 +2,7 @@
 // satisfies these types directly; `summarizeCluster` builds them from a simulation's state.
 
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
-import { quorumSize } from '#core/bugs/bugs.ts'
+import { isBugEffectActive, quorumSize } from '#core/bugs/bugs.ts'
 import {
   type Configuration,
   hasQuorum,
@@ -233,7 +233,7 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
   if (
     servers.some(isRunningLeader) ||
-    settings.countLateVotes ||
+    isBugEffectActive(settings, 'countsStaleVotes') ||
     inFlightMessages.length < cluster.inFlightCount
   )
     return false
@@ -243,7 +243,7 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
     servers.some(({ members }) => members.index > 0) || arriving.some(carriesConfiguration)
   if (logsMayChange && membersMayDiffer) return false
   if (isLearner(candidate.members, candidate.id)) return true
-  const ignoresLogs = logsMayChange || canVoteForOutdatedLog(settings)
+  const ignoresLogs = logsMayChange || isBugEffectActive(settings, 'votesForOutdatedLog')
   const mayVote = (id: ServerId): boolean => {
     const voter = servers[id - 1]
     if (voter === undefined) return false
@@ -262,10 +262,6 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   }
   return !isQuorum(countVotersTowardQuorum(candidate.members, settings, mayVote))
 }
-
-/** Whether a bug lets a server vote for a candidate whose log is less up-to-date than its own (§5.4.1). */
-export const canVoteForOutdatedLog = (settings: Settings): boolean =>
-  settings.voteWithoutComparing || settings.compareLengthOnly || settings.ignoreSnapshotBoundary
 
 /** Whether any running server has outgoing messages that are waiting for a disk write. */
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>

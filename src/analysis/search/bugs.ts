@@ -2,12 +2,8 @@ import { millis } from '#core/base/ids.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
-import {
-  isUnsafeVariantActive,
-  listActiveUnsafeVariants,
-  UNSAFE_RAFT_VARIANTS,
-  type UnsafeVariantId,
-} from '#core/scenario/settings/unsafe-variants.ts'
+import type { Bug, BugName } from '#core/scenario/bugs/bug.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
 import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
@@ -30,15 +26,9 @@ interface SearchHints {
   readonly extraActions: readonly CounterexampleSearchActionKind[]
 }
 
-/** A deliberate way to break Raft, with hints on how to search for a counterexample. */
-export interface InjectableRaftBug extends SearchHints {
-  /** The identifier used on the command line. */
-  readonly name: string
-  /** A short label for display. */
-  readonly title: string
-  readonly harm: BugHarm
-  /** The settings that enable the bug. */
-  readonly settings: Partial<Settings>
+/** What the search needs to know about a bug. It also offers faulty disks, which no setting turns on. */
+export type SearchableBug = Pick<Bug, 'label' | 'harm' | 'section' | 'unsafeSettings'> & {
+  readonly name: BugName | 'faulty-disks'
 }
 
 const hints = (
@@ -73,20 +63,14 @@ const briefStaleRead = (
     extraActions: ['ReadAfterWrite', 'ReadAfterWrite', ...actions],
   })
 
-/**
- * The ID of the "no client sessions" variant. It is not a bug, since sessions are optional (Thesis
- * §6.3).
- */
-export const NO_CLIENT_SESSIONS_VARIANT_ID = 'no-sessions'
-
 /** How to search for a bug that has no hints of its own, going by the section that it violates. */
 function defaultHints(section: PaperSection): SearchHints {
   if (section === '§7') return hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] })
   return hints(section === '§5.1' || section === '§5.2' ? 'votes' : 'replication')
 }
 
-/** How to search for the unsafe Raft variants for which the default is not good enough. */
-const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Partial<Record<UnsafeVariantId, SearchHints>>> = {
+/** How to search for the bugs for which the default is not good enough. */
+const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>> = {
   'vote-without-comparing': hints('commitment'),
   'vote-twice': hints('votes', TWO_LEADERS),
   'forget-vote': hints('votes', TWO_LEADERS),
@@ -175,62 +159,30 @@ const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Partial<Record<UnsafeVariantId, S
     extraFaults: ['SetClock'],
   }),
   'reply-before-fsync': hints('commitment', LOST_ENTRY),
-  [NO_CLIENT_SESSIONS_VARIANT_ID]: hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
+  'no-sessions': hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
+  'faulty-disks': hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
 }
 
-const FAULTY_DISKS: InjectableRaftBug = {
-  name: 'faulty-disks',
-  title: 'Disks that forget',
-  harm: 'safety',
-  settings: {},
-  ...hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
-}
+/** Returns how to search for a counterexample to a bug. */
+export const getSearchHints = ({ name, section }: SearchableBug): SearchHints =>
+  SEARCH_HINTS[name] ?? defaultHints(section)
 
-/** Every bug that the counterexample search can target: the unsafe Raft variants, plus disks that lose data. */
-export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
-  ...UNSAFE_RAFT_VARIANTS.map(
-    ({ id, label, harm, rule, unsafeSettings }): InjectableRaftBug => ({
-      name: id,
-      title: label,
-      harm,
-      settings: unsafeSettings,
-      ...(SEARCH_HINTS_BY_UNSAFE_VARIANT[id] ?? defaultHints(rule)),
-    }),
-  ),
-  FAULTY_DISKS,
+/** Every bug that the counterexample search can target. */
+export const SEARCHABLE_BUGS: readonly SearchableBug[] = [
+  ...BUGS,
+  { name: 'faulty-disks', label: 'Disks that forget', harm: 'safety', section: 'Fig. 2', unsafeSettings: {} },
 ]
 
 /** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
-export const findInjectableBugByName = (name: string): InjectableRaftBug | undefined =>
-  INJECTABLE_RAFT_BUGS.find((bug) => bug.name === name)
-
-const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
-  INJECTABLE_RAFT_BUGS.filter(({ name }) => names.includes(name))
-
-/**
- * Returns the deliberate Raft bugs that `settings` enable, assuming that clocks do not drift. Disabled client
- * sessions count as a bug.
- */
-export const listBugsEnabledBySettings = (settings: Settings): InjectableRaftBug[] =>
-  bugsNamed(
-    UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
-      ({ id }) => id,
-    ),
-  )
-
-/**
- * Returns the deliberate Raft bugs that are in effect. Running without client sessions does not count.
- * @param clocks Each server's clock rate, where 1000 is normal speed.
- */
-export const listActiveBugs = (settings: Settings, clocks: readonly number[]): InjectableRaftBug[] =>
-  bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))
+export const findSearchableBug = (name: string): SearchableBug | undefined =>
+  SEARCHABLE_BUGS.find((bug) => bug.name === name)
 
 /** Returns the default settings, changed to enable the given bugs and whatever those bugs require. */
-export const settingsWithBugs = (bugs: readonly InjectableRaftBug[]): Settings =>
+export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
   Object.assign(
     { ...DEFAULT_SETTINGS },
-    ...bugs.map(({ requiredSettings }) => requiredSettings),
-    ...bugs.map(({ settings }) => settings),
+    ...bugs.map((bug) => getSearchHints(bug).requiredSettings),
+    ...bugs.map(({ unsafeSettings }) => unsafeSettings),
   ) as Settings
 
 /** Whether these bugs can harm progress but not safety, so that a search should look for a failure to recover. */
@@ -239,10 +191,11 @@ export const isOnlyProgressAtRisk = (bugs: readonly { readonly harm: BugHarm }[]
 
 /** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */
 export function listViolationKindsExpectedFromBugs(
-  bugs: readonly InjectableRaftBug[],
+  bugs: readonly SearchableBug[],
 ): readonly SearchableViolationKind[] | null {
-  const [only, ...others] = bugs
+  const allHints = bugs.map(getSearchHints)
+  const [only, ...others] = allHints
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
   // With several bugs, accepting any violation would usually find a bug instead of its consequence.
-  return [...new Set(bugs.flatMap(({ symptoms }) => symptoms ?? FIGURE_3_PROPERTIES))]
+  return [...new Set(allHints.flatMap(({ symptoms }) => symptoms ?? FIGURE_3_PROPERTIES))]
 }

@@ -1,5 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
+import { hasBugEffect } from '#core/bugs/bugs.ts'
 import type { ObservedClientOperation } from '#core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '#core/check/linearizability/evidence.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
@@ -120,15 +121,15 @@ const findLastEvents = (records: Records, ...wanted: readonly FactPredicate[]): 
   wanted.flatMap((matches) => records.findLast(({ fact }) => matches(fact))?.event ?? [])
 
 /**
- * Returns the last event in which a bug took effect, or else one of Raft's assumptions was broken. For the
- * `ignoreSnapshotBoundary` bug, also returns the event that created the server's snapshot.
+ * Returns the last event in which a bug took effect, or else one of Raft's assumptions was broken. If the bug
+ * overlooks the server's snapshot, also returns the event that created it.
  */
 function bugEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'BugTriggered')
   if (record?.fact.kind !== 'BugTriggered')
     return findLastEvents(records, (fact) => findBrokenAssumption(fact) !== null)
   const { server, bug } = record.fact
-  if (bug !== 'ignoreSnapshotBoundary') return [record.event]
+  if (!hasBugEffect(bug, 'overlooksSnapshot')) return [record.event]
   const before = records.filter(({ event }) => event <= record.event)
   return [...findLastEvents(before, takesSnapshot(server)), record.event]
 }
@@ -259,7 +260,7 @@ function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Te
     for (const { event, fact } of records) {
       if (fact.kind === 'BecameCandidate' && fact.server === candidate && fact.term === term)
         found.set(candidate, event)
-      // With `countLateVotes`, a vote from an earlier term may have been counted.
+      // A bug may have counted a vote from an earlier term.
       if (fact.kind === 'VoteGranted' && fact.candidate === candidate && fact.term <= term)
         found.set(fact.server, event)
     }

@@ -1,45 +1,45 @@
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { NO_BUGS } from '#core/bugs/bugs.ts'
-import type { UnsafeVariantId } from '#core/scenario/settings/unsafe-variants.ts'
+import { type BugIdWithHarm, type BugNameOf, NO_BUGS } from '#core/bugs/bugs.ts'
 import {
-  findInjectableBugByName,
-  INJECTABLE_RAFT_BUGS,
+  findSearchableBug,
+  getSearchHints,
   isOnlyProgressAtRisk,
+  SEARCHABLE_BUGS,
   settingsWithBugs,
 } from './bugs.ts'
 import { checkRecovery } from './recovery.ts'
 import { RecoverySearch } from './search.ts'
 import { finishShrinking, shrinkRecoveryFailureStepwise } from './shrink.ts'
 
-/** The bugs after which a cluster can stay stuck although a majority runs on a healthy network. */
-const BLOCKING: readonly UnsafeVariantId[] = [
-  'reset-timer-on-refusal',
-  'retry-in-same-term',
-  'skip-own-vote',
-  'ignore-election-timeout',
-  'assume-logs-match',
-  'never-back-up',
-  'skip-heartbeats',
-  'never-retry',
-  'stop-commit-at-old-term',
-  'never-send-snapshot',
-  'keep-next-index-after-snapshot',
-  'never-abort-transfer',
-]
+/**
+ * A bug `blocks` progress if a cluster can stay stuck although a majority runs on a healthy network. It only `delays`
+ * progress if the cluster recovers, at the latest once the network heals.
+ */
+const SEVERITIES: Readonly<Record<BugNameOf<BugIdWithHarm<'progress'>>, 'blocks' | 'delays'>> = {
+  'reset-timer-on-refusal': 'blocks',
+  'retry-in-same-term': 'blocks',
+  'skip-own-vote': 'blocks',
+  'ignore-election-timeout': 'blocks',
+  'assume-logs-match': 'blocks',
+  'never-back-up': 'blocks',
+  'skip-heartbeats': 'blocks',
+  'never-retry': 'blocks',
+  'stop-commit-at-old-term': 'blocks',
+  'never-send-snapshot': 'blocks',
+  'keep-next-index-after-snapshot': 'blocks',
+  'never-abort-transfer': 'blocks',
+  'vote-in-old-term': 'delays',
+  'ignore-terms-in-replies': 'delays',
+  'lead-without-quorum': 'delays',
+}
+const BLOCKING = Object.entries(SEVERITIES).flatMap(([name, severity]) => (severity === 'blocks' ? name : []))
 
-/** The bugs that only delay progress, or that block it only until the network heals. */
-const DELAYING: readonly UnsafeVariantId[] = [
-  'vote-in-old-term',
-  'ignore-terms-in-replies',
-  'lead-without-quorum',
-]
-
-function prepareSearch(name: UnsafeVariantId) {
-  const bug = findInjectableBugByName(name)
+function prepareSearch(name: string) {
+  const bug = findSearchableBug(name)
   if (bug === undefined) throw new Error(`no bug ${name}`)
   expect(isOnlyProgressAtRisk([bug])).toBe(true)
-  return { settings: settingsWithBugs([bug]), extraFaults: bug.extraFaults, seed: 1 }
+  return { settings: settingsWithBugs([bug]), extraFaults: getSearchHints(bug).extraFaults, seed: 1 }
 }
 
 test.for(BLOCKING)(
@@ -63,8 +63,8 @@ test.for(BLOCKING)(
 )
 
 test('every bug that harms only progress is known either to block it or to delay it', () => {
-  const names = INJECTABLE_RAFT_BUGS.filter(({ harm }) => harm === 'progress').map(({ name }) => name)
-  expect([...BLOCKING, ...DELAYING].toSorted()).toEqual(names.toSorted())
+  const names = SEARCHABLE_BUGS.filter(({ harm }) => harm === 'progress').map(({ name }) => name)
+  expect(Object.keys(SEVERITIES).toSorted()).toEqual(names.toSorted())
 })
 
 test('one bug that harms safety takes priority, and harmless ones do not count', () => {

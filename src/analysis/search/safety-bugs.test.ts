@@ -6,20 +6,21 @@ import {
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
-import { BUG_IDS } from '#core/bugs/bugs.ts'
+import { BUG_IDS, type BugIdWithHarm, type BugNameOf } from '#core/bugs/bugs.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { RecordingTestSimulation } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
 import {
-  findInjectableBugByName,
-  INJECTABLE_RAFT_BUGS,
-  type InjectableRaftBug,
+  findSearchableBug,
+  getSearchHints,
+  SEARCHABLE_BUGS,
+  type SearchableBug,
   settingsWithBugs,
 } from './bugs.ts'
 import {
@@ -32,15 +33,15 @@ import {
 import { CounterexampleSearch } from './search.ts'
 import { shrinkCounterexample } from './shrink.ts'
 
-function getBug(name: string): InjectableRaftBug {
-  const bug = findInjectableBugByName(name)
+function getBug(name: string): SearchableBug {
+  const bug = findSearchableBug(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
   return bug
 }
 
 function searchFor(name: string, seed: number): { search: CounterexampleSearch; settings: Settings } {
   const bug = getBug(name)
-  const { symptoms: wanted, extraFaults } = bug
+  const { symptoms: wanted, extraFaults } = getSearchHints(bug)
   const settings = settingsWithBugs([bug])
   return { settings, search: new CounterexampleSearch({ settings, wanted, extraFaults, seed }) }
 }
@@ -67,14 +68,12 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
 }
 
 /** Undoes a bug by restoring its settings or removing its clock and disk faults. */
-function withRuleRestored(
-  { name, extraFaults }: InjectableRaftBug,
-  setup: SimulationConfig,
-): SimulationConfig {
+function withRuleRestored(bug: SearchableBug, setup: SimulationConfig): SimulationConfig {
+  const { extraFaults } = getSearchHints(bug)
   const isExtraFault = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
   if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isExtraFault(item)) }
-  const variant = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
-  return { ...setup, settings: { ...setup.settings, ...variant?.safeSettings } }
+  const safeSettings = BUGS.find(({ name }) => name === bug.name)?.safeSettings
+  return { ...setup, settings: { ...setup.settings, ...safeSettings } }
 }
 
 /** Returns the bugs named by `BugTriggered` facts up to the violation. */
@@ -85,94 +84,101 @@ function reportedBugs({ setup, finding }: Counterexample): Set<string> {
 }
 
 /** Asserts that the bug causes the violation: it disappears once the rule is restored. */
-function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): void {
+function expectCausedByBug(bug: SearchableBug, minimized: Counterexample): void {
   const setup = withRuleRestored(bug, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
   expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
-  const rules = BUG_IDS.filter((rule) => bug.settings[rule] === true)
+  const rules = BUG_IDS.filter((rule) => bug.unsafeSettings[rule] === true)
   const reported = reportedBugs(minimized)
   for (const rule of rules) expect(reported).toContain(rule)
 }
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
-/** Columns: bug, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
-const CASES: readonly (readonly [string, number, readonly SearchableViolationKind[], number?])[] = [
-  ['vote-without-comparing', 200, ['LeaderCompleteness']],
-  ['vote-twice', 200, ['ElectionSafety']],
-  ['forget-vote', 3000, ['ElectionSafety'], 8],
-  ['forget-term', 2000, CORE_PROPERTIES],
-  ['compare-length-only', 5000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['count-late-votes', 5000, CORE_PROPERTIES],
-  ['clear-vote-on-step-down', 500, ['OneVote']],
-  ['clear-vote-on-append', 500, ['OneVote']],
-  ['clear-vote-on-lost-quorum', 2000, ['OneVote']],
-  ['skip-recording-vote', 200, ['ElectionSafety']],
-  ['skip-recording-own-vote', 200, ['ElectionSafety']],
-  ['commit-old-terms', 20_000, ['LeaderCompleteness', 'StateMachineSafety'], 5],
-  ['truncate-always', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['skip-consistency-check', 500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
-  ['count-minority', 100, CORE_PROPERTIES],
-  ['apply-uncommitted', 1000, ['StateMachineSafety']],
-  ['commit-past-last-new-entry', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['accept-stale-replies', 1000, ['CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'], 2],
-  ['accept-stale-leader', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['append-duplicates', 500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
-  ['match-own-last-index', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['reply-before-commit', 500, ['Linearizability']],
-  ['lower-commit-index', 200, ['CommitRises']],
-  ['read-before-own-entry', 2000, ['Linearizability']],
-  ['ignore-snapshot-boundary', 1000, ['LeaderCompleteness', 'StateMachineSafety']],
-  ['accept-stale-snapshot', 5000, ['CommitRises', 'CommittedStays', 'LeaderCompleteness']],
-  ['lead-in-higher-term', 5000, ['ElectionSafety']],
-  ['snapshot-without-sessions', 200, ['StoreFollowsLog']],
-  ['install-partial-snapshot', 200, ['StoreFollowsLog']],
-  ['discard-log-on-snapshot', 2000, ['CommittedStays', 'LeaderCompleteness'], 2],
-  ['keep-log-on-snapshot', 3000, ['LogTermsRise']],
-  ['keep-state-on-snapshot', 200, ['StoreFollowsLog']],
-  ['reuse-heartbeat-round', 2000, ['Linearizability'], 2],
-  ['start-lease-on-reply', 20_000, ['Linearizability'], 15],
-  ['read-before-applying', 200, ['Linearizability']],
-  ['vote-despite-leader', 5000, ['Linearizability']],
-  ['keep-lease-during-transfer', 2000, ['Linearizability'], 3],
-  ['forget-lease-on-restart', 20_000, ['Linearizability'], 5],
-  ['obey-stale-timeout-now', 20_000, ['Linearizability'], 5],
-  ['jump-between-configurations', 1000, CORE_PROPERTIES],
-  ['change-before-own-entry', 20_000, CORE_PROPERTIES, 6],
-  ['read-locally', 1000, ['Linearizability']],
-  ['stale-follower-reads', 1000, ['Linearizability']],
-  ['drifting-clocks', 20_000, ['Linearizability']],
-  ['reply-before-fsync', 500, ['LeaderCompleteness', 'StateMachineSafety'], 2],
-  ['no-sessions', 500, ['ExactlyOnce', 'Linearizability']],
-  ['faulty-disks', 500, CORE_PROPERTIES],
-]
+type SafetyBugName = Exclude<SearchableBug['name'], BugNameOf<BugIdWithHarm<'progress' | 'none'>>>
+/** The scenario limit, the acceptable violations, and optionally a seed that is faster than 1. */
+type Case = readonly [limit: number, kinds: readonly SearchableViolationKind[], seed?: number]
+
+const CASES: Readonly<Record<SafetyBugName, Case>> = {
+  'vote-without-comparing': [200, ['LeaderCompleteness']],
+  'vote-twice': [200, ['ElectionSafety']],
+  'forget-vote': [3000, ['ElectionSafety'], 8],
+  'forget-term': [2000, CORE_PROPERTIES],
+  'compare-length-only': [5000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'count-late-votes': [5000, CORE_PROPERTIES],
+  'clear-vote-on-step-down': [500, ['OneVote']],
+  'clear-vote-on-append': [500, ['OneVote']],
+  'clear-vote-on-lost-quorum': [2000, ['OneVote']],
+  'skip-recording-vote': [200, ['ElectionSafety']],
+  'skip-recording-own-vote': [200, ['ElectionSafety']],
+  'commit-old-terms': [20_000, ['LeaderCompleteness', 'StateMachineSafety'], 5],
+  'truncate-always': [1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'skip-consistency-check': [500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
+  'count-minority': [100, CORE_PROPERTIES],
+  'apply-uncommitted': [1000, ['StateMachineSafety']],
+  'commit-past-last-new-entry': [1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'accept-stale-replies': [1000, ['CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'], 2],
+  'accept-stale-leader': [1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'append-duplicates': [500, ['LogMatching', 'LeaderCompleteness', 'StateMachineSafety']],
+  'match-own-last-index': [1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'reply-before-commit': [500, ['Linearizability']],
+  'lower-commit-index': [200, ['CommitRises']],
+  'read-before-own-entry': [2000, ['Linearizability']],
+  'ignore-snapshot-boundary': [1000, ['LeaderCompleteness', 'StateMachineSafety']],
+  'accept-stale-snapshot': [5000, ['CommitRises', 'CommittedStays', 'LeaderCompleteness']],
+  'lead-in-higher-term': [5000, ['ElectionSafety']],
+  'snapshot-without-sessions': [200, ['StoreFollowsLog']],
+  'install-partial-snapshot': [200, ['StoreFollowsLog']],
+  'discard-log-on-snapshot': [2000, ['CommittedStays', 'LeaderCompleteness'], 2],
+  'keep-log-on-snapshot': [3000, ['LogTermsRise']],
+  'keep-state-on-snapshot': [200, ['StoreFollowsLog']],
+  'reuse-heartbeat-round': [2000, ['Linearizability'], 2],
+  'start-lease-on-reply': [20_000, ['Linearizability'], 15],
+  'read-before-applying': [200, ['Linearizability']],
+  'vote-despite-leader': [5000, ['Linearizability']],
+  'keep-lease-during-transfer': [2000, ['Linearizability'], 3],
+  'forget-lease-on-restart': [20_000, ['Linearizability'], 5],
+  'obey-stale-timeout-now': [20_000, ['Linearizability'], 5],
+  'jump-between-configurations': [1000, CORE_PROPERTIES],
+  'change-before-own-entry': [20_000, CORE_PROPERTIES, 6],
+  'read-locally': [1000, ['Linearizability']],
+  'stale-follower-reads': [1000, ['Linearizability']],
+  'drifting-clocks': [20_000, ['Linearizability']],
+  'reply-before-fsync': [500, ['LeaderCompleteness', 'StateMachineSafety'], 2],
+  'no-sessions': [500, ['ExactlyOnce', 'Linearizability']],
+  'faulty-disks': [500, CORE_PROPERTIES],
+}
 
 describe('the search finds a counterexample for each bug', () => {
-  test.for(splitByTestSize(CASES, 14))('%s', { tags: 'sized' }, async ([name, limit, kinds, seed = 1]) => {
-    const { found, settings } = find(name, seed, limit)
-    expect(kinds).toContain(found.finding.kind)
-    expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
-      found.finding,
-    )
-    const minimized = shrinkCounterexample(found, { settings })
-    const { kind, event } = minimized.finding
-    expect(kind).toBe(found.finding.kind)
-    expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
-    expect(replay(minimized)).toEqual({ kind, event })
-    expectCausedByBug(getBug(name), minimized)
-    const opened = buildCounterexampleScenario(minimized, getBug(name).title)
-    expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
-    expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
-      ok: true,
-      scenario: opened.scenario,
-    })
-    expect(opened.captions.at(-1)?.event).toBe(event)
-  })
+  test.for(splitByTestSize(Object.entries(CASES), 14))(
+    '%s',
+    { tags: 'sized' },
+    async ([name, [limit, kinds, seed = 1]]) => {
+      const { found, settings } = find(name, seed, limit)
+      expect(kinds).toContain(found.finding.kind)
+      expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
+        found.finding,
+      )
+      const minimized = shrinkCounterexample(found, { settings })
+      const { kind, event } = minimized.finding
+      expect(kind).toBe(found.finding.kind)
+      expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
+      expect(replay(minimized)).toEqual({ kind, event })
+      expectCausedByBug(getBug(name), minimized)
+      const opened = buildCounterexampleScenario(minimized, getBug(name).label)
+      expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
+      expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
+        ok: true,
+        scenario: opened.scenario,
+      })
+      expect(opened.captions.at(-1)?.event).toBe(event)
+    },
+  )
 
   it('covers every bug that harms safety', () => {
-    const variantIds = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
-    const unsafeIds = UNSAFE_RAFT_VARIANTS.filter(({ harm }) => harm === 'safety').map(({ id }) => id)
-    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...unsafeIds, 'faulty-disks']))
-    expect(INJECTABLE_RAFT_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
+    const names = BUGS.map(({ name }) => name)
+    const unsafeNames = BUGS.filter(({ harm }) => harm === 'safety').map(({ name }) => name)
+    expect(Object.keys(CASES)).toEqual(expect.arrayContaining([...unsafeNames, 'faulty-disks']))
+    expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...names, 'faulty-disks'])
   })
 })
 
@@ -206,7 +212,7 @@ describe('in a cluster without sessions', () => {
     'does not blame %s for a duplicate command (seed %i)',
     { tags: 'sized' },
     ([name, seed]) => {
-      const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
+      const settings = { ...DEFAULT_SETTINGS, ...getBug(name).unsafeSettings }
       const { found } = searchIn(settings, seed).step(20_000)
       if (found === null) throw new Error('nothing is found')
       expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
@@ -273,10 +279,10 @@ describe('a search', () => {
   })
 
   it('keeps every scenario name within the length limit', () => {
-    for (const { title } of INJECTABLE_RAFT_BUGS) {
+    for (const { label } of SEARCHABLE_BUGS) {
       for (const kind of SEARCHABLE_VIOLATION_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
-        expect(formatCounterexampleName(title, summarizeFoundViolation(finding)).length).toBeLessThanOrEqual(
+        expect(formatCounterexampleName(label, summarizeFoundViolation(finding)).length).toBeLessThanOrEqual(
           MAX_SCENARIO_NAME_LENGTH,
         )
       }

@@ -1,12 +1,8 @@
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
+import { BUGS, isBugActive } from '#core/scenario/bugs/catalog.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import {
-  INJECTABLE_RAFT_BUGS,
-  type InjectableRaftBug,
-  listBugsEnabledBySettings,
-  NO_CLIENT_SESSIONS_VARIANT_ID,
-} from './bugs.ts'
+import { getSearchHints, SEARCHABLE_BUGS, type SearchableBug } from './bugs.ts'
 import {
   type Counterexample,
   createViolationKindFilter,
@@ -183,7 +179,7 @@ function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTa
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
-    return bugs.map(({ focus, preferredSettings, extraActions }) => ({
+    return bugs.map(getSearchHints).map(({ focus, preferredSettings, extraActions }) => ({
       focus,
       preferredSettings,
       extraFaults: [...extraFaults, ...extraActions],
@@ -196,23 +192,18 @@ function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTa
 }
 
 /** Returns the enabled bugs that could cause the wanted violations. */
-function suspectedBugs({
-  settings,
-  wanted,
-  extraFaults = [],
-}: CounterexampleSearchOptions): InjectableRaftBug[] {
-  const counts = ({ name }: InjectableRaftBug) =>
-    name !== NO_CLIENT_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
+function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSearchOptions): SearchableBug[] {
+  // Sessions are optional (Thesis §6.3), so their absence counts only in a search for duplicate commands.
+  const counts = ({ name }: SearchableBug) =>
+    name !== 'no-sessions' || wanted?.includes('ExactlyOnce') === true
   return [
-    ...listBugsEnabledBySettings(settings).filter(counts),
-    ...INJECTABLE_RAFT_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
+    ...BUGS.filter((bug) => isBugActive(bug, settings, []) && counts(bug)),
+    ...SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
   ]
 }
 
-const isEnabledByFaults = (
-  bug: InjectableRaftBug,
-  allowed: readonly CounterexampleSearchActionKind[],
-): boolean => bug.extraFaults.some((move) => allowed.includes(move))
+const isEnabledByFaults = (bug: SearchableBug, allowed: readonly CounterexampleSearchActionKind[]): boolean =>
+  getSearchHints(bug).extraFaults.some((move) => allowed.includes(move))
 
 /** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]

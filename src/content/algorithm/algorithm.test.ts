@@ -11,12 +11,7 @@ import {
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { type RuleEvaluation, type RuleId, toRuleEvaluation } from '#core/raft/model/rules.ts'
 import { copyServer, type Server } from '#core/raft/model/server.ts'
-import {
-  affectsRule,
-  isUnsafeVariantActive,
-  listVariantsBreakingRule,
-  UNSAFE_RAFT_VARIANTS,
-} from '#core/scenario/settings/unsafe-variants.ts'
+import { affectsRule, BUGS, isBugActive, listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
@@ -200,11 +195,7 @@ function findFalseClaims(step: ObservedStep): string[] {
     const { condition, action } = describeEvaluation(evaluation)
     if (/undefined|NaN|Infinity|object|^$/.test(condition + action)) found.push(`the text of ${rule}`)
     const isExplained = () =>
-      UNSAFE_RAFT_VARIANTS.some(
-        (variant) =>
-          affectsRule(variant, rule) &&
-          isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...settings }, []),
-      )
+      BUGS.some((bug) => affectsRule(bug, rule) && isBugActive(bug, { ...DEFAULT_SETTINGS, ...settings }, []))
     if (outcome === 'broken' && !isExplained()) found.push(`no setting breaks ${rule}`)
   }
   const effective = evaluations.filter(({ outcome }) => outcome !== 'none')
@@ -255,16 +246,13 @@ test('in random runs and demonstrations, every rule is reached and agrees with t
   // Without sessions, the rule against duplicates is absent rather than broken. A candidate that times out breaks the
   // rule for starting an election.
   const breakable = RULE_IDS.filter(
-    (id) =>
-      listVariantsBreakingRule(id).length > 0 && id !== 'session.duplicate' && id !== 'candidate.timeout',
+    (id) => listBugsBreakingRule(id).length > 0 && id !== 'session.duplicate' && id !== 'candidate.timeout',
   )
   expect(breakable.filter((id) => !reached.broken.has(id))).toEqual([])
 })
 
-test('every unsafe variant belongs to a rule', () => {
-  expect(UNSAFE_RAFT_VARIANTS.filter((variant) => !RULE_IDS.some((id) => affectsRule(variant, id)))).toEqual(
-    [],
-  )
+test('every bug belongs to a rule', () => {
+  expect(BUGS.filter((bug) => !RULE_IDS.some((id) => affectsRule(bug, id)))).toEqual([])
 })
 
 test('every rule of Figure 2 can be broken from its row', () => {
@@ -273,5 +261,5 @@ test('every rule of Figure 2 can be broken from its row', () => {
     /^(appendEntries|requestVote|server|follower|candidate|leader)\.(?!noOp)/.test(id),
   )
   expect(rules.length).toBeGreaterThan(25)
-  expect(rules.filter((id) => listVariantsBreakingRule(id).length === 0)).toEqual([])
+  expect(rules.filter((id) => listBugsBreakingRule(id).length === 0)).toEqual([])
 })

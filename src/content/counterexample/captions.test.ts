@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findCausalChain, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
-import { findInjectableBugByName, settingsWithBugs } from '#analysis/search/bugs.ts'
+import { findSearchableBug, settingsWithBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '#analysis/search/search.ts'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -95,7 +95,7 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
     ],
   ],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
-  const bug = findInjectableBugByName(name)
+  const bug = findSearchableBug(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
   const settings = settingsWithBugs([bug])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)

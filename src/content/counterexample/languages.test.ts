@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findInjectableBugByName, settingsWithBugs } from '#analysis/search/bugs.ts'
+import { findSearchableBug, getSearchHints, settingsWithBugs } from '#analysis/search/bugs.ts'
 import { CounterexampleSearch } from '#analysis/search/search.ts'
 import { shrinkCounterexample } from '#analysis/search/shrink.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
@@ -16,10 +16,14 @@ test.for(['vote-twice', 'truncate-always', 'read-locally'])(
   'a counterexample to %s that is found in Chinese is the same run, and its link opens in English',
   { timeout: 120_000 },
   async (name) => {
-    const bug = findInjectableBugByName(name)
+    const bug = findSearchableBug(name)
     if (bug === undefined) throw new Error(`there is no ${name}`)
     const settings = settingsWithBugs([bug])
-    const { found } = new CounterexampleSearch({ settings, wanted: bug.symptoms, seed: 1 }).step(1000)
+    const { found } = new CounterexampleSearch({
+      settings,
+      wanted: getSearchHints(bug).symptoms,
+      seed: 1,
+    }).step(1000)
     if (found === null) throw new Error('nothing is found')
     const minimized = shrinkCounterexample(found, { settings })
 

@@ -7,8 +7,8 @@ import { formatNodeName, logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { entryAt } from '#core/raft/model/log.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import { highlightEntry, type Step } from '#core/scenario/step.ts'
 
 /**
@@ -18,7 +18,7 @@ import { highlightEntry, type Step } from '#core/scenario/step.ts'
 export function buildWrongAnswerScenario(
   scene: Scenario,
   decision: DecisionInRun,
-  { unsafeSettings }: UnsafeRaftVariant,
+  { unsafeSettings }: Bug,
 ): Scenario | null {
   const scenario = { ...scene, settings: { ...scene.settings, ...unsafeSettings } }
   const conflict = findCommittedConflict(scenario, decision)

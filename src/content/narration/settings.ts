@@ -2,7 +2,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { BUG_DESCRIPTIONS } from '#core/scenario/bugs/descriptions.ts'
+import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
 import { SETTING_TABLE } from '#core/scenario/settings/table.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
@@ -63,7 +63,7 @@ export function describeSettingsChange(settings: Partial<Settings>): string {
 function describeSetting(name: Name, settings: Partial<Settings>): string {
   if (isNamed(name))
     return t('{setting} {value}', { setting: SETTING_NAMES[name], value: formatValue(name, settings) })
-  const rule = BUG_DESCRIPTIONS[name].requirement
+  const rule = BUG_TEXT[name].requirement
   return settings[name]
     ? t(/* id: bugTurnedOn */ 'the rule “{rule}” is broken', { rule })
     : t('the rule “{rule}” is enforced', { rule })

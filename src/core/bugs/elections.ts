@@ -5,7 +5,7 @@ import { lastIndex } from '../raft/model/log.ts'
 import { findPeer } from '../raft/model/server.ts'
 import { staleReply, termsCompared, votedForChecked } from '../raft/reports/elections.ts'
 import { afterBug, blameGrantOn } from './amended-facts.ts'
-import { type Bug, clearVote, LOST_ENTRY, MIXED_LOG, SECOND_VOTE } from './bug.ts'
+import { type BugPatch, clearVote, LOST_ENTRY, MIXED_LOG, SECOND_VOTE } from './patch.ts'
 
 /** Bugs with terms, votes and election timers (§5.1, §5.2, §5.4.1). */
 export const ELECTION_BUGS = {
@@ -252,4 +252,4 @@ export const ELECTION_BUGS = {
     }),
     amendFact: afterBug('SnapshotReplyIgnored', { laterTerm: true }),
   },
-} satisfies Record<string, Bug>
+} satisfies Record<string, BugPatch>

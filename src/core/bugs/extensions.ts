@@ -8,7 +8,7 @@ import { hasQuorum } from '../raft/model/configuration.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
 import { currentConfiguration, findPeer, type Server } from '../raft/model/server.ts'
 import { afterBug, type UnsafeReadMethod } from './amended-facts.ts'
-import { type Bug, clearVote, SECOND_VOTE } from './bug.ts'
+import { type BugPatch, clearVote, SECOND_VOTE } from './patch.ts'
 
 /** Bugs with reads (Thesis §6.4), CheckQuorum (Thesis §6.2) and leadership transfer (Thesis §3.10). */
 export const EXTENSION_BUGS = {
@@ -181,7 +181,7 @@ export const EXTENSION_BUGS = {
       },
     }),
   },
-} satisfies Record<string, Bug>
+} satisfies Record<string, BugPatch>
 
 /** Passes a method that correct Raft lacks to the core, which only copies it into the read's fact. */
 export function unsafely(method: UnsafeReadMethod): ReadMethod {

@@ -2,8 +2,8 @@ import { leaseExpiryTime } from '../raft/clients/reads.ts'
 import { hasQuorum } from '../raft/model/configuration.ts'
 import { matchIndexOf } from '../raft/model/majority.ts'
 import { currentConfiguration, type Server } from '../raft/model/server.ts'
-import { type Bug, LOST_ENTRY } from './bug.ts'
 import { quorumSize } from './bugs.ts'
+import { type BugPatch, LOST_ENTRY } from './patch.ts'
 
 /** The bug in the one definition that elections, commitment and reads share. */
 export const MAJORITY_BUGS = {
@@ -41,7 +41,7 @@ export const MAJORITY_BUGS = {
       return fact.kind === 'ReadStarted' && hasPeers ? { ...fact, askedOf: 'Minority' } : fact
     },
   },
-} satisfies Record<string, Bug>
+} satisfies Record<string, BugPatch>
 
 function isOnMajority(leader: Server, index: number): boolean {
   return hasQuorum(currentConfiguration(leader), (voter) => matchIndexOf(leader, voter) >= index)

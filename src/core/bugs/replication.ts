@@ -10,7 +10,7 @@ import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
 import { staleReply } from '../raft/reports/elections.ts'
 import { backedUp, leaderCommitChecked, requestFilled } from '../raft/reports/replication.ts'
 import { afterBug } from './amended-facts.ts'
-import { type Bug, type BugReporter, LOST_ENTRY, MIXED_LOG } from './bug.ts'
+import { type BugPatch, type BugReporter, LOST_ENTRY, MIXED_LOG } from './patch.ts'
 
 /** Bugs with AppendEntries, commitment and clients' commands (§5.3, §5.4.2). */
 export const REPLICATION_BUGS = {
@@ -338,7 +338,7 @@ export const REPLICATION_BUGS = {
       },
     }),
   },
-} satisfies Record<string, Bug>
+} satisfies Record<string, BugPatch>
 
 /** Whether the server's log or snapshot already has every entry of a request. */
 function hasAllEntries({ log }: Server, { entries }: AppendEntries): boolean {

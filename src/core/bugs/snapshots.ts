@@ -6,7 +6,7 @@ import { installSnapshot } from '../raft/replication/install-snapshot.ts'
 import { sendBareHeartbeat } from '../raft/replication/send-entries.ts'
 import { discardingLog } from '../raft/reports/snapshots.ts'
 import { afterBug, blameGrantOn } from './amended-facts.ts'
-import { type Bug, LOST_ENTRY, MIXED_LOG } from './bug.ts'
+import { type BugPatch, LOST_ENTRY, MIXED_LOG } from './patch.ts'
 
 /** Bugs with snapshots (§7; Figure 13). */
 export const SNAPSHOT_BUGS = {
@@ -150,4 +150,4 @@ export const SNAPSHOT_BUGS = {
     }),
     amendFact: afterBug('SnapshotInstalled', { partial: true }),
   },
-} satisfies Record<string, Bug>
+} satisfies Record<string, BugPatch>

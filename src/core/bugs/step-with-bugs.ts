@@ -5,9 +5,9 @@ import type { Server } from '../raft/model/server.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
 import { type ServerInput, stepServer } from '../raft/step.ts'
 import type { AmendedFact } from './amended-facts.ts'
-import type { BugReporter, Patch } from './bug.ts'
 import { BUG_IDS, type BugId, type BugSettings, type ServerFact } from './bugs.ts'
 import { BUG_DEFINITIONS } from './definitions.ts'
+import type { BugReporter, Patch } from './patch.ts'
 import { UNSAFE_SETTING_PATCHES } from './unsafe-settings.ts'
 
 /** The environment of a server whose settings may turn on bugs. */

@@ -5,8 +5,8 @@ import { sendReadResult } from '../raft/clients/reads.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
 import { hasCommittedInCurrentTerm } from '../raft/replication/commit.ts'
 import { ownEntryChecked } from '../raft/reports/commitment.ts'
-import type { Patch } from './bug.ts'
 import { unsafely } from './extensions.ts'
+import type { Patch } from './patch.ts'
 
 interface UnsafeSettingPatch extends Patch {
   readonly key: keyof RaftSettings

@@ -10,7 +10,7 @@ import {
   type Term,
 } from '../base/ids.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
-import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
@@ -63,7 +63,7 @@ import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 /** Every setting with its tag and codec, in the order in which links list them. */
 const ENCODED_SETTINGS = [
   ...SETTING_TABLE.map((row) => ({ key: row.key, number: row.number, codec: codecForSetting(row) })),
-  ...BUG_IDS.map((key) => ({ key, number: BUGS[key].number, codec: booleanCodec })),
+  ...BUG_IDS.map((key) => ({ key, number: BUG_TRAITS[key].number, codec: booleanCodec })),
 ]
 
 /** Removed bugs are still read, so that `validateScenario` can say what a link needs. */

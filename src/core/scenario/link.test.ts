@@ -7,7 +7,7 @@ import type { ServerId } from '../base/ids.ts'
 import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
-import { BUG_IDS, BUGS } from '../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS } from '../bugs/bugs.ts'
 import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
 import type { Edit, Intervention } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
@@ -434,7 +434,7 @@ describe('link length in characters', () => {
     'breaking the rule %s adds at most 6, or 8 with a two-byte number',
     { tags: 'slow' },
     async (rule) => {
-      const limit = BUGS[rule].number < 128 ? 6 : 8
+      const limit = BUG_TRAITS[rule].number < 128 ? 6 : 8
       for (const entry of SCENARIO_LIBRARY) {
         // Drop the steps, because how well their text compresses depends on the preceding bytes.
         const scenario = { ...entry.scenario, steps: [] }

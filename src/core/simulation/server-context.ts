@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
-import type { ServerFact } from '../bugs/bugs.ts'
+import { isBugEffectActive, type ServerFact } from '../bugs/bugs.ts'
 import type { ContextWithBugs } from '../bugs/step-with-bugs.ts'
 import { CORRECT_STEPS } from '../raft/correct-steps.ts'
 import { isSamePayload } from '../raft/model/commands.ts'
@@ -136,17 +136,6 @@ function heldRecipients(
   }
 }
 
-/** The bugs under which a server may have cast a vote that votedFor does not show. */
-const VOTE_FORGETTING_RULES = [
-  'forgetVote',
-  'forgetTerm',
-  'clearVoteOnStepDown',
-  'clearVoteOnAppend',
-  'clearVoteOnLostQuorum',
-  'skipRecordingVote',
-  'skipRecordingOwnVote',
-] as const
-
 const ALREADY_COMMITTED = { alreadyCommitted: true } as const
 
 function correctBelief(
@@ -156,8 +145,7 @@ function correctBelief(
 ): FactAnnotations | null {
   switch (fact.kind) {
     case 'VoteGranted':
-      return diskFailureCount + unsafeEditCount > 0 ||
-        VOTE_FORGETTING_RULES.some((rule) => world.settings[rule])
+      return diskFailureCount + unsafeEditCount > 0 || isBugEffectActive(world.settings, 'losesVote')
         ? { mayHaveVoted: true }
         : null
     case 'AppendRefused':
@@ -243,12 +231,11 @@ function noteMiscount(
   followers: readonly ServerId[],
   world: SimulationEventContext,
 ): FactAnnotations | null {
-  const { acceptStaleReplies, matchOwnLastIndex, assumeLogsMatch } = world.settings
   const couldLose = (id: ServerId) => {
     const { diskFailureCount, hasLostLogTail, server } = world.hostOf(id) as Host
     return diskFailureCount > 0 || hasLostLogTail || server.currentTerm > leader.currentTerm
   }
-  const countsWrongly = acceptStaleReplies || matchOwnLastIndex || assumeLogsMatch
+  const countsWrongly = isBugEffectActive(world.settings, 'overstatesMatchIndex')
   return countsWrongly || hasUnsafeEdit(world) || !followers.every(couldLose) ? { isMiscounted: true } : null
 }
 

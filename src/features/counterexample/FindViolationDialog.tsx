@@ -11,7 +11,7 @@ import { unreachable } from '#core/base/assert.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { listActiveBugNames, listActiveBugs } from '#services/actions/active-bugs.ts'
+import { selectActiveBugLabels, selectActiveBugs } from '#services/actions/active-bugs.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
@@ -37,10 +37,10 @@ const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.incl
 export function FindViolationDialog() {
   const run = useRun()
   const [target, setTarget] = useState<ViolationSearchTarget>(() =>
-    isOnlyProgressAtRisk(listActiveBugs(run.state.getState())) ? 'recovery' : 'best',
+    isOnlyProgressAtRisk(selectActiveBugs(run.state.getState())) ? 'recovery' : 'best',
   )
   const [optionalFaults, setOptionalFaults] = useState<readonly OptionalFaultGroup[]>([])
-  const activeBugNames = useThrottledRunState(useShallow(listActiveBugNames))
+  const activeBugNames = useThrottledRunState(useShallow(selectActiveBugLabels))
   // Results refer to the settings with which the search started, which may have changed since.
   const input = useSearchState((state) => state.input)
   const bugNames = input?.bugNames ?? activeBugNames

@@ -14,7 +14,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '#engine/client/workers/worker-port.ts'
-import { listActiveBugNames } from '#services/actions/active-bugs.ts'
+import { selectActiveBugLabels } from '#services/actions/active-bugs.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -269,7 +269,7 @@ function captureCluster(run: Run): Omit<SearchInput, 'wanted' | 'optionalFaults'
     servers: scenario.servers,
     settings,
     clocks,
-    bugNames: listActiveBugNames(state),
+    bugNames: selectActiveBugLabels(state),
   }
 }
 

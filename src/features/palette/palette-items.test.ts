@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { searchCourse } from '#content/search/search.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { listPaletteItems, searchPaletteItems } from './palette-items.ts'
 
@@ -34,7 +34,7 @@ test('an empty search lists everything, and scattered letters match nothing', ()
 
 test('a bug is found by its description and by the text of its rules', () => {
   const bugs = items.filter(({ category }) => category === 'Rule')
-  for (const { requirement, about, rules } of UNSAFE_RAFT_VARIANTS)
+  for (const { requirement, about, rules } of BUGS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])
       expect(searchPaletteItems(bugs, query).map(({ label }) => label)).toContain(requirement)
 })

@@ -8,8 +8,8 @@ import type { CourseSearchResult } from '#content/search/search.ts'
 import { findStepsThatTeachTerms } from '#content/search/term-steps.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { activeCatalog, msg, t } from '#core/i18n/translate.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -255,12 +255,12 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
       }),
     ),
   )
-  const rules = UNSAFE_RAFT_VARIANTS.map(
-    ({ id, key, label, requirement, about, rules }): PaletteItem => ({
+  const rules = BUGS.map(
+    ({ name, key, label, requirement, about, rules }): PaletteItem => ({
       category: 'Rule',
       label: requirement,
       detail: t('Break it: {label}', { label }),
-      keywords: [id, ...rules.map(getRuleSectionTitle)],
+      keywords: [name, ...rules.map(getRuleSectionTitle)],
       description: [about, ...rules.map((rule) => RULE_TEXT[rule].text)].join(' '),
       run: open('rules', key),
     }),

@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { listActiveUnsafeVariants } from '#core/scenario/settings/unsafe-variants.ts'
+import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import { BUILD_SOLUTION_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { closeDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -19,7 +19,7 @@ import './bugs.css'
 export function BreakRuleDialog() {
   const editor = useDraftSettings()
   const { settings, clockRates, commit, disabled } = editor
-  const broken = listActiveUnsafeVariants(settings, clockRates)
+  const broken = listActiveBugs(settings, clockRates)
   const restoreAll = () => commit(Object.assign({}, ...broken.map(({ safeSettings }) => safeSettings)))
   const focused = useUiState((state) => state.focusedSetting)
   useRevealSetting(focused, '.bug[data-broken]')
@@ -28,8 +28,8 @@ export function BreakRuleDialog() {
   const isSearching = query.trim() !== ''
   // Restoring a rule must not close its section, so this is decided only once.
   const [initiallyOpen] = useState(() => {
-    const wanted = sections.filter(({ variants }) =>
-      variants.some((variant) => variant.key === focused || broken.includes(variant)),
+    const wanted = sections.filter(({ bugs }) =>
+      bugs.some((bug) => bug.key === focused || broken.includes(bug)),
     )
     return (wanted.length > 0 ? wanted : sections.slice(0, 1)).map(({ title }) => title)
   })
@@ -59,8 +59,8 @@ export function BreakRuleDialog() {
         onChange={({ target }) => setQuery(target.value)}
       />
       <p role="status">{sections.length === 0 && t('No rule matches your search. Try fewer words.')}</p>
-      {sections.map(({ title, variants }) => {
-        const count = variants.filter((variant) => broken.includes(variant)).length
+      {sections.map(({ title, bugs }) => {
+        const count = bugs.filter((bug) => broken.includes(bug)).length
         return (
           <details
             // A new key discards what the user has opened or closed, so that every match is visible.
@@ -69,11 +69,11 @@ export function BreakRuleDialog() {
             open={isSearching || initiallyOpen.includes(title)}
           >
             <summary>
-              {title} <small>{variants.length}</small>
+              {title} <small>{bugs.length}</small>
               {count > 0 && <b>{t('{count} broken', { count })}</b>}
             </summary>
-            {variants.map((variant) => (
-              <BugField key={variant.id} variant={variant} editor={editor} />
+            {bugs.map((bug) => (
+              <BugField key={bug.name} bug={bug} editor={editor} />
             ))}
           </details>
         )

@@ -3,7 +3,8 @@ import { useId } from 'react'
 import type { BugHarm } from '#core/bugs/bugs.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isUnsafeVariantActive, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
+import { isBugActive } from '#core/scenario/bugs/catalog.ts'
 import { findSettingsWarnings } from '#core/scenario/settings/warnings.ts'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
@@ -20,18 +21,18 @@ const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
 }
 
 interface BugFieldProps {
-  readonly variant: UnsafeRaftVariant
+  readonly bug: Bug
   readonly editor: ReturnType<typeof useDraftSettings>
 }
 
 /** One way to break a rule: a switch, the harm that it does, and a button that demonstrates it. */
-export function BugField({ variant, editor }: BugFieldProps) {
+export function BugField({ bug, editor }: BugFieldProps) {
   const run = useRun()
   const id = useId()
   const canPlay = useCanPlayDemonstration()
   const { settings, clockRates, commit, disabled } = editor
-  const { key, about, harm, rule, safeSettings, unsafeSettings, needsClockDrift } = variant
-  const isOn = isUnsafeVariantActive(variant, settings, clockRates)
+  const { key, about, harm, section, safeSettings, unsafeSettings, needsClockDrift } = bug
+  const isOn = isBugActive(bug, settings, clockRates)
   const isBroken = isOn && key !== 'sessions'
   const warning =
     isBroken &&
@@ -45,7 +46,7 @@ export function BugField({ variant, editor }: BugFieldProps) {
       data-broken={isBroken || undefined}
     >
       <div className="setting-name">
-        <span id={id}>{variant.requirement}</span>
+        <span id={id}>{bug.requirement}</span>
         {/* A switch can restore this rule, but breaking it also takes a change to a server's clock. */}
         {(needsClockDrift === undefined || isOn) && (
           <OnOffSwitch
@@ -57,7 +58,7 @@ export function BugField({ variant, editor }: BugFieldProps) {
           />
         )}
       </div>
-      <SettingDescription about={joinSentences(t('If broken:'), about)} rule={rule} />
+      <SettingDescription about={joinSentences(t('If broken:'), about)} rule={section} />
       {key === 'sessions' && (
         <p className="setting-description">
           {t('Sessions are optional in the paper, so a run without them is not marked as unsafe.')}
@@ -73,7 +74,7 @@ export function BugField({ variant, editor }: BugFieldProps) {
             title={t(
               'Play a short run without this rule. Your browser’s Back button returns to your scenario.',
             )}
-            onClick={() => void playDemonstration(run, variant)}
+            onClick={() => void playDemonstration(run, bug)}
           >
             <Play aria-hidden="true" /> {harm === 'none' ? t('Show a run') : t('Show the harm')}
           </button>

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { listVariantsBreakingRule } from '#core/scenario/settings/unsafe-variants.ts'
+import { listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
 import { BugField } from './BugField.tsx'
 import { useDraftSettings } from './use-draft-settings.ts'
 
@@ -11,8 +11,8 @@ export function RuleBugs({ rule }: { rule: RuleId }) {
   useLayoutEffect(() => void list.current?.firstElementChild?.scrollIntoView({ block: 'nearest' }), [])
   return (
     <div className="rule-bugs" ref={list}>
-      {listVariantsBreakingRule(rule).map((variant) => (
-        <BugField key={variant.id} variant={variant} editor={editor} />
+      {listBugsBreakingRule(rule).map((bug) => (
+        <BugField key={bug.name} bug={bug} editor={editor} />
       ))}
     </div>
   )

@@ -1,31 +1,30 @@
 import { expect, test } from 'vitest'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { listBugSections } from './bug-sections.ts'
 
-const search = (query: string) =>
-  listBugSections(query).flatMap(({ variants }) => variants.map(({ id }) => id))
+const search = (query: string) => listBugSections(query).flatMap(({ bugs }) => bugs.map(({ name }) => name))
 
 test('every bug is listed exactly once', () => {
-  expect(search('').toSorted()).toEqual(UNSAFE_RAFT_VARIANTS.map(({ id }) => id).toSorted())
+  expect(search('').toSorted()).toEqual(BUGS.map(({ name }) => name).toSorted())
 })
 
 test('a bug is found by its label, its requirement and its command-line name', () => {
-  for (const { id, label, requirement } of UNSAFE_RAFT_VARIANTS)
-    for (const query of [id, label, requirement]) expect(search(query)).toContain(id)
+  for (const { name, label, requirement } of BUGS)
+    for (const query of [name, label, requirement]) expect(search(query)).toContain(name)
 })
 
 test('words match in any order and case, and sections without a match are left out', () => {
   expect(listBugSections(' vote-TWICE  requestvote')).toMatchObject([
-    { title: 'RequestVote', variants: [{ id: 'vote-twice' }] },
+    { title: 'RequestVote', bugs: [{ name: 'vote-twice' }] },
   ])
   expect(listBugSections('paxos')).toEqual([])
 })
 
 test('a bug is found by its description and by the text of its rules', () => {
-  for (const { id, about, rules } of UNSAFE_RAFT_VARIANTS)
+  for (const { name, about, rules } of BUGS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])
-      expect(search(query)).toContain(id)
+      expect(search(query)).toContain(name)
 })
 
 test('hyphens make no difference', () => {

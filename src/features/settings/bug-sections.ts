@@ -1,18 +1,17 @@
 import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
-import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 
 /** A section of the Algorithm panel, and the ways to break its rules. */
 export interface BugSection {
   readonly title: string
-  readonly variants: readonly UnsafeRaftVariant[]
+  readonly bugs: readonly Bug[]
 }
 
 /** Every bug, listed once under the first rule that it affects, in the order of the Algorithm panel. */
 const SECTIONS = groupRulesIntoSections(RULE_IDS, []).map(({ title, rules }) => ({
   title,
-  variants: rules.flatMap((id) =>
-    UNSAFE_RAFT_VARIANTS.filter(({ rules, alsoAffects }) => (rules[0] ?? alsoAffects?.[0]) === id),
-  ),
+  bugs: rules.flatMap((id) => BUGS.filter(({ rules, alsoAffects }) => (rules[0] ?? alsoAffects?.[0]) === id)),
 }))
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll('-', '')
@@ -23,13 +22,13 @@ const normalize = (text: string): string => text.toLowerCase().replaceAll('-', '
  */
 export function listBugSections(query: string): BugSection[] {
   const words = normalize(query).split(/\s+/)
-  const matches = (title: string, { id, label, requirement, about, rule, rules }: UnsafeRaftVariant) => {
+  const matches = (title: string, { name, label, requirement, about, section, rules }: Bug) => {
     const ruleTexts = rules.map((ruleId) => RULE_TEXT[ruleId].text)
-    const text = normalize([title, id, label, requirement, about, rule, ...ruleTexts].join(' '))
+    const text = normalize([title, name, label, requirement, about, section, ...ruleTexts].join(' '))
     return words.every((word) => text.includes(word))
   }
-  return SECTIONS.map(({ title, variants }) => ({
+  return SECTIONS.map(({ title, bugs }) => ({
     title,
-    variants: variants.filter((variant) => matches(title, variant)),
-  })).filter(({ variants }) => variants.length > 0)
+    bugs: bugs.filter((bug) => matches(title, bug)),
+  })).filter(({ bugs }) => bugs.length > 0)
 }

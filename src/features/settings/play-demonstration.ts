@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { goToAdjacentStep } from '#services/lesson-player/lesson-state.ts'
@@ -15,7 +15,7 @@ import {
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
 /** Saves the open scenario, opens the demonstration of a bug in its place, and plays it to its outcome. */
-export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): Promise<void> {
+export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
   const module = await import('#content/algorithm/demonstrations/explain-demonstration.ts').catch(
     notifyChunkLoadError,
   )
@@ -23,7 +23,7 @@ export async function playDemonstration(run: Run, variant: UnsafeRaftVariant): P
   const { edited } = run.state.getState()
   closeDialog()
   pausePlayback(run)
-  const shown = openScenario(run, module.explainDemonstration(variant))
+  const shown = openScenario(run, module.explainDemonstration(bug))
   const id = getOpenScenarioId(run)
   // Edited work is saved, and gets a notice of its own that leads back to it.
   if (!edited)

@@ -6,8 +6,9 @@ import { explainDecision } from '#content/decisions/explanation.ts'
 import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import type { DecisionQuestion } from '#core/scenario/step.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -55,10 +56,10 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const isForBeginners = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
-    const bug = findBug(decision, chosen)
-    const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === bug)
-    if (variant === undefined) return null
-    return isForBeginners ? buildWrongAnswerScenario(scene, decision, variant) : buildHarmScenario(variant)
+    const id = findBug(decision, chosen)
+    const bug = BUGS.find(({ key }) => key === id)
+    if (bug === undefined) return null
+    return isForBeginners ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
   }, [decision, chosen, scene, isForBeginners])
   if (harmScenario === null) return null
   return (
@@ -70,7 +71,7 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
 
-function buildHarmScenario(variant: UnsafeRaftVariant): Scenario {
-  const scenario = explainDemonstration(variant)
+function buildHarmScenario(bug: Bug): Scenario {
+  const scenario = explainDemonstration(bug)
   return { ...scenario, steps: scenario.steps.map((step) => ({ ...step, shows: ['logs'] })) }
 }

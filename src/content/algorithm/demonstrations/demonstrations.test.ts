@@ -4,13 +4,13 @@ import { findViolationCause, NO_HARMLESS_FAULTS } from '#analysis/causes/violati
 import { listViolations, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
-import { BUG_IDS, BUGS, type BugId } from '#core/bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS, type BugId } from '#core/bugs/bugs.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { runChecked } from '#core/check/testing/checked-run.ts'
 import { breakRulesInPlan, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
-import type { DemonstrationOutcome } from '#core/scenario/bugs/description.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
+import type { DemonstrationOutcome } from '#core/scenario/bugs/demonstration.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
@@ -77,23 +77,23 @@ function isReported(plan: FuzzPlan, rule: BugId): boolean {
   return isFound
 }
 
-describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
-  const scenario = buildDemonstrationScenario(variant)
-  const { outcome } = variant.demonstration
+describe.for(BUGS)('the demonstration of $name', (bug) => {
+  const scenario = buildDemonstrationScenario(bug)
+  const { outcome } = bug.demonstration
 
   it('is a valid scenario that shows the stated harm', () => {
     expect(validateScenario(scenario)).toMatchObject({ ok: true })
-    expect(HARM_SHOWN[outcome.kind]).toBe(variant.harm)
+    expect(HARM_SHOWN[outcome.kind]).toBe(bug.harm)
     expect(findOutcome(scenario, outcome)).toBe(outcome.atMs)
   })
 
   it('shows no harm with the rule intact', () => {
-    const intact = withSettings(scenario, variant.safeSettings)
+    const intact = withSettings(scenario, bug.safeSettings)
     expect(findOutcome(intact, outcome)).toBeNull()
     expect(runChecked(intact, outcome.atMs + 500).violations).toEqual([])
   })
 
-  const rule = BUG_IDS.find((key) => key === variant.key)
+  const rule = BUG_IDS.find((key) => key === bug.key)
   if (rule === undefined) return
   it('reports the bug, and follows Raft until then', () => {
     const { run } = runChecked(scenario, outcome.atMs)
@@ -117,7 +117,7 @@ describe.for(UNSAFE_RAFT_VARIANTS)('the demonstration of $id', (variant) => {
 describe('in random runs', { tags: 'slow' }, () => {
   const numRuns = byTestSize({ quick: 6, long: 60 })
   const plansFor = (rule: BugId) =>
-    fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BUGS[rule].number })
+    fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BUG_TRAITS[rule].number })
 
   // Some rules take hundreds of plans to reach. At the smaller sizes, their demonstrations show that they are reported.
   const rulesToReach = byTestSize<readonly BugId[]>({
@@ -133,7 +133,7 @@ describe('in random runs', { tags: 'slow' }, () => {
 
   it('the bugs that are safe alone are safe together', () => {
     const bugSets = fc.shuffledSubarray(
-      BUG_IDS.filter((id) => BUGS[id].harm !== 'safety'),
+      BUG_IDS.filter((id) => BUG_TRAITS[id].harm !== 'safety'),
       { minLength: 2 },
     )
     const runs = fc.sample(fc.tuple(safeFuzzPlans, bugSets), { numRuns: 20 * numRuns, seed: FUZZ_SEED })
@@ -141,7 +141,7 @@ describe('in random runs', { tags: 'slow' }, () => {
   })
 
   it.for(BUG_IDS)('%s changes nothing until it is reported, and is unsafe only if it says so', (rule) => {
-    const mayBreak = BUGS[rule].harm === 'safety'
+    const mayBreak = BUG_TRAITS[rule].harm === 'safety'
     for (const plan of plansFor(rule)) {
       const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
       expectSameUntilReported(setup, rule, world.eventCount)

@@ -2,20 +2,20 @@ import { unreachable } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/description.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
+import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/demonstration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { UnsafeRaftVariant } from '#core/scenario/settings/unsafe-variants.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
-/** Builds a variant's demonstration with two steps: the bug, and what has come of it. */
-export function explainDemonstration(variant: UnsafeRaftVariant): Scenario {
-  const { outcome } = variant.demonstration
-  const { label, requirement, about } = variant
+/** Builds a bug's demonstration with two steps: the bug, and what has come of it. */
+export function explainDemonstration(bug: Bug): Scenario {
+  const { outcome } = bug.demonstration
+  const { label, requirement, about } = bug
   const [claim, comparison] = describeOutcome(outcome)
   return {
-    ...buildDemonstrationScenario(variant),
+    ...buildDemonstrationScenario(bug),
     steps: [
       buildStep(0, t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })),
       buildStep(outcome.atMs, joinSentences(about, `**${claim}**`, comparison)),

@@ -1,6 +1,6 @@
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { BugId } from '#core/bugs/bugs.ts'
+import { type BugId, hasBugEffect } from '#core/bugs/bugs.ts'
 import type {
   ElectionFact,
   LeaderEligibilityFact,
@@ -236,7 +236,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): F
     }
   const headline = claim('voted', /* id: votesFor */ '{server} votes for {candidate}.', values)
   return {
-    summary: fact.broke?.includes('voteTwice') ? [headline] : [headline, summarizeVoteReason(fact)],
+    summary: ignoredEarlierVote(fact.broke) ? [headline] : [headline, summarizeVoteReason(fact)],
     statement: claim(
       'voted',
       /* id: votedStatement */ '{server} <b>voted for {candidate} in term {term}</b>.',
@@ -255,7 +255,7 @@ const summarizeVoteReason = ({ candidate, logs, broke }: FactOfKind<'VoteGranted
 /** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
 function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): Claim | null {
   const values = { candidate }
-  if (broke?.includes('voteTwice'))
+  if (ignoredEarlierVote(broke))
     return passedLogCheck(broke)
       ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', values)
       : null
@@ -277,7 +277,12 @@ function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGr
 }
 
 /** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
-const passedLogCheck = (broke: readonly BugId[] = []): boolean => broke.every((rule) => rule === 'voteTwice')
+const passedLogCheck = (broke: readonly BugId[] = []): boolean =>
+  !broke.some((bug) => hasBugEffect(bug, 'votesForOutdatedLog'))
+
+/** Whether a voter that broke the given rules knew that it had voted for another candidate (§5.2). */
+const ignoredEarlierVote = (broke: readonly BugId[] = []): boolean =>
+  broke.some((bug) => hasBugEffect(bug, 'ignoresVotedFor'))
 
 function explainVoteRefusal({
   why,

@@ -1,8 +1,8 @@
-import { BUG_IDS, BUGS } from '../../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS } from '../../bugs/bugs.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
 
 /** Whether Raft's proofs do not cover these settings. Oracles use this in place of the product's own definition. */
 export const isUnsafe = (settings: Settings): boolean =>
-  BUG_IDS.some((rule) => settings[rule] && BUGS[rule].harm === 'safety') ||
+  BUG_IDS.some((rule) => settings[rule] && BUG_TRAITS[rule].harm === 'safety') ||
   settings.replyBeforeFsync ||
   { jump: true, single: !settings.changeAfterOwnEntry, joint: false }[settings.membership]

@@ -11,7 +11,8 @@ import {
   setClockRate,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, disconnect, put } from './description.ts'
+import type { BugText } from './bug.ts'
+import { type Demonstration, disconnect, put } from './demonstration.ts'
 
 const TWO_CANDIDATES: Demonstration = {
   steps: [[1, timeOut(1), timeOut(2)]],
@@ -37,7 +38,7 @@ const S1_IS_DEPOSED: Demonstration['steps'] = [
 ]
 
 /** The text and demonstration of each bug in `bugs/elections.ts`. */
-export const ELECTION_BUG_DESCRIPTIONS = {
+export const ELECTION_BUG_TEXT = {
   voteWithoutComparing: {
     label: t('Vote without comparing logs'),
     requirement: t('Vote only for a candidate whose log is up-to-date'),
@@ -289,4 +290,4 @@ export const ELECTION_BUG_DESCRIPTIONS = {
       outcome: { kind: 'stall', missing: 'Committed', fromMs: 145, atMs: 390 },
     },
   },
-} satisfies Record<string, BugDescription>
+} satisfies Record<string, BugText>

@@ -12,7 +12,8 @@ import {
   expireElectionTimer as timeOut,
   transferLeadershipTo as transfer,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, disconnect, get, put, staleReadAt } from './description.ts'
+import type { BugText } from './bug.ts'
+import { type Demonstration, disconnect, get, put, staleReadAt } from './demonstration.ts'
 
 /** S2 stops hearing from S1, and asks for S3's vote just after S3 has renewed S1's lease. */
 const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration => ({
@@ -35,7 +36,7 @@ const delayTransfer = (ms: number): Demonstration['steps'] => [
 ]
 
 /** The text and demonstration of each bug in `bugs/extensions.ts`. */
-export const EXTENSION_BUG_DESCRIPTIONS = {
+export const EXTENSION_BUG_TEXT = {
   readBeforeOwnEntry: {
     label: t('Read before the first commit'),
     requirement: t('Commit an entry in the new term before serving reads'),
@@ -224,4 +225,4 @@ export const EXTENSION_BUG_DESCRIPTIONS = {
       outcome: { kind: 'stall', missing: 'Committed', fromMs: 50, atMs: 1000 },
     },
   },
-} satisfies Record<string, BugDescription>
+} satisfies Record<string, BugText>

@@ -11,7 +11,8 @@ import {
   restartServer,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, get, put } from './description.ts'
+import type { BugText } from './bug.ts'
+import { type Demonstration, get, put } from './demonstration.ts'
 
 /** S1 needs S2 for a majority, and S2 lacks the entry that S1 was elected with. */
 const FOLLOWER_IS_BEHIND = {
@@ -31,7 +32,7 @@ const RIVAL_WRITES: Demonstration['steps'] = [
 ]
 
 /** The text and demonstration of each bug in `bugs/replication.ts` and `bugs/majority.ts`. */
-export const REPLICATION_BUG_DESCRIPTIONS = {
+export const REPLICATION_BUG_TEXT = {
   countMinority: {
     label: t('Count a minority as a majority'),
     requirement: t('Require a majority to elect or commit'),
@@ -358,4 +359,4 @@ export const REPLICATION_BUG_DESCRIPTIONS = {
       outcome: { kind: 'harmless', atMs: 600 },
     },
   },
-} satisfies Record<string, BugDescription>
+} satisfies Record<string, BugText>

@@ -11,7 +11,8 @@ import {
   restartServer,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import { type BugDescription, type Demonstration, put } from './description.ts'
+import type { BugText } from './bug.ts'
+import { type Demonstration, put } from './demonstration.ts'
 
 /** S3 misses two writes. S1 compacts them, and at 100 ms it finds that S3 needs its snapshot. */
 const S3_FALLS_BEHIND: Demonstration['steps'] = [
@@ -28,7 +29,7 @@ const S3_IS_NEEDED: Demonstration = {
 }
 
 /** The text and demonstration of each bug in `bugs/snapshots.ts`. */
-export const SNAPSHOT_BUG_DESCRIPTIONS = {
+export const SNAPSHOT_BUG_TEXT = {
   ignoreSnapshotBoundary: {
     label: t('Ignore the last entry in a snapshot'),
     requirement: t('Remember the last entry in a snapshot'),
@@ -179,4 +180,4 @@ export const SNAPSHOT_BUG_DESCRIPTIONS = {
       outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 111 },
     },
   },
-} satisfies Record<string, BugDescription>
+} satisfies Record<string, BugText>

@@ -1,9 +1,9 @@
 // Separate from table.ts, which the page loads at startup, because the text of the settings loads on demand.
 
-import { BUG_IDS, BUGS } from '../../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS } from '../../bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
 import { msg } from '../../i18n/translate.ts'
-import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
+import { BUG_TEXT } from '../bugs/text.ts'
 import type { SettingDefinition, SettingKey } from './definition.ts'
 import { SETTING_TEXT } from './setting-text.ts'
 import { SETTING_TABLE } from './table.ts'
@@ -12,9 +12,9 @@ import { SETTING_TABLE } from './table.ts'
 export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   ...SETTING_TABLE.map((row) => ({ ...row, ...SETTING_TEXT[row.key as keyof typeof SETTING_TEXT] })),
   ...BUG_IDS.map((key): SettingDefinition => {
-    const { number } = BUGS[key]
+    const { number } = BUG_TRAITS[key]
     const { section: rule } = BUG_DEFINITIONS[key]
-    const { label, about } = BUG_DESCRIPTIONS[key]
+    const { label, about } = BUG_TEXT[key]
     return { kind: 'switch', unit: '', group: msg('Rules you can break'), key, number, label, about, rule }
   }),
 ]

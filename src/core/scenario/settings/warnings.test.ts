@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { BUG_IDS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
 import { NETWORK_LINK_SETTING_KEYS } from '../../simulation/cluster/network.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from './all-definitions.ts'
@@ -110,7 +110,9 @@ describe('setting definitions', () => {
   })
 
   it('keep the tags that existing links use', () => {
-    expect(SETTING_DEFINITIONS.map((row) => `${row.number} ${row.key}`).toSorted()).toEqual(
+    // catalog.test.ts has those of the bugs.
+    const ordinary = SETTING_DEFINITIONS.filter(({ key }) => !(key in BUG_TRAITS))
+    expect(ordinary.map((row) => `${row.number} ${row.key}`).toSorted()).toEqual(
       [
         '1 electionTimeoutMin',
         '2 electionTimeoutMax',
@@ -147,64 +149,6 @@ describe('setting definitions', () => {
         '60 heartbeatsBypassDisk',
         '61 replyBeforeFsync',
         '62 flushDelay',
-        '31 voteWithoutComparing',
-        '32 voteTwice',
-        '33 forgetVote',
-        '34 forgetTerm',
-        '150 compareLengthOnly',
-        '151 countLateVotes',
-        '152 clearVoteOnStepDown',
-        '153 resetTimerOnRefusal',
-        '154 voteInOldTerm',
-        '155 skipRecordingVote',
-        '156 skipRecordingOwnVote',
-        '157 retryInSameTerm',
-        '158 ignoreElectionTimeout',
-        '35 commitOldTerms',
-        '36 truncateAlways',
-        '37 skipConsistencyCheck',
-        '38 countMinority',
-        '39 applyUncommitted',
-        '170 commitPastLastNewEntry',
-        '171 acceptStaleReplies',
-        '172 acceptStaleLeader',
-        '173 appendDuplicates',
-        '174 matchOwnLastIndex',
-        '175 replyBeforeCommit',
-        '176 assumeLogsMatch',
-        '177 neverBackUp',
-        '178 skipHeartbeats',
-        '179 neverRetry',
-        '180 waitForHeartbeat',
-        '181 neverRedirect',
-        '220 lowerCommitIndex',
-        '221 backUpOnStaleRejection',
-        '230 clearVoteOnAppend',
-        '231 clearVoteOnLostQuorum',
-        '232 stopCommitAtOldTerm',
-        '233 lowerMatchIndex',
-        '40 readBeforeOwnEntry',
-        '41 ignoreSnapshotBoundary',
-        '42 acceptStaleSnapshot',
-        '44 ignoreTermsInReplies',
-        '190 snapshotWithoutSessions',
-        '191 neverSendSnapshot',
-        '192 keepNextIndexAfterSnapshot',
-        '194 installPartialSnapshot',
-        '195 discardLogOnSnapshot',
-        '196 keepLogOnSnapshot',
-        '197 keepStateOnSnapshot',
-        '200 reuseHeartbeatRound',
-        '201 startLeaseOnReply',
-        '202 readBeforeApplying',
-        '203 leadWithoutQuorum',
-        '204 voteDespiteLeader',
-        '210 keepLeaseDuringTransfer',
-        '213 obeyStaleTimeoutNow',
-        '214 neverAbortTransfer',
-        '205 forgetLeaseOnRestart',
-        '240 leadInHigherTerm',
-        '241 skipOwnVote',
       ].toSorted(),
     )
   })

@@ -1,6 +1,6 @@
 import { micros } from '../../base/ids.ts'
 import type { BugId } from '../../bugs/bugs.ts'
-import { BUG_IDS, BUGS, type BugHarm } from '../../bugs/bugs.ts'
+import { BUG_IDS, BUG_TRAITS, type BugHarm } from '../../bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
 import { joinSentences } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
@@ -12,9 +12,9 @@ import {
   type Topology,
   toLatencyRange,
 } from '../../simulation/model/topology.ts'
-import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
+import { findUnsafeSettingKeys } from '../../simulation/model/unsafe-settings.ts'
+import { BUG_TEXT } from '../bugs/text.ts'
 import type { SettingKey } from './definition.ts'
-import { findUnsafeSettingKeys } from './unsafe-settings.ts'
 
 /**
  * Returns warnings about risky settings, most serious first. Such settings are still allowed, because an
@@ -271,7 +271,7 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
  * Warns about bugs and unsafe settings. `clocks` are the servers' clock rates (1000 is normal).
  */
 function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
-  const others = findUnsafeSettingKeys(settings, clocks).filter((key) => !(key in BUGS))
+  const others = findUnsafeSettingKeys(settings, clocks).filter((key) => !(key in BUG_TRAITS))
   return [
     ...BUG_IDS.filter((rule) => settings[rule]).map((rule) => bugWarning(rule, settings)),
     ...others.map((key): SettingsWarning => {
@@ -289,8 +289,8 @@ const HARM_TEXT: Readonly<Record<BugHarm, string>> = {
 }
 
 function bugWarning(rule: BugId, settings: Settings): SettingsWarning {
-  const { harm } = BUGS[rule]
-  const { warning = HARM_TEXT[harm] } = BUG_DESCRIPTIONS[rule]
+  const { harm } = BUG_TRAITS[rule]
+  const { warning = HARM_TEXT[harm] } = BUG_TEXT[rule]
   const sentence = joinSentences(warning, noEffectNote(rule, settings))
   return { keys: [rule], sentence, ...(harm === 'safety' && { unsafe: true }) }
 }

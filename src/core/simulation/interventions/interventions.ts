@@ -7,6 +7,7 @@ import {
   type NodeId,
   type ServerId,
 } from '../../base/ids.ts'
+import { isBugEffectActive } from '../../bugs/bugs.ts'
 import {
   copyLog,
   lastIndex,
@@ -267,7 +268,7 @@ function restartServer(world: SimulationEventContext, host: Host): void {
 
 function crashServer(world: SimulationEventContext, host: Host, diskFails = false): void {
   const unsynced = host.writing.cache !== null
-  const willForget = world.settings.forgetVote || world.settings.forgetTerm
+  const willForget = isBugEffectActive(world.settings, 'volatileVote')
   const diskIncomplete = diskFails || willForget || unsynced || host.writing.content !== null
   const waiting = host.inbox
   const logInMemory = copyLog(host.server.log)

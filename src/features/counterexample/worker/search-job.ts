@@ -1,6 +1,6 @@
 // Gives the search for a violation and the search for a failure to recover one interface.
 
-import { listActiveBugs, listViolationKindsExpectedFromBugs } from '#analysis/search/bugs.ts'
+import { getSearchHints, listViolationKindsExpectedFromBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import { CounterexampleSearch, RecoverySearch } from '#analysis/search/search.ts'
 import { shrinkCounterexampleStepwise, shrinkRecoveryFailureStepwise } from '#analysis/search/shrink.ts'
@@ -10,6 +10,7 @@ import {
   encodeCounterexampleLink,
 } from '#content/counterexample/counterexample-scenario.ts'
 import { buildRecoveryScenario, encodeRecoveryLink } from '#content/counterexample/recovery-scenario.ts'
+import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { ViolationSearchRequest } from './search-messages.ts'
 
@@ -36,8 +37,8 @@ interface ShrinkStep {
 export function createSearchJob(task: Extract<ViolationSearchRequest, { kind: 'search' }>): SearchJob {
   const { settings, clocks, wanted, seed, first, stride, optionalFaults } = task
   const bugs = listActiveBugs(settings, clocks)
-  const title = bugs.length === 1 ? (bugs[0]?.title ?? '') : ''
-  const extraFaults = bugs.flatMap((bug) => bug.extraFaults)
+  const title = bugs.length === 1 ? (bugs[0]?.label ?? '') : ''
+  const extraFaults = bugs.flatMap((bug) => getSearchHints(bug).extraFaults)
   const options = { settings, seed, first, stride, extraFaults, optionalFaults }
   if (wanted === 'recovery') {
     const search = new RecoverySearch(options)

@@ -1,5 +1,6 @@
 // The close-ups that show one row for each server: its variables, and what it keeps on disk and in memory.
 
+import { listPersistentVariables } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -45,13 +46,10 @@ export function buildVariablesScene(options: CloseUpOptions): CloseUpScene {
 }
 
 /** Builds each server's persistent state on a disk, and its volatile state beside that (Figure 2). */
-export function buildStorageScene(
-  options: CloseUpOptions,
-  { forgetTerm, forgetVote }: Pick<Settings, 'forgetTerm' | 'forgetVote'>,
-): CloseUpScene {
+export function buildStorageScene(options: CloseUpOptions, settings: Settings): CloseUpScene {
   const all: BoxedVariable[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'stateMachine']
   const named = all.filter((name) => isNamed(options, name))
-  const saved = all.slice(0, forgetTerm ? 0 : forgetVote ? 1 : 2)
+  const saved: BoxedVariable[] = listPersistentVariables(settings)
   const hasVolatile = named.some((name) => !saved.includes(name))
   const shown = named.length === 0 ? all : hasVolatile ? named : [...named, 'stateMachine' as const]
   // A value that is still being written appears on both sides.

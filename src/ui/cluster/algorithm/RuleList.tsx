@@ -4,8 +4,8 @@ import { useShallow } from 'zustand/shallow'
 import { groupRulesIntoSections } from '#content/algorithm/rule-text.ts'
 import { formatList } from '#core/i18n/join.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { affectsRule } from '#core/scenario/settings/unsafe-variants.ts'
-import { listActiveBugs } from '#services/actions/active-bugs.ts'
+import { affectsRule } from '#core/scenario/bugs/catalog.ts'
+import { selectActiveBugs } from '#services/actions/active-bugs.ts'
 import { useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type RuleResult, RuleRow } from './RuleRow.tsx'
 import './algorithm.css'
@@ -35,9 +35,9 @@ export function RuleList({
   compact = false,
 }: RuleListProps) {
   const breakpoints = useRunState((state) => state.breakpoints)
-  const variants = useThrottledRunState(useShallow(listActiveBugs))
+  const bugs = useThrottledRunState(useShallow(selectActiveBugs))
   const brokenBy = (id: RuleId) =>
-    formatList(variants.filter((variant) => affectsRule(variant, id)).map(({ label }) => label))
+    formatList(bugs.filter((bug) => affectsRule(bug, id)).map(({ label }) => label))
   // A section that the user opens stays open. One that the user closes stays closed for the same results only.
   const [choices, setChoices] = useState<Readonly<Record<string, true | typeof results>>>({})
   const [expanded, setExpanded] = useState<RuleId | null>(null)

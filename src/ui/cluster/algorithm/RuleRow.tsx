@@ -4,7 +4,7 @@ import type { EvaluationText } from '#content/algorithm/describe-evaluation.ts'
 import { formatRuleTitle, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId, RuleOutcome } from '#core/raft/model/rules.ts'
-import { listVariantsBreakingRule } from '#core/scenario/settings/unsafe-variants.ts'
+import { listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
 import { toggleBreakpoint } from '#services/actions/breakpoints.ts'
 import { seekToRuleEffect } from '#services/actions/playback.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
@@ -53,7 +53,7 @@ export const RuleRow = memo(function RuleRow({
   const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
-  const canBreak = showsLinks && listVariantsBreakingRule(id).length > 0 && isStandaloneSimulator()
+  const canBreak = showsLinks && listBugsBreakingRule(id).length > 0 && isStandaloneSimulator()
   if (showsBugs && !isExpanded) setShowsBugs(false)
   // The results that had an effect matter most, so they are never the ones left out.
   const effective = results.filter(({ outcome }) => outcome !== 'none')

@@ -13,6 +13,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
+import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -39,7 +40,7 @@ function isBeingCopied(id: ServerId, progress: Claim, frame: Frame): boolean {
   const leader = findServer(frame, id)
   return (
     [entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(progress) &&
-    !frame.settings.countMinority &&
+    !isBugEffectActive(frame.settings, 'shrinksQuorum') &&
     leader?.members.next === null &&
     leader.members.voters.length > 1 &&
     canServerReachQuorum(frame, leader)

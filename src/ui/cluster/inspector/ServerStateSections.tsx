@@ -3,6 +3,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { formatEntryRange } from '#content/narration/sentence.ts'
 import { formatNodeName, logIndex, type Micros, type ServerId } from '#core/base/ids.ts'
+import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isLearner, isVoter, majoritySize } from '#core/raft/model/configuration.ts'
@@ -383,9 +384,11 @@ const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewMod
  * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
  */
 function LeaderHeardField({ frame, server }: SectionProps) {
-  const { preVote, checkQuorum, reads, voteDespiteLeader } = frame.settings
+  const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
-  const isRelevant = (preVote || checkQuorum || reads === 'lease') && !voteDespiteLeader
+  const isRelevant =
+    (preVote || checkQuorum || reads === 'lease') &&
+    !isBugEffectActive(frame.settings, 'ignoresLeaderContact')
   if (!isRelevant || role === 'leader' || state === 'down' || heardAt < 0) return null
   return (
     <Field name={t('last leader contact')}>

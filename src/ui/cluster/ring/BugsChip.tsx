@@ -2,7 +2,7 @@ import { TriangleAlert, Wrench } from 'lucide-react'
 import { useShallow } from 'zustand/react/shallow'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { listActiveBugs } from '#services/actions/active-bugs.ts'
+import { selectActiveBugs } from '#services/actions/active-bugs.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 import { ChipWithDetails } from './ChipWithDetails.tsx'
@@ -13,9 +13,9 @@ import './status-chips.css'
  * if Raft's safety depends on one of them.
  */
 export function BugsChip() {
-  const variants = useRunState(useShallow(listActiveBugs))
-  const names = variants.map(({ label }) => label)
-  const isUnsafe = variants.some(({ harm }) => harm === 'safety')
+  const bugs = useRunState(useShallow(selectActiveBugs))
+  const names = bugs.map(({ label }) => label)
+  const isUnsafe = bugs.some(({ harm }) => harm === 'safety')
   const Icon = isUnsafe ? TriangleAlert : Wrench
   const summary = t('{count, plural, one {# bug added} other {# bugs added}}', { count: names.length })
   return (

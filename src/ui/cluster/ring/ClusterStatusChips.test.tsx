@@ -5,8 +5,8 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { millis, serverId, term } from '#core/base/ids.ts'
 import type { Role } from '#core/raft/model/server.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { UNSAFE_RAFT_VARIANTS } from '#core/scenario/settings/unsafe-variants.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
@@ -51,9 +51,9 @@ test.for([true, false, null])('a past violation and a bug show in every view (%s
 })
 
 /** One bug for each kind of harm. */
-const BUGS = [...new Map(UNSAFE_RAFT_VARIANTS.toReversed().map((each) => [each.harm, each])).values()]
+const SAMPLE_BUGS = [...new Map(BUGS.toReversed().map((each) => [each.harm, each])).values()]
 
-test.for(BUGS)(
+test.for(SAMPLE_BUGS)(
   '$id gets a chip, which is an alarm only if it harms safety',
   async ({ label, harm, unsafeSettings }) => {
     const settings = { ...FRESH_SCENARIO.settings, ...unsafeSettings }

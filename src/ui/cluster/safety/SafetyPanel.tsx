@@ -18,7 +18,7 @@ import type { SafetyPropertyId } from '#core/check/properties.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { listActiveBugNames } from '#services/actions/active-bugs.ts'
+import { selectActiveBugLabels } from '#services/actions/active-bugs.ts'
 import { resumePlayback, seekToEvent } from '#services/actions/playback.ts'
 import {
   findCauseOfFrameViolation,
@@ -240,7 +240,7 @@ function ViolationText({ frame }: { frame: Frame }) {
 
 /** Lists the Raft rules that were deliberately broken in `frame`. */
 function ActiveBugs({ frame }: { frame: Frame }) {
-  const names = useThrottledRunState(useShallow((state) => listActiveBugNames({ ...state, frame })))
+  const names = useThrottledRunState(useShallow((state) => selectActiveBugLabels({ ...state, frame })))
   if (names.length === 0) return null
   return (
     <p className="safety-explanation">

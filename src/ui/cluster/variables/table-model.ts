@@ -3,6 +3,7 @@
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayCommitIndex, displayIndex, displayTerm } from '#core/base/numbering.ts'
+import { listPersistentVariables } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -43,13 +44,12 @@ export interface VariableGroup {
 
 /** Returns the column groups of the variables table, with one group for each leader, highest term first. */
 export function listVariableGroups({ servers, settings }: TableSource, isRecorded: boolean): VariableGroup[] {
-  const persistent = ['currentTerm', 'votedFor'] as const
-  // Forgetting the term also clears the vote, which belongs to that term.
-  const kept = settings.forgetTerm ? 0 : settings.forgetVote ? 1 : 2
+  const persistent = listPersistentVariables(settings)
+  const forgotten = (['currentTerm', 'votedFor'] as const).filter((name) => !persistent.includes(name))
   const leaders = listLeaders(servers).slice(0, isRecorded ? 1 : undefined)
   const groups: VariableGroup[] = [
-    { durability: 'persistent', names: persistent.slice(0, kept), leader: null },
-    { durability: 'forgotten', names: persistent.slice(kept), leader: null },
+    { durability: 'persistent', names: persistent, leader: null },
+    { durability: 'forgotten', names: forgotten, leader: null },
     { durability: 'volatile', names: ['commitIndex', 'lastApplied'], leader: null },
     ...(leaders.length === 0 ? [null] : leaders).map(
       (leader): VariableGroup => ({ durability: 'volatile', names: ['nextIndex', 'matchIndex'], leader }),

@@ -3,7 +3,7 @@ import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/de
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
-import { REPLICATION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/replication.ts'
+import { REPLICATION_BUG_TEXT } from '#core/scenario/bugs/replication.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { entriesOf } from '../../ring/testing/oracle-run.ts'
@@ -29,7 +29,7 @@ const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 2, full: 15, long: 60 }))
 const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
 const DEMONSTRATION_IDS = byTestSize({
   quick: ['append-duplicates', 'commit-past-last-new-entry', 'count-minority', 'match-own-last-index'],
-  full: BUG_IDS.filter((id) => id in REPLICATION_BUG_DESCRIPTIONS).map(formatBugName),
+  full: BUG_IDS.filter((id) => id in REPLICATION_BUG_TEXT).map(formatBugName),
 })
 const BROKEN_RUNS = DEMONSTRATION_RUNS.filter(({ id }) => DEMONSTRATION_IDS.includes(id)).map(
   ({ id, scenario }) => ({ name: id, scenario }),

@@ -9,7 +9,7 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts'
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
-import { ELECTION_BUG_DESCRIPTIONS } from '#core/scenario/bugs/elections.ts'
+import { ELECTION_BUG_TEXT } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { isEditKind } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -283,7 +283,7 @@ test.for(byTestSize({ quick: ['slow-disks'], full: OTHER_SCENARIOS }))(
   },
 )
 
-const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in ELECTION_BUG_DESCRIPTIONS)
+const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in ELECTION_BUG_TEXT)
 
 test.for(ELECTION_RUNS)('they agree in the demonstration of $id', { tags: 'sized' }, ({ scenario }) => {
   expect.hasAssertions()

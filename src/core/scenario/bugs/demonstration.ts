@@ -8,19 +8,6 @@ import {
 } from '../../simulation/model/script-builders.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
 
-/** How a bug or an unsafe setting is explained, in words and by a run. */
-export interface BugDescription {
-  /** The bug, as a short command. */
-  readonly label: string
-  /** The correct behavior, worded so that a switch beside it is on while the rule is enforced. */
-  readonly requirement: string
-  /** What a server does instead, and the harm that follows or the reason why none does. */
-  readonly about: string
-  /** Appears while the bug is on, in place of a general warning. */
-  readonly warning?: string
-  readonly demonstration: Demonstration
-}
-
 /**
  * A short scripted run that shows what happens without one rule. Every message takes 10 ms, so a server that times
  * out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and committed at t + 30.

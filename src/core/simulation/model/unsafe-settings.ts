@@ -1,7 +1,7 @@
-// The page asks these questions at startup, so this file has no text. That is in unsafe-variants.ts.
+// The page asks these questions at startup, so this file has no text. That is in scenario/bugs.
 
 import { BUG_IDS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
-import type { Settings } from '../../simulation/model/settings.ts'
+import type { Settings } from './settings.ts'
 
 /**
  * Returns the settings whose values break Raft's safety guarantees. `clocks` are the servers' clock rates (1000 is
@@ -22,7 +22,7 @@ export function findUnsafeSettingKeys(
   return found
 }
 
-/** Whether `listActiveUnsafeVariants` lists anything, even a bug that leaves Raft safe. */
+/** Whether `listActiveBugs` lists anything, even a bug that leaves Raft safe. */
 export const hasActiveBug = (settings: Settings, clocks: readonly number[]): boolean =>
   BUG_IDS.some((rule) => settings[rule]) || findUnsafeSettingKeys(settings, clocks).length > 0
 

@@ -1,9 +1,5 @@
 import { millis } from '../../base/ids.ts'
-import { BUG_IDS, BUGS, type BugHarm, type BugName, formatBugName } from '../../bugs/bugs.ts'
-import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
 import { t } from '../../i18n/translate.ts'
-import type { PaperSection } from '../../raft/model/facts.ts'
-import type { RuleId } from '../../raft/model/rules.ts'
 import {
   crashServer,
   isolateServer,
@@ -13,51 +9,13 @@ import {
   setClockRate,
   expireElectionTimer as timeOut,
 } from '../../simulation/model/script-builders.ts'
-import type { Settings } from '../../simulation/model/settings.ts'
-import { type BugDescription, get, put, staleReadAt } from '../bugs/description.ts'
-import { BUG_DESCRIPTIONS } from '../bugs/descriptions.ts'
-import type { SettingKey } from './definition.ts'
-import { findUnsafeSettingKeys } from './unsafe-settings.ts'
+import type { Bug } from './bug.ts'
+import { get, put, staleReadAt } from './demonstration.ts'
 
-/** The name of an unsafe Raft variant on the command line. */
-export type UnsafeVariantId =
-  | BugName
-  | 'jump-between-configurations'
-  | 'change-before-own-entry'
-  | 'read-locally'
-  | 'stale-follower-reads'
-  | 'drifting-clocks'
-  | 'reply-before-fsync'
-  | 'no-sessions'
-
-/** A deliberate deviation from Raft that the user can enable to see which guarantee breaks. */
-export interface UnsafeRaftVariant extends BugDescription {
-  /** The identifier used on the command line. Never change it. */
-  readonly id: UnsafeVariantId
-  /** The setting that controls this unsafe Raft variant. */
-  readonly key: SettingKey
-  readonly harm: BugHarm
-  /** The rules of the Algorithm panel that it breaks. */
-  readonly rules: readonly RuleId[]
-  /** Other rules whose outcome it can change. */
-  readonly alsoAffects?: readonly RuleId[]
-  /** The section of the paper or thesis that forbids the variant or covers the affected feature. */
-  readonly rule: PaperSection
-  /** The setting values that turn the unsafe behavior on. */
-  readonly unsafeSettings: Partial<Settings>
-  /** The setting values that turn the unsafe behavior off. */
-  readonly safeSettings: Partial<Settings>
-  /** Set if the variant is unsafe only when the servers' clocks run at different rates. */
-  readonly needsClockDrift?: true
-}
-
-/**
- * The unsafe Raft variants that result from ordinary membership, read, disk or session settings, such as local
- * reads.
- */
-const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
+/** The bugs that are unsafe values of ordinary membership, read, disk or session settings, such as local reads. */
+export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
   {
-    id: 'jump-between-configurations',
+    name: 'jump-between-configurations',
     harm: 'safety',
     rules: ['membership.overlap'],
     requirement: t('Keep old and new majorities overlapping'),
@@ -66,7 +24,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'All members change at once. The old and the new members can each form a majority of their own.',
     ),
-    rule: '§6',
+    section: '§6',
     unsafeSettings: { membership: 'jump' },
     safeSettings: { membership: 'single' },
     // S1 commits with a majority of the new members, while S2 wins with a majority of the old ones.
@@ -82,7 +40,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'change-before-own-entry',
+    name: 'change-before-own-entry',
     harm: 'safety',
     rules: ['membership.ownEntry'],
     requirement: t('Commit an entry in the new term before changing members'),
@@ -91,7 +49,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'A new leader’s membership change can be committed by a majority that does not overlap that of an earlier change (a bug found in 2015).',
     ),
-    rule: '2015 erratum',
+    section: '2015 erratum',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
     // S1 removes S4, and S2 removes S3. Then S1 and S3 are a majority, and so are S2 and S4.
@@ -109,7 +67,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'read-locally',
+    name: 'read-locally',
     harm: 'safety',
     rules: ['read.confirm'],
     requirement: t('Confirm leadership before serving a read'),
@@ -118,7 +76,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, the value can be stale.',
     ),
-    rule: 'Thesis §6.4',
+    section: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
     safeSettings: { reads: 'log' },
     demonstration: {
@@ -132,7 +90,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'stale-follower-reads',
+    name: 'stale-follower-reads',
     harm: 'safety',
     rules: ['read.askLeader'],
     requirement: t('Get a readIndex from the leader before serving a follower read'),
@@ -141,7 +99,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'A follower serves reads without checking with the leader. If the follower is behind or cut off, the value can be stale.',
     ),
-    rule: 'Thesis §6.4',
+    section: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },
     safeSettings: { followerReads: 'readIndex' },
     // S2 stores the write, but has not yet heard that it is committed.
@@ -155,7 +113,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'drifting-clocks',
+    name: 'drifting-clocks',
     harm: 'safety',
     rules: [],
     alsoAffects: ['read.lease'],
@@ -165,7 +123,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'If the leader’s clock is slow, its lease lasts too long. To see this, change the speed of a server’s clock.',
     ),
-    rule: 'Thesis §6.4.1',
+    section: 'Thesis §6.4.1',
     unsafeSettings: { reads: 'lease' },
     safeSettings: { reads: 'log' },
     needsClockDrift: true,
@@ -182,7 +140,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'reply-before-fsync',
+    name: 'reply-before-fsync',
     harm: 'safety',
     rules: ['server.persist'],
     requirement: t('Sync entries to disk before acknowledging them'),
@@ -191,7 +149,7 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     about: t(
       'Servers acknowledge entries that are only in the page cache. A power failure can then erase a committed write.',
     ),
-    rule: 'Fig. 2',
+    section: 'Fig. 2',
     unsafeSettings: { replyBeforeFsync: true },
     safeSettings: { replyBeforeFsync: false },
     // A write is committed, and every server loses power before it has flushed the entry.
@@ -207,14 +165,14 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
   {
-    id: 'no-sessions',
+    name: 'no-sessions',
     harm: 'safety',
     rules: ['session.duplicate'],
     requirement: t('Detect repeated commands with client sessions'),
     key: 'sessions',
     label: t('No client sessions'),
     about: t('If a reply is lost, the client retries the command, which can then be applied twice.'),
-    rule: '§8',
+    section: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },
     // S1 replicates the second write, but crashes before it can reply. With sessions, the first write opens one.
@@ -230,56 +188,3 @@ const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
     },
   },
 ]
-
-/** All unsafe variants: the breakable rules, followed by the unsafe membership, read and session settings. */
-export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
-  ...BUG_IDS.map((key): UnsafeRaftVariant => {
-    const { section: rule, rules, alsoAffects = [] } = BUG_DEFINITIONS[key]
-    const { harm } = BUGS[key]
-    const settings = { unsafeSettings: { [key]: true }, safeSettings: { [key]: false } }
-    return {
-      ...BUG_DESCRIPTIONS[key],
-      id: formatBugName(key),
-      key,
-      rule,
-      harm,
-      rules,
-      alsoAffects,
-      ...settings,
-    }
-  }),
-  ...UNSAFE_EXTENSIONS,
-]
-
-/** Returns the variants that show what goes wrong without a rule of the Algorithm panel. */
-export const listVariantsBreakingRule = (id: RuleId): readonly UnsafeRaftVariant[] =>
-  UNSAFE_RAFT_VARIANTS.filter(({ rules }) => rules.includes(id))
-
-/** Whether a variant can change the outcome of a rule of the Algorithm panel. */
-export const affectsRule = ({ rules, alsoAffects = [] }: UnsafeRaftVariant, id: RuleId): boolean =>
-  rules.includes(id) || alsoAffects.includes(id)
-
-/**
- * Whether the settings enable an unsafe Raft variant. `clocks` are the servers' clock rates (1000 is normal).
- */
-export function isUnsafeVariantActive(
-  { key, unsafeSettings, needsClockDrift }: UnsafeRaftVariant,
-  settings: Settings,
-  clocks: readonly number[],
-): boolean {
-  const keys = Object.keys(unsafeSettings) as SettingKey[]
-  if (keys.some((name) => settings[name] !== unsafeSettings[name])) return false
-  return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
-}
-
-/**
- * Returns the unsafe variants that these settings and clock rates enable. Omits "no client sessions", because
- * sessions are an optional extension that the paper's figures do not use.
- */
-export const listActiveUnsafeVariants = (
-  settings: Settings,
-  clocks: readonly number[],
-): readonly UnsafeRaftVariant[] =>
-  UNSAFE_RAFT_VARIANTS.filter(
-    (variant) => variant.key !== 'sessions' && isUnsafeVariantActive(variant, settings, clocks),
-  )

@@ -16,8 +16,8 @@ export interface Patch {
   readonly amendFact?: FactAmender
 }
 
-/** One deliberate bug. Its text and its demonstration are in `scenario/bugs`. */
-export interface Bug extends Patch {
+/** The patch that a bug applies, and what that breaks. */
+export interface BugPatch extends Patch {
   /** The section that it violates. */
   readonly section: PaperSection
   /** The rules of the Algorithm panel that it breaks. */
