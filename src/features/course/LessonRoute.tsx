@@ -67,18 +67,19 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
   const isOutage = lesson.chapter === 'Outages'
   const series = COURSE_INDEX.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
   const next = series[series.findIndex(({ id }) => id === lesson.id) + 1]
+  const onRetry = () => {
+    clearLessonAnswers(lesson.id)
+    setAnswers({})
+  }
   return (
     <LessonPage
       lesson={numbered}
+      mode={{ kind: 'reading', onRetry }}
       initialStep={step}
       notice={notice}
       onStepChange={onStepChange}
       answers={answers}
       onAnswer={(questionId, chosen) => setAnswers(saveLessonAnswer(lesson.id, questionId, chosen))}
-      onRetry={() => {
-        clearLessonAnswers(lesson.id)
-        setAnswers({})
-      }}
       home={getHomeLink(lesson)}
       endAction={
         !isInCourse

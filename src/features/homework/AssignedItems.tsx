@@ -40,16 +40,17 @@ export function AssignedLessonPage({
     [source, lesson],
   )
   const home = getHome(route)
+  const { shuffleSeed } = getAssignmentVariant(assignment, submission.student)
   return (
     <LessonPage
       lesson={lesson}
+      mode={{ kind: 'assignedLesson', shuffleSeed }}
       initialStep={stepNumber}
       onStepChange={onStepChange}
       home={home}
       endAction={{ label: home.label, onSelect: () => navigate(home.fragment) }}
       answers={submission.answers}
       onAnswer={onAnswer}
-      shuffleSeed={getAssignmentVariant(assignment, submission.student).shuffleSeed}
     />
   )
 }

@@ -43,7 +43,14 @@ test('a lesson uses the server names of its scenario', () => {
   const home = { label: '', fragment: '' }
   const { container } = render(
     <RunContext value={new Run()}>
-      <LessonPage lesson={lesson} initialStep={1} onStepChange={vi.fn()} home={home} endAction={null} />
+      <LessonPage
+        lesson={lesson}
+        mode={{ kind: 'reading', onRetry: vi.fn() }}
+        initialStep={1}
+        onStepChange={vi.fn()}
+        home={home}
+        endAction={null}
+      />
     </RunContext>,
   )
   expect(container.textContent).toBe('(a) (b)')

@@ -11,14 +11,18 @@ interface Props extends Pick<ComponentProps<typeof LessonPage>, 'lesson' | 'answ
 
 /** Plays an exercise on a cluster, which is a lesson with one step. See also `StaticExercisePage`. */
 export function ExercisePage({ series, ...page }: Props) {
-  const { home, status, isAssigned = false } = series
+  const { home, status, isAssigned } = series
   usePageTitle(page.lesson.title)
   return (
     <LessonPage
       {...page}
       home={home}
       endAction={getEndAction(series)}
-      exercise={{ status, isAssigned, seriesButtons: <LessonSeriesButtons series={series} /> }}
+      mode={{
+        kind: isAssigned ? 'assignedExercise' : 'practice',
+        status,
+        seriesButtons: <LessonSeriesButtons series={series} />,
+      }}
       initialStep={1}
       onStepChange={ignoreStep}
     />

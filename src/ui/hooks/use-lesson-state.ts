@@ -21,6 +21,9 @@ export function useLessonState<T>(selector: (state: LessonState) => T): T {
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
 
+/** Whether other steps are shown in place of the lesson's own. See `startDetour`. */
+export const useIsDetour = (): boolean => useLessonState((state) => state.detourFrom !== null)
+
 /** Like `useLessonState`, for a value that also depends on the run, such as on where its playhead is. */
 function useLessonPlayback<T>(selector: (run: Run, state: LessonState) => T): T {
   const run = useRun()

@@ -5,19 +5,25 @@ import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
-import { useLessonState } from '../hooks/use-lesson-state.ts'
+import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
+import { getPermissions, type LessonMode } from './lesson-mode.ts'
+
+/** Opens a step's cluster or experiment on its own page. */
+export interface OpenAction {
+  readonly label: string
+  readonly onSelect: () => void
+}
 
 interface Props {
-  /** Whether the step shows a cluster rather than an experiment or only text. */
-  readonly hasCluster: boolean
-  /** Whether to offer what would show the solutions, such as printing. */
-  readonly allowsSolutions: boolean
-  /** Opens the step's subject on its own page. A large screen has a button for this instead. */
-  readonly open: { readonly label: string; readonly onSelect: () => void } | null
+  readonly mode: LessonMode
+  /** `null` for a text step. A large screen has a button for this instead. */
+  readonly open: OpenAction | null
 }
 
 /** The menu with everything that a lesson offers besides its steps. */
-export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
+export function LessonMenu({ mode, open }: Props) {
+  const { canCopy } = getPermissions(mode)
+  const hasCluster = useCurrentStep()?.scene !== null
   const isSmallScreen = useIsSmallScreen()
   const lessonId = useLessonState((state) => state.lesson.savedId ?? state.lesson.id)
   const isOwn = useLessonState((state) => state.lesson.savedId !== undefined)
@@ -42,10 +48,10 @@ export function LessonMenu({ hasCluster, allowsSolutions, open }: Props) {
           <Menu.Separator className="menu-separator" />
         </>
       )}
-      {allowsSolutions && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
+      {canCopy && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
       <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
-      {hasCluster && allowsSolutions && <CommandMenuItem command="dialog.export" />}
-      {allowsSolutions && lessonId !== '' && (
+      {hasCluster && canCopy && <CommandMenuItem command="dialog.export" />}
+      {canCopy && lessonId !== '' && (
         <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>
           {isOwn ? t('Edit') : t('Edit a copy')}
         </Menu.Item>

@@ -7,14 +7,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { needsCaption } from '#services/lesson-player/current-step.ts'
-import {
-  endDetour,
-  finishLesson,
-  getLessonStore,
-  returnToStep,
-  startLesson,
-} from '#services/lesson-player/lesson-state.ts'
-import { isAwaitingAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
+import { endDetour, getLessonStore, returnToStep, startLesson } from '#services/lesson-player/lesson-state.ts'
 import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
@@ -24,8 +17,6 @@ import {
   closeDialog,
   endComparison,
   isPresenting,
-  openDialog,
-  showToast,
   stopPresenting,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
@@ -33,37 +24,32 @@ import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAn
 import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { DEBUGGER_BINDINGS, DebuggerPane } from '../debugger/DebuggerPane.tsx'
+import { DebuggerPane } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
-import { useCurrentStep, useIsLessonSuspended, useLessonState } from '../hooks/use-lesson-state.ts'
+import {
+  useCurrentStep,
+  useIsDetour,
+  useIsLessonSuspended,
+  useLessonState,
+} from '../hooks/use-lesson-state.ts'
 import { useNotice } from '../hooks/use-notice.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
-import {
-  isButtonActivationKey,
-  isKeyEventInsideElement,
-  type KeyboardOptions,
-  useKeyboardCommands,
-} from '../keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
-import {
-  BackToExperimentButton,
-  ExperimentStep,
-  experimentControlOwnsKey,
-  useDetourEndLabel,
-} from './ExperimentStep.tsx'
+import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './ExperimentStep.tsx'
 import { LessonLayout } from './LessonLayout.tsx'
-import { LessonMenu } from './LessonMenu.tsx'
+import { LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
+import { getPermissions, isExercise, type LessonMode } from './lesson-mode.ts'
 import { type HomeLink, PlayerFrame } from './PlayerFrame.tsx'
 import { StepContent } from './StepContent.tsx'
-import { ANSWER_REQUIRED_MESSAGE, type LessonEndAction, StepNavigation } from './StepNavigation.tsx'
+import { type LessonEndAction, StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
 import { StepPanel } from './StepPanel.tsx'
-import { STEP_BINDINGS } from './step-keys.ts'
+import { useLessonKeys } from './use-lesson-keys.ts'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 
 const Timeline = lazyComponent(() =>
@@ -78,32 +64,19 @@ const ShareDialog = lazyComponent(
 interface Props {
   /** Must keep its identity, because another object restarts the lesson. */
   readonly lesson: Lesson
+  readonly mode: LessonMode
   /** The 1-based step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
   readonly onStepChange: (step: number, isLast: boolean) => void
   readonly home: HomeLink
   readonly endAction: LessonEndAction | null
-  /** The answers submitted so far. If given, they are shown at their steps and scored after the last one. */
+  /** The answers submitted so far. They are shown at their steps, and scored in the summary. */
   readonly answers?: LessonAnswers
   /** Called when a graded question that is not in `answers` is answered. Options are in authored order. */
   readonly onAnswer?: (questionId: string, chosen: readonly number[]) => void
-  /** Discards `answers`. If given, the score comes with a "Try again" button. */
-  readonly onRetry?: () => void
-  /** Determines the order in which a lesson's multiple-choice options are shown. Defaults to 0. */
-  readonly shuffleSeed?: number
   /** A sentence to show when the lesson opens, along with those of `describeLessonLinkChanges`. */
   readonly notice?: string
-  /** Set if the lesson is the one step of an exercise. It then shows its place in a series, and has no summary. */
-  readonly exercise?: {
-    readonly status: ReactNode
-    readonly seriesButtons: ReactNode
-    readonly isAssigned: boolean
-  }
 }
-
-/** Whether the answers are scored and cannot be discarded, as in an assignment. */
-const hasSingleAttempt = ({ answers, onRetry, exercise }: Props): boolean =>
-  exercise?.isAssigned ?? (answers !== undefined && onRetry === undefined)
 
 interface ActiveLessonProps extends Props {
   readonly onExplore: (scenario: Scenario) => void
@@ -114,13 +87,14 @@ interface ActiveLessonProps extends Props {
  * scenario is unaffected.
  */
 export function LessonPage(props: Props) {
-  const run = useLessonRun(props.lesson, props.initialStep, props.exercise === undefined)
+  const { lesson, mode, initialStep, notice = '' } = props
+  const run = useLessonRun(lesson, initialStep, !isExercise(mode))
   const explore = useOpenInSimulator()
-  useNotice(joinSentences(props.notice ?? '', describeLessonLinkChanges(props.lesson, props.initialStep)))
+  useNotice(joinSentences(notice, describeLessonLinkChanges(lesson, initialStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
   return (
     <RunContext value={run}>
-      <ShuffleSeedContext value={props.shuffleSeed ?? 0}>
+      <ShuffleSeedContext value={mode.kind === 'assignedLesson' ? mode.shuffleSeed : 0}>
         <ActiveLesson {...props} onExplore={explore} />
       </ShuffleSeedContext>
     </RunContext>
@@ -141,9 +115,9 @@ function ActiveLesson(props: ActiveLessonProps) {
     restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
-  // Present mode shows a solution without using up the attempt.
+  const { canPresent } = getPermissions(props.mode)
   const mustStopPresenting =
-    useUiState((state) => isPresenting(state) && activeComparison(state) === null) && hasSingleAttempt(props)
+    useUiState((state) => isPresenting(state) && activeComparison(state) === null) && !canPresent
   useEffect(() => {
     if (mustStopPresenting) stopPresenting()
   }, [mustStopPresenting])
@@ -161,150 +135,112 @@ function ActiveLesson(props: ActiveLessonProps) {
   )
 }
 
-const CLUSTER_COMMANDS = {
-  only: ['presentation.toggle', 'dialog.qrCode', 'dialog.export'],
-  bindings: [...DEBUGGER_BINDINGS, ...STEP_BINDINGS],
-  focusOwnsKey: (event) =>
-    isButtonActivationKey(event) ||
-    isKeyEventInsideElement(event, 'input, [role=slider]') ||
-    (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, '[role=tab], .state-table')),
-} satisfies KeyboardOptions
-
-const TEXT_COMMANDS = {
-  ...CLUSTER_COMMANDS,
-  only: ['presentation.toggle', 'dialog.qrCode'],
-  bindings: STEP_BINDINGS,
-} satisfies KeyboardOptions
-
-const EXPERIMENT_COMMANDS = { ...TEXT_COMMANDS, focusOwnsKey: experimentControlOwnsKey }
-
-const SHARE_BINDING = { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') } as const
-
-/** In a lesson that is scored, going past the last step shows the score. */
-function createScoredLessonCommands(commands: KeyboardOptions, requiresAnswer: boolean): KeyboardOptions {
-  const next = (run: Run) => {
-    if (requiresAnswer && isAwaitingAnswer(getLessonStore(run).getState())) showToast(ANSWER_REQUIRED_MESSAGE)
-    else if (!revealAnswerOrAdvance(run)) finishLesson(run)
+/** The page outside present mode. */
+function LessonView({ lesson, mode, home, endAction, onExplore, answers = {} }: ActiveLessonProps) {
+  const { canSkipQuestions, canUseTools, canCopy } = getPermissions(mode)
+  // A detour has a title and steps of its own, and its way back is among the tools.
+  const isDetour = useIsDetour()
+  const shownLesson = useLessonState((state) => state.lesson)
+  const exercise = isExercise(mode) && !isDetour ? mode : null
+  const index = useLessonState((state) => state.index)
+  const experiment = useCurrentStep()?.experiment
+  const summary = useSummary(mode, answers)
+  const hasSummary = summary !== undefined
+  const showsSummary = useLessonState((state) => state.isFinished) && hasSummary
+  useLessonKeys(mode, hasSummary)
+  useDiscardPresenterEdits()
+  const navigation: StepNavigationProps = {
+    endAction,
+    requiresAnswer: !canSkipQuestions,
+    lastOpenStep: canSkipQuestions ? undefined : findUnansweredStep(shownLesson, index, answers),
+    hotkey: getShortcutHint('step.next'),
   }
-  const { only = [], bindings = [] } = commands
-  const others = bindings.filter(({ id }) => id !== 'step.next')
-  const allowed = only.filter((id) => !requiresAnswer || id === 'dialog.export')
-  return { ...commands, only: allowed, bindings: [...others, { id: 'step.next', run: next }] }
+  return (
+    <PlayerFrame
+      home={home}
+      title={shownLesson.title}
+      status={exercise ? exercise.status : `${index + 1} / ${shownLesson.steps.length}`}
+      tools={(canUseTools || isDetour) && <LessonTools mode={mode} onExplore={onExplore} />}
+    >
+      {experiment === undefined || showsSummary ? (
+        <PictureLayout>
+          <StepPanel {...navigation} summary={summary} seriesButtons={exercise?.seriesButtons} />
+        </PictureLayout>
+      ) : (
+        <ExperimentLayout source={experiment}>
+          <StepNavigation {...navigation} hasSummary={hasSummary} />
+        </ExperimentLayout>
+      )}
+      <ActiveDialog />
+      {canCopy && <ShareDialogIfOpen lesson={lesson} />}
+    </PlayerFrame>
+  )
 }
 
-function LessonView(props: ActiveLessonProps) {
-  const { home, endAction, onExplore, answers, onRetry } = props
-  const isDetour = useLessonState((state) => state.detourFrom !== null)
-  const exercise = isDetour ? undefined : props.exercise
-  const title = useLessonState((state) => state.lesson.title)
-  const index = useLessonState((state) => state.index)
-  const count = useLessonState((state) => state.lesson.steps.length)
-  const step = useCurrentStep()
-  const hasTimeline = step?.shows.includes('timeline') === true
-  const run = useRun()
-  const experiment = step?.experiment
-  const hasCluster = step?.scene !== null
-  const hasText = step !== undefined && needsCaption(step)
+/** Returns the score and recap that follow the last step, or `undefined` if nothing does. */
+function useSummary(mode: LessonMode, answers: LessonAnswers): ReactNode {
   const lesson = useLessonState((state) => state.lesson)
-  const hasSummary =
-    !exercise && !isDetour && answers && (lesson.recap.length > 0 || listLessonPoints(lesson).length > 0)
-  const summary = hasSummary ? (
-    <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
-  ) : undefined
-  const showsSummary = useLessonState((state) => state.isFinished) && summary !== undefined
-  // Without a second attempt, one key press too many must not cost the point.
-  const requiresAnswer = hasSingleAttempt(props)
-  // Later steps give the answer away.
-  const lastOpenStep = requiresAnswer
-    ? listLessonPoints(lesson).find(({ id, stepIndex }) => stepIndex >= index && !answers?.[id])?.stepIndex
-    : undefined
-  const commands = hasCluster
-    ? CLUSTER_COMMANDS
-    : experiment === undefined
-      ? TEXT_COMMANDS
-      : EXPERIMENT_COMMANDS
-  const allowsSolutions = !requiresAnswer && !props.exercise
-  const keys: KeyboardOptions =
-    summary || (exercise && requiresAnswer) ? createScoredLessonCommands(commands, requiresAnswer) : commands
-  useKeyboardCommands(
-    allowsSolutions ? { ...keys, bindings: [...(keys.bindings ?? []), SHARE_BINDING] } : keys,
-  )
-  const isSharing = useUiState(({ dialog }) => dialog === 'shareLesson')
-  // Discard any edits that were made in present mode.
+  const isDetour = useIsDetour()
+  if (isExercise(mode) || isDetour) return undefined
+  if (lesson.recap.length === 0 && listLessonPoints(lesson).length === 0) return undefined
+  const onRetry = mode.kind === 'reading' ? mode.onRetry : undefined
+  return <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
+}
+
+/** Returns to the current step if it was edited in present mode. */
+function useDiscardPresenterEdits(): void {
+  const run = useRun()
   const isSuspended = useIsLessonSuspended()
   useEffect(() => {
     if (isSuspended) void returnToStep(run)
   }, [run, isSuspended])
-  const open = hasCluster
-    ? {
-        label: t('Open in simulator'),
-        onSelect: () => onExplore({ ...getScenarioForExport(run), steps: [] }),
-      }
-    : experiment === undefined
-      ? null
-      : { label: t('Open experiment'), onSelect: () => navigate(experimentUrlFragment(experiment)) }
+}
+
+/** Returns the index of the next step with a point still to earn. The steps after it would give its answer away. */
+const findUnansweredStep = (lesson: Lesson, fromIndex: number, answers: LessonAnswers): number | undefined =>
+  listLessonPoints(lesson).find(({ id, stepIndex }) => stepIndex >= fromIndex && !answers[id])?.stepIndex
+
+function LessonTools({ mode, onExplore }: Pick<ActiveLessonProps, 'mode' | 'onExplore'>) {
+  const { canPresent } = getPermissions(mode)
+  const open = useOpenAction(onExplore)
   return (
-    <PlayerFrame
-      home={home}
-      title={title}
-      status={exercise ? exercise.status : `${index + 1} / ${count}`}
-      // Each of the tools would give away the answer to an assigned exercise.
-      tools={
-        !(exercise && requiresAnswer) && (
-          <>
-            <BackToExperimentButton />
-            <LessonMenu hasCluster={hasCluster} allowsSolutions={allowsSolutions} open={open} />
-            {open && (
-              <Button variant="quiet" onClick={open.onSelect}>
-                {open.label}
-              </Button>
-            )}
-            {!requiresAnswer && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
-          </>
-        )
-      }
-    >
-      {experiment === undefined || showsSummary ? (
-        <main className="lesson-main">
-          <LessonLayout isLesson footer={hasTimeline && <LessonTimeline />}>
-            {hasCluster && <DebuggerPane />}
-            <StepPanel
-              endAction={endAction}
-              summary={summary}
-              seriesButtons={exercise?.seriesButtons}
-              requiresAnswer={requiresAnswer}
-              lastOpenStep={lastOpenStep}
-              hotkey={getShortcutHint('step.next')}
-            />
-          </LessonLayout>
-          <LazyScreenReaderAnnouncer />
-        </main>
-      ) : (
-        <>
-          <ExperimentStep source={experiment} />
-          <footer className="lesson-experiment-steps">
-            {hasText && (
-              <section className="step-content" aria-label={t('Current step')} aria-live="polite">
-                <StepContent />
-              </section>
-            )}
-            <StepNavigation
-              endAction={endAction}
-              requiresAnswer={requiresAnswer}
-              hasSummary={summary !== undefined}
-              lastOpenStep={lastOpenStep}
-              hotkey={getShortcutHint('step.next')}
-            />
-          </footer>
-        </>
+    <>
+      <BackToExperimentButton />
+      <LessonMenu mode={mode} open={open} />
+      {open && (
+        <Button variant="quiet" onClick={open.onSelect}>
+          {open.label}
+        </Button>
       )}
-      <ActiveDialog />
-      {isSharing && allowsSolutions && (
-        <ToastErrorBoundary onError={closeDialog}>
-          <ShareDialog lesson={props.lesson} />
-        </ToastErrorBoundary>
-      )}
-    </PlayerFrame>
+      {canPresent && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
+    </>
+  )
+}
+
+function useOpenAction(onExplore: (scenario: Scenario) => void): OpenAction | null {
+  const run = useRun()
+  const step = useCurrentStep()
+  if (step?.scene !== null)
+    return {
+      label: t('Open in simulator'),
+      onSelect: () => onExplore({ ...getScenarioForExport(run), steps: [] }),
+    }
+  const { experiment } = step
+  if (experiment === undefined) return null
+  return { label: t('Open experiment'), onSelect: () => navigate(experimentUrlFragment(experiment)) }
+}
+
+/** The step's picture, with `children` beside it. */
+function PictureLayout({ children }: { children: ReactNode }) {
+  const step = useCurrentStep()
+  return (
+    <main className="lesson-main">
+      <LessonLayout isLesson footer={step?.shows.includes('timeline') && <LessonTimeline />}>
+        {step?.scene !== null && <DebuggerPane />}
+        {children}
+      </LessonLayout>
+      <LazyScreenReaderAnnouncer />
+    </main>
   )
 }
 
@@ -315,6 +251,34 @@ const LessonTimeline = () => (
     </PanelErrorBoundary>
   </div>
 )
+
+/** The step's experiment, with the step's text and `children` below it. */
+function ExperimentLayout({ source, children }: { source: string; children: ReactNode }) {
+  const step = useCurrentStep()
+  return (
+    <>
+      <ExperimentStep source={source} />
+      <footer className="lesson-experiment-steps">
+        {step !== undefined && needsCaption(step) && (
+          <section className="step-content" aria-label={t('Current step')} aria-live="polite">
+            <StepContent />
+          </section>
+        )}
+        {children}
+      </footer>
+    </>
+  )
+}
+
+function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
+  const isOpen = useUiState(({ dialog }) => dialog === 'shareLesson')
+  if (!isOpen) return null
+  return (
+    <ToastErrorBoundary onError={closeDialog}>
+      <ShareDialog lesson={lesson} />
+    </ToastErrorBoundary>
+  )
+}
 
 /** Creates a separate run for a lesson and closes it on unmount. Returns `null` until it exists. */
 function useLessonRun(lesson: Lesson, step: number, hasTitleSlide: boolean): Run | null {
