@@ -16,45 +16,63 @@ export function Feedback({ question }: { question: Question }) {
   const state = useLessonState((state) => state)
   const chosen = state.chosenAnswers
   const correct = findCorrectAnswer(question, getCorrectAnswerServers(state) ?? undefined)
-  const explain = ([option]: readonly number[]) => getReply(question, option)
-
   if (question.kind === 'goal') return null
-  if (correct === null) return explain(chosen) === '' ? null : <Reply text={explain(chosen)} />
-  const isPrediction = isPredictionStep(state)
-  if (isPrediction && isCorrectAnswer(chosen, correct)) {
+  if (correct === null) {
+    const reply = getReply(question, chosen[0])
+    return reply === '' ? null : <Reply text={reply} />
+  }
+  const answer = { question, chosen, correct }
+  return isPredictionStep(state) ? renderPredictionFeedback(answer) : renderGradedFeedback(answer)
+}
+
+interface CheckedAnswer {
+  readonly question: Question
+  /** It is empty if the user skipped the question. */
+  readonly chosen: readonly number[]
+  readonly correct: readonly number[]
+}
+
+function renderPredictionFeedback(answer: CheckedAnswer) {
+  const { question, chosen, correct } = answer
+  const explanation = getReply(question, correct[0])
+  if (isCorrectAnswer(chosen, correct)) {
     const lead =
       question.kind === 'decide'
         ? t('That is what Raft does.')
         : t(/* id: predictionHeld */ 'As you predicted.')
-    return <Reply lead={lead} text={explain(correct)} />
+    return <Reply lead={lead} text={explanation} />
   }
-  if (isCorrectAnswer(chosen, correct))
-    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explain(correct)} />
-  const mistake =
-    question.kind !== 'choice'
-      ? t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
-      : explain(chosen) === explain(correct)
-        ? ''
-        : explain(chosen)
-  if (isPrediction)
-    return (
-      <>
-        {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
-        <Reply
-          lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })}
-          text={explain(correct)}
-        />
-      </>
-    )
+  const mistake = describeMistake(answer)
   return (
     <>
-      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={mistake} />}
+      {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
+      <Reply lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })} text={explanation} />
+    </>
+  )
+}
+
+function renderGradedFeedback(answer: CheckedAnswer) {
+  const { question, chosen, correct } = answer
+  const explanation = getReply(question, correct[0])
+  if (isCorrectAnswer(chosen, correct))
+    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explanation} />
+  return (
+    <>
+      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={describeMistake(answer)} />}
       <Reply
         lead={t('Correct answer: {answer}', { answer: formatAnswer(question, correct) })}
-        text={explain(correct)}
+        text={explanation}
       />
     </>
   )
+}
+
+/** Repeats a wrong answer or, for an option, gives its reply. Returns an empty string if the solution has the same reply. */
+function describeMistake({ question, chosen, correct }: CheckedAnswer): string {
+  if (question.kind !== 'choice')
+    return t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
+  const reply = getReply(question, chosen[0])
+  return reply === getReply(question, correct[0]) ? '' : reply
 }
 
 /** A paragraph of feedback, which scrolls into view when it appears. */

@@ -46,74 +46,98 @@ export interface StepNavigationProps {
 
 /** A lesson's Back and Next buttons, and its progress. */
 export function StepNavigation({
-  endAction,
-  hasSummary = false,
-  requiresAnswer = false,
   lastOpenStep = Number.POSITIVE_INFINITY,
   seriesButtons,
-  hotkey,
+  ...forward
 }: StepNavigationProps) {
-  const run = useRun()
-  const stepIndex = useStepIndex()
-  const isAtStep = useIsAtStep()
-  const count = useLessonState((state) => state.lesson.steps.length)
-  const isAnimating = useLessonState((state) => state.isAnimating)
-  const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
-  const isFinished = useLessonState((state) => state.isFinished)
-  const hasTask = useLessonState(hasUnrevealedAnswer)
-  // The picture is then the thing to click.
-  const isTrying = useLessonState(
-    (state) =>
-      getOpenGoal(state) !== null ||
-      (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide'),
-  )
-  const isBlocked = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
-  const isOver = stepIndex === count - 1 && !isAnimating && !(isAtStep && hasTask)
   return (
     <div className="step-nav">
       {seriesButtons ?? (
         <>
-          <Button
-            variant="quiet"
-            disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
-            onClick={() => goToAdjacentStep(run, -1)}
-          >
-            <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
-          </Button>
+          <BackButton />
           <StepProgress lastOpenStep={lastOpenStep} />
         </>
       )}
-      {isOver && hasSummary && !isFinished ? (
-        <Button variant="primary" onClick={() => finishLesson(run)} hotkey={hotkey}>
-          {t('Finish lesson')}
-        </Button>
-      ) : isOver ? (
-        // Show "The end" only while the playhead is actually at the last step.
-        (isAtStep || endAction !== null) && (
-          <Button
-            variant="primary"
-            className={isTrying ? 'task-skip' : undefined}
-            disabled={endAction === null}
-            singleClick
-            onClick={endAction?.onSelect}
-          >
-            {endAction?.label ?? t('The end')}
-          </Button>
-        )
-      ) : (
-        <Button
-          variant="primary"
-          className={isTrying ? 'task-skip' : undefined}
-          disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
-          onClick={() => revealAnswerOrAdvance(run)}
-          hotkey={hotkey}
-        >
-          {isBlocked ? t('Check answer') : nextLabel}
-        </Button>
-      )}
+      <ForwardButton {...forward} />
     </div>
   )
 }
+
+function BackButton() {
+  const run = useRun()
+  const stepIndex = useStepIndex()
+  const isAtStep = useIsAtStep()
+  const isAtStart = stepIndex < 0 || (stepIndex === 0 && isAtStep)
+  return (
+    <Button variant="quiet" disabled={isAtStart} onClick={() => goToAdjacentStep(run, -1)}>
+      <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
+    </Button>
+  )
+}
+
+type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenStep' | 'seriesButtons'>
+
+/** Leads through the steps, then to the summary, and then to `endAction`. It stays one element, and so keeps the focus. */
+function ForwardButton({
+  endAction,
+  hasSummary = false,
+  requiresAnswer = false,
+  hotkey,
+}: ForwardButtonProps) {
+  const run = useRun()
+  const isAtStep = useIsAtStep()
+  const isAtEnd = useIsAtEnd()
+  const isFinished = useLessonState((state) => state.isFinished)
+  const isBlocked = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
+  const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
+  const className = useLessonState(hasTaskInPicture) ? 'task-skip' : undefined
+  if (!isAtEnd)
+    return (
+      <Button
+        variant="primary"
+        className={className}
+        disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
+        onClick={() => revealAnswerOrAdvance(run)}
+        hotkey={hotkey}
+      >
+        {isBlocked ? t('Check answer') : nextLabel}
+      </Button>
+    )
+  if (hasSummary && !isFinished)
+    return (
+      <Button variant="primary" onClick={() => finishLesson(run)} hotkey={hotkey}>
+        {t('Finish lesson')}
+      </Button>
+    )
+  // Show "The end" only while the playhead is actually at the last step.
+  if (endAction === null && !isAtStep) return null
+  return (
+    <Button
+      variant="primary"
+      className={className}
+      disabled={endAction === null}
+      singleClick
+      onClick={endAction?.onSelect}
+    >
+      {endAction?.label ?? t('The end')}
+    </Button>
+  )
+}
+
+/** Whether playback has reached the last step, and no answer is waiting to be revealed there. */
+function useIsAtEnd(): boolean {
+  const stepIndex = useStepIndex()
+  const isAtStep = useIsAtStep()
+  const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const hasTask = useLessonState(hasUnrevealedAnswer) && isAtStep
+  return stepIndex === lastIndex && !isAnimating && !hasTask
+}
+
+/** Whether the picture is the thing to click, so that the forward button only skips the task. */
+const hasTaskInPicture = (state: LessonState): boolean =>
+  getOpenGoal(state) !== null ||
+  (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide')
 
 /** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {

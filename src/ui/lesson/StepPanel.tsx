@@ -38,24 +38,24 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   const isAway = !useShowsStep()
   const isReplaced = isAway && !isSeeking && whileAway !== undefined
   const content = useNeededHeight(!isSeeking && !isReplaced)
+  function renderContent(): ReactNode {
+    if (showsSummary) return summary
+    // The text refers to the ring, so after a jump it waits for the ring.
+    if (isSeeking) return <p className="step-loading">{t('Simulating…')}</p>
+    if (isReplaced) return whileAway
+    return (
+      <>
+        <Step isAway={isAway} />
+        {afterStep}
+      </>
+    )
+  }
   return (
     <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
       {header}
       {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
       <div className="step-content" ref={content} aria-live={isReplaced ? 'off' : 'polite'}>
-        {showsSummary ? (
-          summary
-        ) : isSeeking ? (
-          // The text refers to the ring, so after a jump it waits for the ring.
-          <p className="step-loading">{t('Simulating…')}</p>
-        ) : isReplaced ? (
-          whileAway
-        ) : (
-          <>
-            <Step isAway={isAway} />
-            {afterStep}
-          </>
-        )}
+        {renderContent()}
         {banner}
       </div>
       <StepNavigation {...navigation} hasSummary={hasSummary} />
