@@ -93,41 +93,53 @@ function useSuggestsReset(): boolean {
 }
 
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
-  const playing = useRunState((state) => state.playing)
-  const suggestsReset = useSuggestsReset()
-  const isChoosing = useRunState(({ selection }) => selection !== null)
-  const hasTool = useRunState(({ tool }) => tool !== 'select')
-  const hasEnded = useRunState(({ frame }) => frame?.end != null)
-  const isStuck = useIsStuck(question)
-  const instruction = joinSentences(...listGoalInstructions(question))
-  function describe(): string {
-    if (phase === 'reached') return t(/* id: goalReached */ 'You did it!')
-    if (phase === 'showing')
-      return question.isImpossible ? t('Watch one attempt.') : t('Watch one way to do it.')
-    if (phase === 'shown') return ''
-    if (isChoosing) return t('Choose an action.')
-    if (hasTool) return ''
-    if (phase === 'ready') return instruction
-    if (playing) return t('Watch what happens…')
-    if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
-    if (isStuck && question.isImpossible)
-      return t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')
-    if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
-    if (question.isImpossible)
-      return t(/* id: goalHolds */ 'That has not worked yet. Keep going, or give up.')
-    if (suggestsReset && needsSimultaneousMoves(question))
-      return t(/* id: goalMoveAtOnce */ 'Reset, and make all your moves while time stands still.')
-    if (suggestsReset) return t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
-    return needsSimultaneousMoves(question)
-      ? t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
-      : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
+  const prompt = useGoalPrompt(question, phase)
+  const textByPhase = {
+    ready: prompt,
+    trying: prompt,
+    reached: t(/* id: goalReached */ 'You did it!'),
+    showing: question.isImpossible ? t('Watch one attempt.') : t('Watch one way to do it.'),
+    shown: '',
   }
   return (
     <p className="goal-status" role="status">
       {phase === 'reached' && <Check aria-hidden="true" />}
-      {describe()}
+      {textByPhase[phase]}
     </p>
   )
+}
+
+/** Tells the user what to do while it is their turn. A move that they have begun comes first, and advice waits for a pause. */
+function useGoalPrompt(question: GoalQuestion, phase: GoalAttempt['phase']): string {
+  const isChoosing = useRunState(({ selection }) => selection !== null)
+  const hasTool = useRunState(({ tool }) => tool !== 'select')
+  const playing = useRunState((state) => state.playing)
+  const advice = useGoalAdvice(question)
+  if (isChoosing) return t('Choose an action.')
+  // A tool has its own instructions.
+  if (hasTool) return ''
+  if (phase === 'ready') return joinSentences(...listGoalInstructions(question))
+  return playing ? t('Watch what happens…') : advice
+}
+
+/** Says whether a paused attempt is worth continuing. The surest reason to reset comes first. */
+function useGoalAdvice(question: GoalQuestion): string {
+  const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const isStuck = useIsStuck(question)
+  const suggestsReset = useSuggestsReset()
+  if (hasEnded) return t(/* id: goalRunEnded */ 'The run has stopped. Reset to try again.')
+  if (question.isImpossible)
+    return isStuck
+      ? t(/* id: goalAttemptFailed */ 'That attempt failed. Reset, or give up.')
+      : t(/* id: goalHolds */ 'That has not worked yet. Keep going, or give up.')
+  if (isStuck) return t(/* id: goalDeadEnd */ 'That is a dead end. Reset to try again.')
+  if (needsSimultaneousMoves(question))
+    return suggestsReset
+      ? t(/* id: goalMoveAtOnce */ 'Reset, and make all your moves while time stands still.')
+      : t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
+  return suggestsReset
+    ? t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
+    : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
 }
 
 interface ControlsProps {
