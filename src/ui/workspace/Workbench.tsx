@@ -61,22 +61,18 @@ export interface WorkbenchLayout {
  * playback bar. The debugger adds the variables and a side panel. It also installs the view's keyboard shortcuts.
  */
 export function Workbench(props: Props) {
-  const { className = '', header, sideTabs, prompt } = props
+  const { className = '', header, note, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
   const run = useRun()
   const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
-  const hasSideDialog = useUiState(({ dialog }) => isSideDialog(dialog))
-  const hasCauses = useStore(getCauseListStore(run), ({ list }) => list !== null)
-  const layout = hasDebugger || (!isSmallScreen && (hasSideDialog || hasCauses)) ? undefined : props.layout
+  const hasSideDialog = useHasSideDialog()
+  const hasCauses = useHasCauses()
+  const isSideInUse = !isSmallScreen && (hasSideDialog || hasCauses)
+  const layout = hasDebugger || isSideInUse ? undefined : props.layout
   const { hasLogs, hasTimeline } = useOpenPanes(hasDebugger, layout?.bindings)
-  const { debuggerModule, isRestoring } = useDebuggerModule(hasDebugger)
-  const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
-  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
-  const { minPx, neighborMinPx } = SIDE_PANE_SIZE
-  const sizes = {
-    '--servers': servers,
-    '--side-width': `clamp(${minPx}px, ${sidePercent}vw, 100vw - ${neighborMinPx}px)`,
-  }
+  const debuggerState = useDebuggerState(hasDebugger)
+  const showsDebugger = debuggerState.kind === 'shown'
+  const sizes = useSizeVariables()
   const parts: WorkbenchParts = {
     ring: <div className="app-ring">{props.ring}</div>,
     logs: (hasLogs || isSmallScreen) && <Logs />,
@@ -89,7 +85,7 @@ export function Workbench(props: Props) {
     ),
     // The bar is remounted when the debugger has loaded, which would close a clock that is being edited.
     playback: (
-      <Playback hasClock={debuggerModule !== null}>
+      <Playback hasClock={showsDebugger}>
         {(hasDebugger || hasTimeline) && <TimelineToggle isOpen={hasTimeline} />}
       </Playback>
     ),
@@ -99,48 +95,76 @@ export function Workbench(props: Props) {
     <DebuggerOpenContext value={hasDebugger}>
       <div
         className={`workbench ${className}`}
-        style={sizes as CSSProperties}
+        style={sizes}
         data-debugger={hasDebugger || undefined}
         data-timeline={hasTimeline || undefined}
-        aria-busy={hasDebugger && !debuggerModule}
+        aria-busy={hasDebugger && !showsDebugger}
       >
         {header}
-        {!isSmallScreen && <div>{props.note}</div>}
-        {isSmallScreen && debuggerModule ? (
-          <debuggerModule.DebuggerColumn parts={parts} sideTabs={sideTabs} note={props.note} />
-        ) : isSmallScreen ? (
-          <main className="workbench-column">
-            <div className="workbench-above-fold">
-              {props.note}
-              {layout ? layout.render(parts) : <FirstScreen parts={parts} prompt={prompt} />}
-            </div>
-            {parts.timeline}
-          </main>
-        ) : (
-          <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
-            {debuggerModule ? (
-              <debuggerModule.DebuggerPanes parts={parts} sideTabs={sideTabs} />
-            ) : layout ? (
-              <div className="workbench-center">
-                {layout.render(parts)}
-                {parts.timeline}
-              </div>
-            ) : (
-              !isRestoring && <PictureLayout parts={parts} />
-            )}
-            <div className="workbench-drawer" data-side-dialog-container />
-          </main>
-        )}
+        {!isSmallScreen && <div>{note}</div>}
+        <MainArea
+          isSmallScreen={isSmallScreen}
+          parts={parts}
+          layout={layout}
+          debuggerState={debuggerState}
+          sideTabs={sideTabs}
+          note={note}
+          prompt={prompt}
+        />
         <LazyScreenReaderAnnouncer />
       </div>
     </DebuggerOpenContext>
   )
 }
 
+interface MainAreaProps extends Pick<Props, 'layout' | 'note' | 'prompt'> {
+  readonly isSmallScreen: boolean
+  readonly parts: WorkbenchParts
+  readonly debuggerState: DebuggerState
+  readonly sideTabs: SidePanelTabs | undefined
+}
+
+/** Arranges the parts in panes or, on a small screen, in one column. */
+function MainArea(props: MainAreaProps) {
+  const { isSmallScreen, parts, layout, debuggerState, sideTabs, note, prompt } = props
+  const hasSideDialog = useHasSideDialog()
+  if (!isSmallScreen)
+    return (
+      <main className="workbench-panes" data-drawer={hasSideDialog || undefined}>
+        {renderPanes(props)}
+        <div className="workbench-drawer" data-side-dialog-container />
+      </main>
+    )
+  if (debuggerState.kind === 'shown')
+    return <debuggerState.module.DebuggerColumn parts={parts} sideTabs={sideTabs} note={note} />
+  return (
+    <main className="workbench-column">
+      <div className="workbench-above-fold">
+        {note}
+        {layout ? layout.render(parts) : <FirstScreen parts={parts} prompt={prompt} />}
+      </div>
+      {parts.timeline}
+    </main>
+  )
+}
+
+function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps): ReactNode {
+  if (debuggerState.kind === 'shown')
+    return <debuggerState.module.DebuggerPanes parts={parts} sideTabs={sideTabs} />
+  if (debuggerState.kind === 'restoring') return null
+  if (layout === undefined) return <PictureLayout parts={parts} />
+  return (
+    <div className="workbench-center">
+      {layout.render(parts)}
+      {parts.timeline}
+    </div>
+  )
+}
+
 /** The layout of a large screen while the debugger is closed. */
 function PictureLayout({ parts }: { parts: WorkbenchParts }) {
   const { ring, logs, actions, caption, playback, timeline } = parts
-  const hasCauses = useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
+  const hasCauses = useHasCauses()
   return (
     <div className="workbench-center" data-causes={hasCauses || undefined}>
       <div className="workbench-picture" data-ring={logs ? 'normal' : 'alone'}>
@@ -198,6 +222,21 @@ const TimelineToggle = ({ isOpen }: { isOpen: boolean }) => (
   </CommandButton>
 )
 
+const useHasSideDialog = (): boolean => useUiState(({ dialog }) => isSideDialog(dialog))
+
+const useHasCauses = (): boolean => useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
+
+/** Returns the CSS variables by which the style sheet sizes the panes. */
+function useSizeVariables(): CSSProperties {
+  const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
+  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const { minPx, neighborMinPx } = SIDE_PANE_SIZE
+  return {
+    '--servers': servers,
+    '--side-width': `clamp(${minPx}px, ${sidePercent}vw, 100vw - ${neighborMinPx}px)`,
+  } as CSSProperties
+}
+
 /**
  * Returns which panes are open, and binds the commands that toggle them, after `bindings`. A pane opens by itself when
  * something is about to be shown in it.
@@ -233,13 +272,19 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
   return { hasLogs, hasTimeline }
 }
 
-let loadedDebugger: typeof import('./DebuggerLayout.tsx') | null = null
+type DebuggerModule = typeof import('./DebuggerLayout.tsx')
 
-/**
- * Downloads the debugger when it is first opened, and returns it while it is open. `isRestoring` is set while a
- * page that starts with the debugger open is waiting for it, so that the other layout does not flash.
- */
-function useDebuggerModule(isOpen: boolean) {
+type DebuggerState =
+  /** The debugger is closed, or the user has just opened it and it is still loading. */
+  | { readonly kind: 'hidden' }
+  /** A page that starts with the debugger open is waiting for it. The other layout must not flash meanwhile. */
+  | { readonly kind: 'restoring' }
+  | { readonly kind: 'shown'; readonly module: DebuggerModule }
+
+let loadedDebugger: DebuggerModule | null = null
+
+/** Downloads the debugger when it is first opened. If that fails, closes it and tells the user. */
+function useDebuggerState(isOpen: boolean): DebuggerState {
   const run = useRun()
   const [module, setModule] = useState(loadedDebugger)
   const [startsOpen] = useState(isOpen)
@@ -255,5 +300,6 @@ function useDebuggerModule(isOpen: boolean) {
         notifyChunkLoadError()
       })
   }, [run, isOpen, module])
-  return { debuggerModule: isOpen ? module : null, isRestoring: isOpen && startsOpen }
+  if (isOpen && module !== null) return { kind: 'shown', module }
+  return { kind: isOpen && startsOpen ? 'restoring' : 'hidden' }
 }
