@@ -29,6 +29,12 @@ interface PositionRequest {
   readonly position: Position
 }
 
+/** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
+interface ScheduleTarget {
+  readonly viewingMs: number
+  readonly point: SchedulePoint
+}
+
 interface PlayheadOptions {
   readonly state: StoreApi<RunState>
   readonly records: RunRecordsCache
@@ -246,48 +252,81 @@ export class Playhead {
    * position was refreshed.
    */
   private applyFrame(frame: Frame, request: PositionRequest | null): void {
-    // After a cancelled seek, the worker may need several replies to return to the displayed time.
-    if (request === null && !frame.reached) {
-      this.stale = true
-      return
-    }
-    // Skip intermediate frames while catching up with the external clock.
-    if (this.playback.isFollowing() && !frame.reached) return
+    if (request === null) return this.applyRefresh(frame)
     if (!frame.reached && this.isSeeking()) this.setUnfinishedFrame(frame)
-    // The worker simulates forward from a saved state, which can lie well before the displayed one.
-    if (!frame.reached && !this.isAheadOfDisplay(frame)) return
-    // A refresh must not reset the clock, which may have advanced since the request.
-    if (request === null) return this.display(frame)
-    if (request.kind === 'playback' && request !== this.pending) return
-    const viewingMs = request === this.pending ? this.clock.requestedMs : null
-    const point = viewingMs === null ? null : this.clock.schedule.pointAt(viewingMs)
-    if (point !== null && this.isMissed(frame, point, request.position)) {
-      this.pending = { ...request, position: toSeekPosition(point) }
+    if (!this.isWorthDisplaying(frame, request)) return
+
+    const target = this.findScheduleTarget(request)
+    const correction = this.findCorrectedPosition(frame, request, target)
+    if (correction !== null) {
+      this.pending = { ...request, position: correction }
       return
     }
-    const ownPoint = this.playback.isFollowing() && request === this.pending ? this.clock.getPoint() : null
-    // The shared clock moved before this run's records showed a hold on the way, so it must catch up at its own pace.
-    if (ownPoint !== null && isFramePast(frame, ownPoint)) {
-      this.pending = { ...request, position: toSeekPosition(ownPoint) }
-      return
-    }
-    if (request.kind === 'playback') {
-      const stop = findPlaybackStop(frame, {
-        fromEventCount: (this.state.getState().frame ?? frame).eventCount,
-        isInTransition: point !== null && point.transition < 1,
-        stopsAtViolations: this.playback.isOrdinary(),
-      })
-      if (stop?.kind === 'atEvent') return this.pauseAt(stop.eventCount, frame)
-      if (stop?.kind === 'afterTransition') this.playback.pauseAfterTransition(frame)
-    }
-    if (point !== null && viewingMs !== null) this.showPoint(frame, point, viewingMs)
-    else {
-      this.now = this.timeAt(frame, request.position)
-      this.resetViewingTime(frame, request)
-    }
+
+    const stop = request.kind === 'playback' ? this.findStop(frame, target) : null
+    if (stop?.kind === 'atEvent') return this.pauseAt(stop.eventCount, frame)
+    if (stop?.kind === 'afterTransition') this.playback.pauseAfterTransition(frame)
+
+    this.moveClock(frame, request, target)
     this.display(frame)
     // Long seeks and large record sets take several responses. A seek forward shows its progress.
     if (request === this.pending && frame.reached) this.pending = null
+  }
+
+  /**
+   * A refresh must not reset the clock, which may have advanced since the request. After a cancelled seek, the worker
+   * may need several replies to return to the displayed time.
+   */
+  private applyRefresh(frame: Frame): void {
+    if (frame.reached) this.display(frame)
+    else this.stale = true
+  }
+
+  /** Whether a frame is still wanted, and is either the requested one or progress toward it. */
+  private isWorthDisplaying(frame: Frame, request: PositionRequest): boolean {
+    if (request.kind === 'playback' && request !== this.pending) return false
+    if (frame.reached) return true
+    // Skip intermediate frames while catching up with the external clock.
+    if (this.playback.isFollowing()) return false
+    // The worker simulates forward from a saved state, which can lie well before the displayed one.
+    return this.isAheadOfDisplay(frame)
+  }
+
+  /** Returns `null` if the request was made without a viewing time, or is no longer pending. */
+  private findScheduleTarget(request: PositionRequest): ScheduleTarget | null {
+    const viewingMs = this.clock.requestedMs
+    if (request !== this.pending || viewingMs === null) return null
+    return { viewingMs, point: this.clock.schedule.pointAt(viewingMs) }
+  }
+
+  /** Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong one. */
+  private findCorrectedPosition(
+    frame: Frame,
+    request: PositionRequest,
+    target: ScheduleTarget | null,
+  ): Position | null {
+    if (target !== null && this.isMissed(frame, target.point, request.position))
+      return toSeekPosition(target.point)
+    if (!this.playback.isFollowing() || request !== this.pending) return null
+    // The shared clock moved before this run's records showed a hold on the way, so it must catch up at its own pace.
+    const ownPoint = this.clock.getPoint()
+    return ownPoint !== null && isFramePast(frame, ownPoint) ? toSeekPosition(ownPoint) : null
+  }
+
+  /** Finds where playback has to pause on its way from the displayed frame to `frame`, if anywhere. */
+  private findStop(frame: Frame, target: ScheduleTarget | null) {
+    return findPlaybackStop(frame, {
+      fromEventCount: (this.state.getState().frame ?? frame).eventCount,
+      isInTransition: target !== null && target.point.transition < 1,
+      stopsAtViolations: this.playback.isOrdinary(),
+    })
+  }
+
+  /** Sets the displayed time and the viewing time for a frame that is about to be displayed. */
+  private moveClock(frame: Frame, request: PositionRequest, target: ScheduleTarget | null): void {
+    if (target !== null) return this.showPoint(frame, target.point, target.viewingMs)
+    this.now = this.timeAt(frame, request.position)
+    this.resetViewingTime(frame, request)
   }
 
   /** Pauses playback just after a number of events. `frame` is displayed unless it lies beyond that. */
