@@ -17,6 +17,7 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
 import {
+  acceptAsAttempt,
   type GoalAttempt,
   getCurrentStep,
   getLessonStore,
@@ -53,9 +54,9 @@ class GoalPlayer {
   /** The playback that this player has started and that has not ended. */
   private playback: Promise<void> | null = null
   /** Whether the user has pressed Pause, after which their moves do not start the clock. */
-  private isHeld = false
+  private isPausedByUser = false
   /** Whether playback is paused only while the user chooses an action. */
-  private isChoosing = false
+  private isPausedForChoice = false
 
   constructor(run: Run) {
     this.run = run
@@ -68,12 +69,12 @@ class GoalPlayer {
 
   /** Lets time pass until the goal or the next pause. */
   play(): void {
-    this.isHeld = false
+    this.isPausedByUser = false
     this.proceed('play')
   }
 
   pause(): void {
-    this.isHeld = true
+    this.isPausedByUser = true
     pausePlayback(this.run)
   }
 
@@ -89,42 +90,60 @@ class GoalPlayer {
     this.setAttempt({ hintCount: (this.getAttempt()?.hintCount ?? 0) + 1 })
   }
 
+  /** Reacts to any change of the lesson or the run. */
   private update(): void {
     const current = this.getStep()
     if (current === null) return
+    const state = getLessonStore(this.run).getState()
+    const { attempt, isSeeking } = state
+    if (attempt === null && isAtStep(this.run, state) && !isSeeking) this.start(current)
+    else if (attempt?.phase === 'ready' || attempt?.phase === 'trying') this.continueAttempt(current)
+  }
+
+  private continueAttempt(current: GoalStep): void {
     const { run } = this
     const state = getLessonStore(run).getState()
-    const { scenario, frame, playing, selection, tool } = run.state.getState()
-    if (state.attempt === null) {
-      if (isAtStep(run, state) && !state.isSeeking) this.start(current)
-      return
-    }
-    if (state.attempt.phase !== 'ready' && state.attempt.phase !== 'trying') return
+    const { scenario, frame } = run.state.getState()
     if (isLessonSuspended(run, state)) {
       // A presenter can do anything. What the goal does not allow is no attempt at it, and suspends the lesson.
-      const moves = scenario.script.slice(listScriptUpTo(current.scene.script, current.step).length)
-      if (!moves.every(({ act }) => isMoveAllowed(current.question, act))) return
-      getLessonStore(run).setState({ opened: { scene: null, scenario } })
+      if (!hasOnlyAllowedMoves(scenario, current)) return
+      acceptAsAttempt(run, scenario)
     }
-    if (state.isAnswerRevealed) return void this.showSolution(current)
-    if (scenario !== this.scenario) return this.onMove(current)
-    if (frame === null || !run.isCurrentFrame(frame)) return
+    if (state.isAnswerRevealed) void this.showSolution(current)
+    else if (scenario !== this.scenario) this.onMove(current)
+    else if (frame !== null && run.isCurrentFrame(frame)) this.followPlayback(current, frame.eventCount)
+  }
+
+  /** Stops the clock while the user chooses an action, and judges the attempt whenever playback is paused. */
+  private followPlayback(current: GoalStep, eventCount: number): void {
+    const { playing, selection, tool } = this.run.state.getState()
     const isChoosing = selection !== null || tool !== 'select'
-    if (playing && isChoosing) {
-      this.isChoosing = true
-      pausePlayback(run)
-    } else if (this.isChoosing && !isChoosing) {
-      this.isChoosing = false
-      setPlaying(run, true)
-    } else if (playing) {
-      // A presenter can also start playback with a key.
-      if (this.playback === null) this.play()
-    } else if (this.outcome.kind === 'reached' && frame.eventCount >= this.outcome.eventCount) {
-      const { at } = findSolutionEnd(current.scene, current.step, current.question)
-      this.setAttempt({ phase: 'reached', resumeAt: at })
-      this.saveScript(null)
-      getLessonStore(run).setState({ isAnswerRevealed: true })
-    } else this.checkDeadEnd(current, frame.eventCount)
+    if (playing && isChoosing) return this.pauseForChoice()
+    if (this.isPausedForChoice && !isChoosing) return this.resumeAfterChoice()
+    if (!playing) return this.judgeAttempt(current, eventCount)
+    // A presenter can also start playback with a key.
+    if (this.playback === null) this.play()
+  }
+
+  private pauseForChoice(): void {
+    this.isPausedForChoice = true
+    pausePlayback(this.run)
+  }
+
+  private resumeAfterChoice(): void {
+    this.isPausedForChoice = false
+    setPlaying(this.run, true)
+  }
+
+  private judgeAttempt(current: GoalStep, eventCount: number): void {
+    if (isReachedWithin(this.outcome, eventCount)) this.onGoalReached(current)
+    else this.checkDeadEnd(current, eventCount)
+  }
+
+  private onGoalReached({ scene, step, question }: GoalStep): void {
+    this.setAttempt({ phase: 'reached', resumeAt: findSolutionEnd(scene, step, question).at })
+    this.saveScript(null)
+    getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
 
   /** Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint. */
@@ -135,7 +154,7 @@ class GoalPlayer {
     const deadEnd = getCurrentStep(state)?.deadEnd
     if (deadEnd === undefined || this.scenario === null) return
     this.deadEndOutcome ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
-    if (this.deadEndOutcome.kind === 'reached' && eventCount >= this.deadEndOutcome.eventCount)
+    if (isReachedWithin(this.deadEndOutcome, eventCount))
       this.setAttempt({ isAtDeadEnd: true, hintCount: Math.max(1, attempt.hintCount) })
   }
 
@@ -162,13 +181,13 @@ class GoalPlayer {
     const { run, outcome } = this
     const question = this.getStep()?.question
     if (question === undefined) return
-    this.isChoosing = false
+    this.isPausedForChoice = false
     setSelection(run, null)
     resetRingTool(run)
     this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
-    const pace = this.isHeld ? ({ ...question, time: 'manual' } as const) : question
+    const pace = this.isPausedByUser ? ({ ...question, time: 'manual' } as const) : question
     const playback = run.player.playTo(
       outcome.kind === 'reached'
         ? { kind: 'events', eventCount: outcome.eventCount }
@@ -205,8 +224,8 @@ class GoalPlayer {
     this.scenario = scenario
     this.deadEndOutcome = null
     this.outcome = { kind: 'missed' }
-    this.isHeld = false
-    this.isChoosing = false
+    this.isPausedByUser = false
+    this.isPausedForChoice = false
     getLessonStore(this.run).setState({
       opened: { scene: null, scenario },
       attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, isAtDeadEnd: false, resumeAt: null },
@@ -260,3 +279,12 @@ class GoalPlayer {
     if (attempt !== null) getLessonStore(this.run).setState({ attempt: { ...attempt, ...change } })
   }
 }
+
+/** Whether the goal allows everything that `scenario` adds to the step's scene. */
+function hasOnlyAllowedMoves(scenario: Scenario, { scene, step, question }: GoalStep): boolean {
+  const moves = scenario.script.slice(listScriptUpTo(scene.script, step).length)
+  return moves.every(({ act }) => isMoveAllowed(question, act))
+}
+
+const isReachedWithin = (outcome: GoalOutcome, eventCount: number): boolean =>
+  outcome.kind === 'reached' && eventCount >= outcome.eventCount

@@ -1,10 +1,9 @@
-import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
-/** The entries that a frozen run has.  */
+/** The range of log entries that a frozen run's frame includes. */
 export const FROZEN_LOG_WINDOW = { first: 'head', columns: 64 } as const
 
 /** Starts a run in which one moment after another can be simulated and frozen. Close it when done. */

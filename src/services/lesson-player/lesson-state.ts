@@ -12,6 +12,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
+import { findTransitionStart } from './scene-transition.ts'
 
 /** How far the lesson that a run plays has got. */
 export interface LessonState {
@@ -91,33 +92,60 @@ const NO_LESSON: LessonState = {
 
 /** Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited. */
 export const getLessonStore = memoizePerRun((run) => {
-  const store = createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
   run.state.subscribe((state, before) => {
-    const { scenario, operations, positionAfterEdit } = state
     // The list of edit operations is replaced whenever a scenario is opened or edited.
-    if (operations === before.operations) return
-    const { lesson, opened, index, isAnimating, attempt } = store.getState()
-    const isLessonScene = scenario !== before.scenario && scenario === opened?.scenario
-    if (isLessonScene) return
-    // In present mode, the goal player decides whether the edit is a move toward the goal.
-    if (attempt !== null && isEdit(state, before) && !isPresenting())
-      return store.setState({ opened: { scene: null, scenario } })
-    if (opened !== null && isPresenterExperiment(state, before)) {
-      // The audience has not seen the next step yet, so fall back to the previous one.
-      if (isAnimating)
-        store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
-      // The lesson paused at its step, so the first edit plays on. Any later pause is the presenter's own.
-      if (before.scenario === opened.scenario) setPlaying(run, true)
-      return
-    }
-    if (operations.length === 0) return store.setState(createScenarioState(scenario), true)
-    // Only the scenario's own steps follow an edit. Any other lesson ends, and a closed one stays closed.
-    const { steps } = before.scenario
-    const isOwn = steps.length === 0 || lesson.steps[0]?.scene?.steps === steps
-    store.setState(isOwn ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON, true)
+    if (state.operations !== before.operations) onScenarioChange(run, state, before)
   })
-  return store
+  return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
+
+/** Decides what becomes of the lesson when its run's scenario is edited or replaced. */
+function onScenarioChange(run: Run, state: RunState, before: RunState): void {
+  const store = getLessonStore(run)
+  const { opened, attempt } = store.getState()
+  const { scenario } = state
+  const wasOpenedByLesson = scenario !== before.scenario && scenario === opened?.scenario
+  if (wasOpenedByLesson) return
+  if (isEdit(state, before)) {
+    // In present mode, the goal player decides whether the edit is a move toward the goal.
+    if (attempt !== null && !isPresenting()) return acceptAsAttempt(run, scenario)
+    if (opened !== null && isPresenting()) return onPresenterEdit(run, before.scenario)
+  }
+  store.setState(createStateAfterChange(store.getState(), state, before.scenario), true)
+}
+
+/** Whether a run state change was an edit, undo or redo, rather than the opening of another scenario. */
+const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
+  [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
+
+/** Takes an edited scenario for the user's attempt at the current goal, so that it does not suspend the lesson. */
+export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
+  getLessonStore(run).setState({ opened: { scene: null, scenario } })
+
+/** A presenter's edit suspends the lesson, and is undone when the lesson resumes. */
+function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
+  const store = getLessonStore(run)
+  const { opened, index, isAnimating } = store.getState()
+  // The audience has not seen the next step yet, so fall back to the previous one.
+  if (isAnimating)
+    store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
+  // The lesson paused at its step, so the first edit plays on. Any later pause is the presenter's own.
+  if (scenarioBefore === opened?.scenario) setPlaying(run, true)
+}
+
+/**
+ * A newly opened scenario starts its own steps, and only those follow an edit. Any other lesson ends, and a closed one
+ * stays closed.
+ */
+function createStateAfterChange(
+  { lesson, index }: LessonPosition,
+  { scenario, operations, positionAfterEdit }: RunState,
+  { steps: stepsBefore }: Scenario,
+): LessonState {
+  if (operations.length === 0) return createScenarioState(scenario)
+  const playsOwnSteps = stepsBefore.length === 0 || lesson.steps[0]?.scene?.steps === stepsBefore
+  return playsOwnSteps ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON
+}
 
 /**
  * Returns the state that plays a scenario's own steps. It starts at the last one that is at or before `position`.
@@ -143,8 +171,6 @@ function createScenarioState(
 const MAX_STEP_ANIMATION_MS = 30_000
 /** The same for the stages of Figure 8 alone. They show no messages, so they stand still during an election. */
 const MAX_STAGE_ANIMATION_MS = 8000
-/** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
-const TASK_LEAD_IN_MICROS = 100_000
 
 /** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
 export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> {
@@ -257,15 +283,27 @@ export function goToAdjacentStep(run: Run, by: 1 | -1): boolean {
     void returnToStep(run)
     return true
   }
-  // Pressing Next during a transition skips to its end.
-  const skipsAnimation = state.isAnimating && by === 1
-  const isElsewhere = !state.isAnimating && !isAtOrSeekingStep(run, state)
+  return by === 1 ? goForward(run, state) : goBack(run, state)
+}
+
+function goForward(run: Run, state: LessonState): boolean {
+  const { lesson, isAnimating } = state
   const current = getReachedStepIndex(run, state)
-  const next = skipsAnimation || ((isElsewhere || state.isFinished) && by === -1) ? current : current + by
-  const [from, to] = [state.lesson.steps[current], state.lesson.steps[next]]
-  if (to === undefined) return endDetour(run)
-  const animates = by === 1 && !skipsAnimation && leadsTo(run, from, to)
-  void (animates ? animateToStep(run, next) : jumpToStep(run, next))
+  // Pressing Next during a transition skips to its end.
+  const index = isAnimating ? current : current + 1
+  const step = lesson.steps[index]
+  if (step === undefined) return endDetour(run)
+  if (!isAnimating && leadsTo(run, lesson.steps[current], step)) void animateToStep(run, index)
+  else void jumpToStep(run, index)
+  return true
+}
+
+function goBack(run: Run, state: LessonState): boolean {
+  const current = getReachedStepIndex(run, state)
+  const isBetweenSteps = !state.isAnimating && !isAtOrSeekingStep(run, state)
+  const index = isBetweenSteps || state.isFinished ? current : current - 1
+  if (state.lesson.steps[index] === undefined) return endDetour(run)
+  void jumpToStep(run, index)
   return true
 }
 
@@ -335,36 +373,10 @@ function openScene(run: Run, { scene }: LessonStep, { at, skip }: PlaybackTimePo
   return run.open(scenario)
 }
 
-/**
- * Opens the scene of a step at the current playback time. If the old and new scenarios diverge before that time, opens
- * it just before they diverge. A task describes one moment, so only its lead-in is played.
- */
+/** Opens a step's scene at the time from which playback leads to the step. */
 function transitionToScene(run: Run, step: LessonStep): Promise<void> {
-  const { scenario } = run.state.getState()
-  const next = step.scene ?? scenario
-  const kind = step.question?.kind
-  const leadIn = kind === 'goal' && isIdleUntil(next, step.at) ? 0 : TASK_LEAD_IN_MICROS
-  const earliest = kind === 'goal' || kind === 'decide' ? step.at - leadIn : 0
-  const commonTime = Math.min(Math.floor(run.player.now), lastCommonTime(scenario, next), step.at)
-  return openScene(run, step, { at: Math.max(commonTime, earliest) as Micros, skip: null })
-}
-
-/** Whether a scene starts with a leader and empty logs, and nobody intervenes before `at`, so there is nothing to watch. */
-function isIdleUntil({ initial, script }: Scenario, at: Micros): boolean {
-  if (initial === null || script.some((item) => item.at <= at)) return false
-  return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
-}
-
-/**
- * Returns the last time (µs) at which two scenarios have the same history; 0 if their initial states differ.
- */
-function lastCommonTime(a: Scenario, b: Scenario): number {
-  const start = ({ seed, servers, settings, initial }: Scenario) =>
-    JSON.stringify([seed, servers, settings, initial])
-  if (start(a) !== start(b)) return 0
-  const i = a.script.findIndex((item, i) => JSON.stringify(item) !== JSON.stringify(b.script[i]))
-  const next = (i === -1 ? [b.script[a.script.length]] : [a.script[i], b.script[i]]).map((item) => item?.at)
-  return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
+  const at = findTransitionStart(run.state.getState().scenario, run.player.now, step)
+  return openScene(run, step, { at, skip: null })
 }
 
 /** Returns the playback position that a step shows. */
@@ -376,17 +388,6 @@ export const getStepPosition = ({ at, skip }: Step): Position & { kind: 'time' }
 
 /** Marks the lesson as completed, when the user advances past its last step. */
 export const finishLesson = (run: Run): void => getLessonStore(run).setState({ isFinished: true })
-
-/**
- * Whether a state change is a scenario edit made while presenting. Such an edit suspends the lesson, and is
- * undone when the lesson resumes.
- */
-const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
-  isPresenting() && isEdit(state, before)
-
-/** Whether a run state change was an edit, undo or redo, rather than the opening of another scenario. */
-const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
-  [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
 
 /** Undoes or redoes edits until the run holds `scenario`. Does nothing if it is not in the edit history. */
 function revertToScenario(run: Run, scenario: Scenario): void {

@@ -23,8 +23,8 @@ export function chooseAnswer(run: Run, choice: number): void {
   const store = getLessonStore(run)
   const { chosenAnswers, isAnswerRevealed, lesson, index, isAnimating } = store.getState()
   const question = lesson.steps[index]?.question
-  if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
-  if (question.kind === 'goal') return
+  if (isAnswerRevealed || isAnimating || question == null) return
+  if (question.kind === 'what if' || question.kind === 'goal') return
   if (question.kind === 'majorities') {
     const count = countServers(run)
     const picks = togglePick(chosenAnswers, choice, count)
@@ -32,12 +32,14 @@ export function chooseAnswer(run: Run, choice: number): void {
   }
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
-  if (isSingleChoice) store.setState({ chosenAnswers: [choice] })
-  else if (chosenAnswers.includes(choice))
-    store.setState({ chosenAnswers: chosenAnswers.filter((other) => other !== choice) })
-  else if (choice === NO_SERVER_ANSWER || chosenAnswers.includes(NO_SERVER_ANSWER))
-    store.setState({ chosenAnswers: [choice] })
-  else store.setState({ chosenAnswers: [...chosenAnswers, choice].sort((a, b) => a - b) })
+  store.setState({ chosenAnswers: isSingleChoice ? [choice] : toggleServerChoice(chosenAnswers, choice) })
+}
+
+/** Adds a server to a sorted answer, or removes it. `NO_SERVER_ANSWER` and the servers exclude each other. */
+function toggleServerChoice(chosen: readonly number[], choice: number): number[] {
+  if (chosen.includes(choice)) return chosen.filter((other) => other !== choice)
+  if (choice === NO_SERVER_ANSWER || chosen.includes(NO_SERVER_ANSWER)) return [choice]
+  return [...chosen, choice].sort((a, b) => a - b)
 }
 
 const countServers = ({ state }: Run): number => state.getState().scenario.servers
@@ -78,20 +80,31 @@ async function revealAnswer(run: Run): Promise<void> {
   const store = getLessonStore(run)
   const { lesson, index, chosenAnswers } = store.getState()
   const step = lesson.steps[index]
-  if (step?.question?.kind === 'what if') {
-    const { act: intervention, until, text: title } = step.question
-    startComparison({ intervention, until, title })
+  switch (step?.question?.kind) {
+    case 'what if': {
+      const { act: intervention, until, text: title } = step.question
+      startComparison({ intervention, until, title })
+      return store.setState({ isAnswerRevealed: true })
+    }
+    case 'majorities':
+      return store.setState({
+        isAnswerRevealed: true,
+        chosenAnswers: completePicks(chosenAnswers, countServers(run)),
+      })
+    case 'decide':
+      store.setState({ isAnswerRevealed: true })
+      return run.player.playTo({ kind: 'time', ...step.question.until }, { maxMs: MAX_ANSWER_PLAY_MS })
+    case 'winners':
+      return revealElectionWinners(run, step)
+    default:
+      return store.setState({ isAnswerRevealed: true })
   }
-  if (step?.question?.kind === 'majorities')
-    return store.setState({
-      isAnswerRevealed: true,
-      chosenAnswers: completePicks(chosenAnswers, countServers(run)),
-    })
-  if (step?.question?.kind === 'decide') {
-    store.setState({ isAnswerRevealed: true })
-    return run.player.playTo({ kind: 'time', ...step.question.until }, { maxMs: MAX_ANSWER_PLAY_MS })
-  }
-  if (step?.question?.kind !== 'winners') return store.setState({ isAnswerRevealed: true })
+}
+
+/** The answer that counts is the one that was submitted, even if the user changes it while the elections are simulated. */
+async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> {
+  const store = getLessonStore(run)
+  const { index, chosenAnswers } = store.getState()
   const found = await run.request({ kind: 'winners', position: getStepPosition(step) })
   if (store.getState().index === index)
     store.setState({
