@@ -36,11 +36,20 @@ export interface IncludeBlock {
 }
 
 /** A stretch of a file as it is written, from its 1-based line up to the next piece. */
-interface Piece {
+export interface Piece {
   readonly kind: 'frontMatter' | 'group' | 'section' | 'scenario' | 'include'
   readonly line: number
   readonly text: string
 }
+
+/** The blocks of a piece: the heading or fenced block that starts it, and those that follow. */
+interface Unit {
+  readonly kind: Piece['kind']
+  readonly start: StartBlock
+  readonly blocks: Block[]
+}
+
+type StartBlock = Block & (Tokens.Heading | Tokens.Code)
 
 const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
 const EXPLICIT_ID = /\{#([^{}]*)\}$/
@@ -53,6 +62,13 @@ export function parseMarkdownDocument(source: string): MarkdownDocument {
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   const [head = '', frontMatter = ''] = (text.startsWith('---') && FRONT_MATTER.exec(text)) || []
   const units = groupBlocks(listBlocks(text.slice(head.length), countLines(head) + 1))
+  const { sections, includes } = readUnits(units)
+  const pieces = cutIntoPieces(text, units)
+  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections, includes, pieces }
+}
+
+/** Reads the sections and `include` blocks. A `#` heading applies until the next, and a `scenario` block to the next section. */
+function readUnits(units: readonly Unit[]): Pick<MarkdownDocument, 'sections' | 'includes'> {
   const explicitIds = new Set(
     units.flatMap(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : [])),
   )
@@ -61,43 +77,48 @@ export function parseMarkdownDocument(source: string): MarkdownDocument {
   const includes: IncludeBlock[] = []
   let group = ''
   let scenarios: YamlNode[] = []
-  for (const { kind, start, blocks } of units) {
-    const { line } = start
+  for (const unit of units) {
+    const { kind, start } = unit
     if (kind === 'group') group = readInline(start.text)
-    else if (kind === 'scenario') scenarios.push(parseYaml(start.text, line + 1))
-    else if (kind === 'include') {
-      const notes = blocks.length === 0 ? null : readSectionText(blocks).notes
-      includes.push({ line, fields: parseYaml(start.text, line + 1), group, notes })
-    } else {
-      const [first] = blocks
-      const title = readHeading(start, ids, explicitIds)
-      ids.add(title.id)
-      const hasFields = first?.type === 'blockquote'
-      sections.push({
-        ...title,
-        group,
-        scenarios,
-        fields: hasFields ? parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line) : parseYaml('', line),
-        ...readSectionText(blocks.slice(hasFields ? 1 : 0)),
-      })
+    else if (kind === 'scenario') scenarios.push(parseFencedYaml(start))
+    else if (kind === 'include') includes.push(readInclude(unit, group))
+    else {
+      const heading = readHeading(start, ids, explicitIds)
+      ids.add(heading.id)
+      sections.push({ ...heading, group, scenarios, ...readSectionBody(unit) })
       scenarios = []
     }
   }
   rejectUnusedScenario(scenarios)
+  return { sections, includes }
+}
+
+const parseFencedYaml = ({ text, line }: StartBlock): YamlNode => parseYaml(text, line + 1)
+
+function readInclude({ start, blocks }: Unit, group: string): IncludeBlock {
+  const notes = blocks.length === 0 ? null : readNotes(blocks)
+  return { line: start.line, fields: parseFencedYaml(start), group, notes }
+}
+
+/** A block quote right below the heading holds the section's fields. */
+function readSectionBody({ start, blocks }: Unit): Pick<Section, 'fields'> & SectionText {
+  const [first, ...rest] = blocks
+  return first?.type === 'blockquote'
+    ? { fields: parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line), ...readSectionText(rest) }
+    : { fields: parseYaml('', start.line), ...readSectionText(blocks) }
+}
+
+function cutIntoPieces(text: string, units: readonly Unit[]): Piece[] {
   const lines = text.split('\n')
   const starts = [
     { kind: 'frontMatter', line: 1 } as const,
     ...units.map(({ kind, start }) => ({ kind, line: start.line })),
   ]
-  const pieces = starts.map(({ kind, line }, i) => ({
-    kind,
-    line,
-    text: lines
-      .slice(line - 1, (starts[i + 1]?.line ?? Infinity) - 1)
-      .join('\n')
-      .trimEnd(),
-  }))
-  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections, includes, pieces }
+  return starts.map(({ kind, line }, i) => {
+    const nextLine = starts[i + 1]?.line ?? Infinity
+    const ownLines = lines.slice(line - 1, nextLine - 1)
+    return { kind, line, text: ownLines.join('\n').trimEnd() }
+  })
 }
 
 /** @throws MarkdownError If there are `scenario` blocks left, which no step shows. */
@@ -108,8 +129,6 @@ export function rejectUnusedScenario([unused]: readonly YamlNode[]): void {
       t('This scenario has no steps. Put it before the steps that show it.'),
     )
 }
-
-type StartBlock = Block & (Tokens.Heading | Tokens.Code)
 
 const RESERVED_LANGUAGES = ['scenario', 'include'] as const
 /** The language of code that is shown whatever it looks like. */
@@ -136,16 +155,13 @@ function rejectMislabeledBlock({ lang = '', text, line }: Block & Tokens.Code): 
 }
 
 /** Puts each block that starts a piece together with the blocks that follow it. */
-function groupBlocks(all: readonly Block[]) {
-  const units: { kind: Piece['kind']; start: StartBlock; blocks: Block[] }[] = []
+function groupBlocks(all: readonly Block[]): Unit[] {
+  const units: Unit[] = []
   for (const block of all) {
-    const last = units.at(-1)
     if (block.type === 'code') rejectMislabeledBlock(block)
-    const language = RESERVED_LANGUAGES.find((name) => block.type === 'code' && block.lang === name)
-    if (block.type === 'heading' && block.depth <= 2)
-      units.push({ kind: block.depth === 1 ? 'group' : 'section', start: block, blocks: [] })
-    else if (block.type === 'code' && language !== undefined)
-      units.push({ kind: language, start: block, blocks: [] })
+    const last = units.at(-1)
+    const next = startUnit(block)
+    if (next !== null) units.push(next)
     else if (last?.kind === 'section' || block.type === 'html') last?.blocks.push(block)
     else
       throw new MarkdownError(
@@ -154,6 +170,15 @@ function groupBlocks(all: readonly Block[]) {
       )
   }
   return units
+}
+
+/** Returns the unit that a block starts, or `null` if it starts none. */
+function startUnit(start: Block): Unit | null {
+  if (start.type === 'heading' && start.depth <= 2)
+    return { kind: start.depth === 1 ? 'group' : 'section', start, blocks: [] }
+  if (start.type !== 'code') return null
+  const kind = RESERVED_LANGUAGES.find((name) => name === start.lang)
+  return kind === undefined ? null : { kind, start, blocks: [] }
 }
 
 const findExplicitId = ({ text }: StartBlock): string | undefined => EXPLICIT_ID.exec(text)?.[1]
@@ -186,41 +211,59 @@ export const createSlug = (title: string): string =>
     .replace(/^[\d-]+/, '')
     .slice(0, 60)
 
+/** A section's text runs up to its question, which starts with a `###` heading or with options. Notes can be anywhere. */
 function readSectionText(blocks: readonly Block[]): SectionText {
-  const [paragraphs, hints, replies, notes]: [string[], string[], string[], string[]] = [[], [], [], []]
-  const options: SectionText['options'][number][] = []
-  let prompt: string | null = null
-  for (const block of blocks) {
-    const isAsked: boolean = prompt !== null || options.length > 0
-    const target = isAsked ? replies : paragraphs
-    if (block.type === 'paragraph') target.push(readParagraph(block.raw.trim()))
-    else if (block.type === 'code')
-      target.push(
-        formatTextBlock({
-          kind: 'code',
-          language: block.lang ?? '',
-          text: block.text.replaceAll('\t', '  '),
-        }),
-      )
-    else if (block.type === 'html') notes.push(COMMENT.exec(block.raw.trim())?.[1]?.trim() ?? '')
-    else if (block.type === 'heading' && !isAsked) prompt = readInline(block.text)
-    else if (block.type === 'list' && block.items.every(isOption))
-      options.push(...block.items.map(readOption))
-    else if (block.type === 'list' && !block.items.some(isOption)) {
-      if (isAsked) hints.push(...block.items.map(({ text }) => readInline(text)))
-      else
-        paragraphs.push(
-          formatTextBlock({ kind: 'list', isOrdered: block.ordered, items: block.items.map(readListItem) }),
-        )
-    } else
-      throw new MarkdownError(
-        block.line,
-        t(
-          /* id: unsupportedBlock */ 'A step cannot show this. It can have “>” fields right below its title, paragraphs, lists, tables, code, one “###” question and a list of “- [ ]” options.',
-        ),
-      )
+  const shown = blocks.filter(({ type }) => type !== 'html')
+  const questionStart = shown.findIndex((block) => block.type === 'heading' || isOptionList(block))
+  const textEnd = questionStart === -1 ? shown.length : questionStart
+  return {
+    paragraphs: shown.slice(0, textEnd).map(readTextBlock),
+    ...readQuestionText(shown.slice(textEnd)),
+    notes: readNotes(blocks),
   }
-  return { paragraphs, prompt, options, hints, reply: replies.join('\n\n'), notes: notes.join('\n\n') }
+}
+
+/** Below the prompt, a list holds options or hints, and everything else is the reply. */
+function readQuestionText(blocks: readonly Block[]): Omit<SectionText, 'paragraphs' | 'notes'> {
+  const [first, ...rest] = blocks
+  const prompt = first?.type === 'heading' ? readInline(first.text) : null
+  const body = prompt === null ? blocks : rest
+  const replyBlocks = body.filter((block) => !isOptionList(block) && !isPlainList(block))
+  return {
+    prompt,
+    options: body.filter(isOptionList).flatMap(getListItems).map(readOption),
+    hints: body
+      .filter(isPlainList)
+      .flatMap(getListItems)
+      .map(({ text }) => readInline(text)),
+    reply: replyBlocks.map(readTextBlock).join('\n\n'),
+  }
+}
+
+/** Joins the contents of the HTML comments among `blocks`. */
+const readNotes = (blocks: readonly Block[]): string =>
+  blocks
+    .filter(({ type }) => type === 'html')
+    .map(({ raw }) => COMMENT.exec(raw.trim())?.[1]?.trim() ?? '')
+    .join('\n\n')
+
+/** @throws MarkdownError Unless the block is a paragraph, a table, code or a list without options. */
+function readTextBlock(block: Block): string {
+  if (block.type === 'paragraph') return readParagraph(block.raw.trim())
+  if (block.type === 'code')
+    return formatTextBlock({
+      kind: 'code',
+      language: block.lang ?? '',
+      text: block.text.replaceAll('\t', '  '),
+    })
+  if (block.type === 'list' && isPlainList(block))
+    return formatTextBlock({ kind: 'list', isOrdered: block.ordered, items: block.items.map(readListItem) })
+  throw new MarkdownError(
+    block.line,
+    t(
+      /* id: unsupportedBlock */ 'A step cannot show this. It can have “>” fields right below its title, paragraphs, lists, tables, code, one “###” question and a list of “- [ ]” options.',
+    ),
+  )
 }
 
 /** A table is a paragraph to the lexer. It keeps its line breaks. */
@@ -239,6 +282,9 @@ function readListItem({ text }: Tokens.ListItem): ListItem {
 const CHECKBOX = /^\[[ xX]\] +(?=\S)/
 
 const isOption = ({ text }: Tokens.ListItem): boolean => CHECKBOX.test(text)
+const isOptionList = (block: Block): boolean => block.type === 'list' && block.items.every(isOption)
+const isPlainList = (block: Block): boolean => block.type === 'list' && !block.items.some(isOption)
+const getListItems = (block: Block): Tokens.ListItem[] => (block.type === 'list' ? block.items : [])
 
 function readOption({ text }: Tokens.ListItem) {
   const [first = '', ...rest] = text.replace(CHECKBOX, '').split('\n')

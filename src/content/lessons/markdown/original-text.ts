@@ -3,10 +3,13 @@
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getWrittenSection } from '../include.ts'
 import type { LessonStep } from '../lesson.ts'
+import type { Piece } from './document.ts'
 import { type FrontMatterFields, frontMatterSyntax, RECAP_ID } from './fields.ts'
 import { omitSolution } from './goal.ts'
 import type { ParsedLesson } from './parse-lesson.ts'
+import type { Section } from './section.ts'
 import { readMap } from './syntax.ts'
+import type { YamlNode } from './yaml.ts'
 
 /** How each piece of a lesson was written. */
 export interface OriginalText {
@@ -44,58 +47,128 @@ interface WrittenScene {
 /** Stands for the original of a lesson that has never been a file. */
 export const NO_ORIGINAL: OriginalText = { headings: [], leftovers: [], steps: new Map() }
 
-/** Sorts the text of a parsed lesson. */
-export function readOriginalText({ lesson, document, lines }: ParsedLesson): OriginalText {
-  const [first, ...pieces] = document.pieces
-  const head = { text: first?.text ?? '', fields: frontMatterSyntax.read(document.frontMatter) }
-  const headings: OriginalText['headings'][number][] = []
-  const leftovers: OriginalText['leftovers'][number][] = []
-  const written = new Map<string, WrittenSteps>()
-  const definers = new Map<unknown, WrittenScene>()
-  let recap = ''
-  let titles: string[] = []
-  let blocks: string[] = []
-  let references: { id: unknown; from: unknown }[] = []
-  let scene: WrittenScene | undefined
-  let previous: LessonStep | undefined
-  for (const [i, { kind, line, text }] of pieces.entries()) {
-    if (kind === 'group') titles.push(text)
-    if (kind === 'scenario') blocks.push(text)
-    const section = document.sections.find((other) => other.line === line)
-    if (section?.id === RECAP_ID) recap = [...titles.splice(0), text].join('\n\n')
-    const steps = lesson.steps.filter((_, j) => lines[j] === line)
-    const [step] = steps
-    if (kind === 'include' && step === undefined)
-      leftovers.push({ stepId: lesson.steps[lines.findIndex((other) => other > line)]?.id, text })
-    if (step === undefined) continue
-    if (titles.length > 0)
-      headings.push({ section: getWrittenSection(step), stepId: step.id, text: titles.join('\n\n') })
-    titles = []
-    for (const fields of section?.scenarios.map(readMap) ?? [])
-      references.push({ id: fields.get('id')?.value, from: fields.get('from')?.value })
-    if (section === undefined || step.scene === null) {
-      written.set(step.id, { text, steps })
-      continue
-    }
-    if (scene === undefined || blocks.length > 0) {
-      const needs = references.flatMap(({ from }) => definers.get(from) ?? [])
-      scene = { text: blocks.join('\n\n'), base: step.scene, needs }
-      for (const { id } of references) if (id !== undefined) definers.set(id, scene)
-      ;[blocks, references, previous] = [[], [], undefined]
-    }
-    scene.base = omitSolution(scene.base, step) ?? scene.base
-    written.set(step.id, {
-      text,
-      steps,
-      hasTime: readMap(section.fields).has('at'),
-      hasHeadingLast: pieces[i - 1]?.kind === 'group',
-      previous,
-      scene,
-    })
-    previous = step
+/** A piece of the file, with what it was parsed into. */
+interface ParsedPiece extends Piece {
+  readonly section: Section | undefined
+  /** A section yields one step unless it is the recap, and an `include` block yields any number. */
+  readonly steps: readonly LessonStep[]
+}
+
+/** Sorts the text of a parsed lesson by what it describes, so that `formatLesson` can keep whatever was not edited. */
+export function readOriginalText(parsed: ParsedLesson): OriginalText {
+  const [head, ...pieces] = listParsedPieces(parsed)
+  const { headings, recap, trailingHeadings } = attachHeadings(pieces)
+  return {
+    head: { text: head?.text ?? '', fields: frontMatterSyntax.read(parsed.document.frontMatter) },
+    headings,
+    leftovers: [
+      ...listEmptyIncludes(pieces, parsed),
+      ...trailingHeadings.map((text) => ({ stepId: undefined, text })),
+    ],
+    steps: readWrittenSteps(pieces),
+    recap,
   }
-  leftovers.push(...titles.map((text) => ({ stepId: undefined, text })))
-  return { head, headings, leftovers, steps: written, recap }
+}
+
+const listParsedPieces = ({ lesson, document, lines }: ParsedLesson): ParsedPiece[] =>
+  document.pieces.map((piece) => ({
+    ...piece,
+    section: document.sections.find(({ line }) => line === piece.line),
+    steps: lesson.steps.filter((_, i) => lines[i] === piece.line),
+  }))
+
+/** Gives each `#` heading to the step or the recap below it. The trailing ones have neither. */
+function attachHeadings(pieces: readonly ParsedPiece[]) {
+  const headings: OriginalText['headings'][number][] = []
+  let recap = ''
+  let pending: string[] = []
+  for (const { kind, text, section, steps } of pieces) {
+    const [step] = steps
+    if (kind === 'group') pending.push(text)
+    else if (section?.id === RECAP_ID) {
+      recap = [...pending, text].join('\n\n')
+      pending = []
+    } else if (step !== undefined && pending.length > 0) {
+      headings.push({ section: getWrittenSection(step), stepId: step.id, text: pending.join('\n\n') })
+      pending = []
+    }
+  }
+  return { headings, recap, trailingHeadings: pending }
+}
+
+function listEmptyIncludes(
+  pieces: readonly ParsedPiece[],
+  { lesson, lines }: ParsedLesson,
+): OriginalText['leftovers'] {
+  const findStepBelow = (line: number) => lesson.steps[lines.findIndex((other) => other > line)]
+  return pieces
+    .filter(({ kind, steps }) => kind === 'include' && steps.length === 0)
+    .map(({ line, text }) => ({ stepId: findStepBelow(line)?.id, text }))
+}
+
+function readWrittenSteps(pieces: readonly ParsedPiece[]): Map<string, WrittenSteps> {
+  const written = new Map<string, WrittenSteps>()
+  const scenes = new SceneReader()
+  for (const [i, { kind, text, section, steps }] of pieces.entries()) {
+    if (kind === 'scenario') scenes.addBlockText(text)
+    const [step] = steps
+    if (step === undefined) continue
+    scenes.addBlockFields(section?.scenarios ?? [])
+    // An included step brings its own scene.
+    if (section === undefined || step.scene === null) written.set(step.id, { text, steps })
+    else
+      written.set(step.id, {
+        text,
+        steps,
+        hasTime: readMap(section.fields).has('at'),
+        hasHeadingLast: pieces[i - 1]?.kind === 'group',
+        ...scenes.addStep(step, step.scene),
+      })
+  }
+  return written
+}
+
+/** Follows the scenes of a file from top to bottom. `scenario` blocks start a new one at the next step that shows a cluster. */
+class SceneReader {
+  private readonly scenesById = new Map<unknown, WrittenScene>()
+  private pendingTexts: string[] = []
+  private pendingFields: YamlNode[] = []
+  private scene: WrittenScene | undefined
+  private lastStep: LessonStep | undefined
+
+  addBlockText(text: string): void {
+    this.pendingTexts.push(text)
+  }
+
+  addBlockFields(blocks: readonly YamlNode[]): void {
+    this.pendingFields.push(...blocks)
+  }
+
+  /** Takes a step that shows `scenario`, and returns its place among the scenes. */
+  addStep(step: LessonStep, scenario: Scenario): Pick<WrittenSteps, 'previous' | 'scene'> {
+    if (this.scene === undefined || this.pendingTexts.length > 0) {
+      this.scene = this.takePendingScene(scenario)
+      this.lastStep = undefined
+    }
+    const { scene, lastStep: previous } = this
+    // A goal's solution is part of the scenario, but is written in the step.
+    scene.base = omitSolution(scene.base, step) ?? scene.base
+    this.lastStep = step
+    return { previous, scene }
+  }
+
+  private takePendingScene(base: Scenario): WrittenScene {
+    const blocks = this.pendingFields.map(readMap)
+    const needs = blocks.flatMap((fields) => this.scenesById.get(fields.get('from')?.value) ?? [])
+    const scene = { text: this.pendingTexts.join('\n\n'), base, needs }
+    for (const fields of blocks) {
+      const id = fields.get('id')?.value
+      if (id !== undefined) this.scenesById.set(id, scene)
+    }
+    this.pendingTexts = []
+    this.pendingFields = []
+    return scene
+  }
 }
 
 /** Matches the YAML at the start of a piece, and captures what precedes it, the YAML, and what follows it. */
