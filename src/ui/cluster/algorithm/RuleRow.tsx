@@ -37,31 +37,13 @@ interface RuleRowProps {
 const MAX_RESULTS = 2
 
 /** One rule with its breakpoint toggle, the values that it was evaluated with, and its links. */
-export const RuleRow = memo(function RuleRow({
-  id,
-  results = [],
-  brokenBy,
-  isMarked,
-  isDeciding,
-  isAtBreakpoint,
-  isExpanded,
-  onExpand,
-}: RuleRowProps) {
+export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
+  const { id, results = [], brokenBy, isMarked, isDeciding, isAtBreakpoint, isExpanded, onExpand } = props
   const run = useRun()
-  const { text, citation } = RULE_TEXT[id]
   const [showsBugs, setShowsBugs] = useState(false)
-  const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
-  const canBreak = showsLinks && listBugsBreakingRule(id).length > 0 && isStandaloneSimulator()
   if (showsBugs && !isExpanded) setShowsBugs(false)
-  // The results that had an effect matter most, so they are never the ones left out.
-  const effective = results.filter(({ outcome }) => outcome !== 'none')
-  const listed = (results.length > MAX_RESULTS && effective.length > 0 ? effective : results).slice(
-    0,
-    isExpanded ? undefined : MAX_RESULTS,
-  )
-  const label = isMarked ? <mark>{text}</mark> : text
   const jump = (direction: 1 | -1) => {
     onExpand?.(id)
     void seekToRuleEffect(run, id, direction)
@@ -79,68 +61,19 @@ export const RuleRow = memo(function RuleRow({
       data-marked={isMarked || undefined}
       aria-current={isDeciding ? 'step' : undefined}
     >
-      {hasControls && (
-        <button
-          type="button"
-          className="algorithm-breakpoint"
-          aria-label={t('Breakpoint on {rule}', { rule: formatRuleTitle(id) })}
-          aria-pressed={hasBreakpoint}
-          title={hasBreakpoint ? t('Remove the breakpoint') : t('Pause when this rule takes effect')}
-          onClick={() => toggleBreakpoint(run, id)}
-        >
-          <span className="algorithm-dot" data-set={hasBreakpoint ? '' : undefined} />
-        </button>
-      )}
+      {hasControls && <BreakpointToggle id={id} />}
       <div>
-        {onExpand === null ? (
-          <p className="algorithm-text">
-            {label} {(isDeciding || isMarked) && <PaperSectionLink rule={citation} />}
-          </p>
-        ) : (
-          <button
-            type="button"
-            className="algorithm-text"
-            aria-expanded={showsLinks}
-            onClick={() => onExpand(isExpanded ? null : id)}
-          >
-            {label}
-          </button>
-        )}
+        <RuleStatement {...props} />
         {brokenBy !== '' && (
           <p className="algorithm-note">{t('Broken by your settings: {settings}', { settings: brokenBy })}</p>
         )}
-        {listed.map((result, i) => (
-          <ResultLine key={i} {...result} />
-        ))}
-        {results.length > listed.length && (
-          <p className="algorithm-more">{t('and {count} more', { count: results.length - listed.length })}</p>
-        )}
+        <RuleResults results={results} isExpanded={isExpanded} />
         {isAtBreakpoint && <p className="algorithm-note">{t('Paused at this breakpoint')}</p>}
         {showsLinks && onExpand !== null && (
           <p className="algorithm-actions">
-            <PaperSectionLink rule={citation} />
+            <PaperSectionLink rule={RULE_TEXT[id].citation} />
             {hasControls && (
-              <>
-                <button
-                  type="button"
-                  title={t('Go to the previous time this rule took effect')}
-                  onClick={() => jump(-1)}
-                >
-                  <ChevronLeft aria-hidden="true" /> {t('Previous time')}
-                </button>
-                <button
-                  type="button"
-                  title={t('Go to the next time this rule takes effect')}
-                  onClick={() => jump(1)}
-                >
-                  {t('Next time')} <ChevronRight aria-hidden="true" />
-                </button>
-                {canBreak && (
-                  <button type="button" aria-expanded={showsBugs} onClick={toggleBugs}>
-                    {t('Break this rule')} <ChevronDown aria-hidden="true" />
-                  </button>
-                )}
-              </>
+              <RuleControls id={id} showsBugs={showsBugs} onJump={jump} onToggleBugs={toggleBugs} />
             )}
           </p>
         )}
@@ -149,6 +82,93 @@ export const RuleRow = memo(function RuleRow({
     </li>
   )
 })
+
+function BreakpointToggle({ id }: { id: RuleId }) {
+  const run = useRun()
+  const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
+  return (
+    <button
+      type="button"
+      className="algorithm-breakpoint"
+      aria-label={t('Breakpoint on {rule}', { rule: formatRuleTitle(id) })}
+      aria-pressed={hasBreakpoint}
+      title={hasBreakpoint ? t('Remove the breakpoint') : t('Pause when this rule takes effect')}
+      onClick={() => toggleBreakpoint(run, id)}
+    >
+      <span className="algorithm-dot" data-set={hasBreakpoint ? '' : undefined} />
+    </button>
+  )
+}
+
+/** The rule's text. In a row with controls, it is the button that shows the links. */
+function RuleStatement({ id, isMarked, isDeciding, isExpanded, onExpand }: RuleRowProps) {
+  const { text, citation } = RULE_TEXT[id]
+  const label = isMarked ? <mark>{text}</mark> : text
+  if (onExpand === null)
+    return (
+      <p className="algorithm-text">
+        {label} {(isDeciding || isMarked) && <PaperSectionLink rule={citation} />}
+      </p>
+    )
+  return (
+    <button
+      type="button"
+      className="algorithm-text"
+      aria-expanded={isDeciding || isExpanded}
+      onClick={() => onExpand(isExpanded ? null : id)}
+    >
+      {label}
+    </button>
+  )
+}
+
+interface RuleControlsProps {
+  readonly id: RuleId
+  readonly showsBugs: boolean
+  readonly onJump: (direction: 1 | -1) => void
+  readonly onToggleBugs: () => void
+}
+
+/** The buttons that go to the other times that a rule took effect, and that list the bugs that break it. */
+function RuleControls({ id, showsBugs, onJump, onToggleBugs }: RuleControlsProps) {
+  const canBreak = listBugsBreakingRule(id).length > 0 && isStandaloneSimulator()
+  return (
+    <>
+      <button
+        type="button"
+        title={t('Go to the previous time this rule took effect')}
+        onClick={() => onJump(-1)}
+      >
+        <ChevronLeft aria-hidden="true" /> {t('Previous time')}
+      </button>
+      <button type="button" title={t('Go to the next time this rule takes effect')} onClick={() => onJump(1)}>
+        {t('Next time')} <ChevronRight aria-hidden="true" />
+      </button>
+      {canBreak && (
+        <button type="button" aria-expanded={showsBugs} onClick={onToggleBugs}>
+          {t('Break this rule')} <ChevronDown aria-hidden="true" />
+        </button>
+      )}
+    </>
+  )
+}
+
+function RuleResults({ results, isExpanded }: { results: readonly RuleResult[]; isExpanded: boolean }) {
+  // The results that had an effect matter most, so they are never the ones left out.
+  const effective = results.filter(({ outcome }) => outcome !== 'none')
+  const relevant = results.length > MAX_RESULTS && effective.length > 0 ? effective : results
+  const listed = isExpanded ? relevant : relevant.slice(0, MAX_RESULTS)
+  return (
+    <>
+      {listed.map((result, i) => (
+        <ResultLine key={i} {...result} />
+      ))}
+      {results.length > listed.length && (
+        <p className="algorithm-more">{t('and {count} more', { count: results.length - listed.length })}</p>
+      )}
+    </>
+  )
+}
 
 const OUTCOME_ICONS = {
   none: [Check, t('Checked, with no effect:')],
