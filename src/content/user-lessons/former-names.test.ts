@@ -9,7 +9,7 @@ import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
 import { parseLessonFile } from './lesson-file.ts'
 import FILE from './testing/former-names.md?raw'
 
-test('a lesson from commit 7795d103 opens, its claims still hold, and a copy of it reads the same', () => {
+test('a lesson from version 0.1 opens, its claims still hold, and a copy of it reads the same', () => {
   const parsed = parseLessonFile(FILE)
   assert(parsed.ok)
   const { lesson } = parsed

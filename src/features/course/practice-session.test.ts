@@ -41,7 +41,7 @@ test('a tab that was opened earlier adds to the tally of the others', () => {
   expect(open(null, null)).toMatchObject({ seed: 7, answered: 2, correct: 2 })
 })
 
-test('a session from commit 7795d103 keeps its tally, and its answer is still right', () => {
+test('a session from version 0.1 keeps its tally, and its answer is still right', () => {
   safeLocalStorage.set(
     'whitewater.practice',
     '{"topic":"mix","seed":5,"draft":[1,1,1,2],"isSubmitted":true,"answered":7,"correct":5,"version":2}',

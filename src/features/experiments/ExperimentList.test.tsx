@@ -12,7 +12,7 @@ import { withSettings } from './state/edits.ts'
 
 vi.mock('#services/persistence/files.ts', () => ({ downloadFile: vi.fn() }))
 
-/** What commit 7795d103 saved after the loss slider of `cluster-size` was moved to 1%. */
+/** What version 0.1 saved after the loss slider of `cluster-size` was moved to 1%. */
 const STORED_DRAFTS =
   '[{"file":{"title":"Three, five, seven or nine servers?","metric":"commit-latency","plot":"sweep","runs":200,"limitMs":3000,"randomizeLastIntervention":false,"vary":[{"label":"3","servers":3},{"label":"5","servers":5},{"label":"7","servers":7},{"label":"9","servers":9}],"originalSettings":{"loss":0},"scenario":{"whitewater":1,"engine":5,"name":"Steady commands","seed":1,"servers":5,"settings":{"loss":10000,"clientRate":20},"initial":[{"currentTerm":1,"votedFor":1,"log":[],"isLeader":true},{"currentTerm":1,"votedFor":1,"log":[]},{"currentTerm":1,"votedFor":1,"log":[]},{"currentTerm":1,"votedFor":1,"log":[]},{"currentTerm":1,"votedFor":1,"log":[]}],"script":[],"view":{"at":0,"skip":null,"selection":null,"slowdown":"auto"}}},"link":"cluster-size"}]'
 

@@ -38,7 +38,7 @@ test('an existing link and result file keep their grade', async () => {
   expect(graded).toMatchObject({ grade: { score: 6, total: 6 } })
 })
 
-test('practice answers from commit 7795d103 get the same marks from storage, from a file and when saved again', async () => {
+test('practice answers from version 0.1 get the same marks from storage, from a file and when saved again', async () => {
   const earlier: { link: string; storage: Record<string, string>; resultFile: string; marks: string } =
     JSON.parse(readFileSync(`${import.meta.dirname}/data/testing/earlier-practice-homework.json`, 'utf8'))
   const assignment = await decodeAssignmentLink(earlier.link)
@@ -59,7 +59,7 @@ test('practice answers from commit 7795d103 get the same marks from storage, fro
   expect(read(serializeResultFile(assignment, stored, 0))).toEqual(stored)
 })
 
-// Commits 7795d103 and d5102546 both made this. Neither counted the introduction, or an election without `expect`.
+// Version 0.1 made this. It counted neither the introduction nor an election without `expect`.
 test('an earlier assignment of lessons keeps its ID, its link and its marks', async () => {
   const earlier: { draft: object; link: string; resultFile: string; marks: string[] } = JSON.parse(
     readFileSync(`${import.meta.dirname}/data/testing/earlier-lesson-homework.json`, 'utf8'),

@@ -11,7 +11,7 @@ import { describeIrregularities } from './report-text.ts'
 import { getAnswerKey, loadDraft, loadSubmission } from './storage.ts'
 import { UpdateNotice } from './UpdateNotice.tsx'
 
-// Commit 7795d103 made these links and result files. It still had the challenge `race-ahead`.
+// Version 0.1 made these links and result files. It still had the challenge `race-ahead`.
 const ONE_OF_TWO = {
   link: 'h0.H7-8yu8GV2VlayAxAAACCGVsZWN0LXM0CnJhY2UtYWhlYWQC',
   file: '{"whitewaterResult":1,"title":"Week 1","student":"Ada","score":2,"assignment":"18c25r6","questions":"u48tf4","answers":{},"scripts":{"elect-s4":[{"at":20000,"skip":0,"act":{"kind":"TimeOut","server":4}}],"race-ahead":[{"at":300000,"skip":0,"act":{"kind":"Isolate","server":1}}]}}',

@@ -46,7 +46,7 @@ const TOUR = savedTour.scenario
 const STOPS: [Step, Step, Step] = JSON.parse(SAVED_WORK.scenarioFile).stops
 const MARKDOWN: string = JSON.parse(LECTURE.file).parts[1].text
 
-describe('what commit 7795d103 saved', () => {
+describe('what version 0.1 saved', () => {
   test('a scenario file and a link keep their steps', async () => {
     expect(TOUR.steps).toEqual(STOPS)
     const linked = await decodeScenarioLink(SAVED_WORK.scenarioLink)

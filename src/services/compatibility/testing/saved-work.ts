@@ -1,4 +1,4 @@
-// What the build of commit 7795d103 left in a browser after a teacher had:
+// What version 0.1 left in a browser after a teacher had:
 // - crashed a server in the library's scenario “The leader crashes”, without touching its tour;
 // - written a tour of three steps for “Crash, week 5”, shared it, and opened the comparison of its what-if question;
 // - written the lessons “Week 1” and “Unfinished”, which has a mistake;
@@ -8,7 +8,7 @@
 
 import type { SavedScenario } from '../../persistence/scenario-repository.ts'
 import type { LectureRecord } from '../earlier-work.ts'
-import dump from './saved-by-7795d103.json' with { type: 'json' }
+import dump from './saved-by-version-0.1.json' with { type: 'json' }
 
 interface SavedWork {
   readonly scenarioLink: string
