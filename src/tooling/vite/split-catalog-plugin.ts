@@ -11,7 +11,6 @@ type Messages = Record<string, string>
 
 /** The modules whose text a link or a saved scenario may hold, on any page. See stored-text.ts. */
 const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
-const CHUNK_IMPORT = /\bimport\(("\.\/[^"]+\.js")\)/g
 
 /** The strings in each worker, by the path of its entry module. */
 const workerStrings = new Map<string, string[]>()
@@ -27,6 +26,7 @@ export const workerStringsPlugin = (): Plugin => ({
 /**
  * Leaves in each compiled catalog only the messages of the startup scripts, and emits a file for those of every other
  * chunk. Each `import()` first awaits `loadChunkMessages`, which language.ts defines, with the chunk's URL.
+ * Fails the build if it cannot tell which strings a worker has, because they would stay in English.
  */
 export function splitCatalogPlugin(): Plugin {
   const workersByModule = new Map<string, string[]>()
@@ -35,7 +35,7 @@ export function splitCatalogPlugin(): Plugin {
   function getStrings({ fileName, modules }: Rolldown.RenderedChunk): Set<string> {
     const listAll = (module: [string, Rolldown.RenderedModule]) => [
       ...listStrings(module),
-      ...(workersByModule.get(module[0]) ?? []).flatMap((worker) => workerStrings.get(worker) ?? []),
+      ...(workersByModule.get(module[0]) ?? []).flatMap(getWorkerStrings),
     ]
     const strings = stringsByChunk.get(fileName) ?? new Set(Object.entries(modules).flatMap(listAll))
     stringsByChunk.set(fileName, strings)
@@ -47,8 +47,10 @@ export function splitCatalogPlugin(): Plugin {
     apply: 'build',
     transform: {
       order: 'pre',
-      filter: { code: 'new Worker(' },
+      filter: { id: { exclude: /\/node_modules\// }, code: 'new Worker(' },
       handler(code, id) {
+        if (code.replace(WORKER_CONSTRUCTOR, '').includes('new Worker('))
+          this.error(`${id} must start its worker in the form that WORKER_CONSTRUCTOR matches`)
         const paths = [...code.matchAll(WORKER_CONSTRUCTOR)].map(([, path = '']) => path)
         workersByModule.set(
           id,
@@ -57,7 +59,7 @@ export function splitCatalogPlugin(): Plugin {
       },
     },
     renderChunk(code, { facadeModuleId: id }, _, { chunks }) {
-      if (!id?.endsWith('.po')) return code.replace(CHUNK_IMPORT, 'loadChunkMessages($1).then(() => $&)')
+      if (!id?.endsWith('.po')) return loadMessagesBeforeImports(code)
       const all: Messages = this.getModuleInfo(id)?.meta['messages']
       const startup = listStartupChunks(chunks)
       const stored = Object.values(chunks)
@@ -90,6 +92,25 @@ export function splitCatalogPlugin(): Plugin {
 export const filesByChunk = ${JSON.stringify(Object.fromEntries(filesByChunk))}`
     },
   }
+}
+
+function getWorkerStrings(path: string): string[] {
+  const strings = workerStrings.get(path)
+  if (strings === undefined) throw new Error(`${path} was built without workerStringsPlugin`)
+  return strings
+}
+
+/** Returns a chunk's code with each `import()` of another chunk delayed until that one's translations have arrived. */
+function loadMessagesBeforeImports(code: string): string {
+  const { dynamicImports } = parseSync('chunk.js', code).module
+  // From the end, so that the earlier offsets stay valid.
+  return dynamicImports.reduceRight((result, { start, end, moduleRequest }) => {
+    const url = code.slice(moduleRequest.start, moduleRequest.end)
+    // A computed URL is not a chunk's. The translations themselves are imported in that way.
+    if (!/^["'`]\.\//.test(url)) return result
+    const delayed = `loadChunkMessages(${url}).then(() => ${code.slice(start, end)})`
+    return result.slice(0, start) + delayed + result.slice(end)
+  }, code)
 }
 
 /** Returns the translations that code with these strings may look up, if their keys pass `isWanted`. */
