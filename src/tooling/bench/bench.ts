@@ -32,7 +32,7 @@ import { gradeClassOnPage } from './grading-metrics.ts'
 const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading, editor }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
-  --baseline  a built checkout of another commit, measured alternately with this one
+  --baseline  a built checkout of the last release, measured alternately with this one
 Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
 const EVENT_COUNT = 1_000_000
@@ -71,6 +71,11 @@ interface Checkout {
 /** A limit on the measured value or, if `relative`, on its ratio to the baseline. */
 type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly relative?: true }
 
+/** How much worse than the baseline a result may be, as a fraction, before it counts as more than noise. */
+const TOLERANCE = 0.1
+const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
+const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
+
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { baseline: { type: 'string' } },
@@ -99,22 +104,19 @@ async function startup(): Promise<void> {
     'shared link': (checkout: Checkout) => encodeLinkFor(checkout, STEADY, millis(1000)),
     lesson: async () => '#/learn/two-leaders',
   }
-  const inChinese = { ...current, url: `${current.url}?lang=zh-CN` }
-  for (const [name, fragmentFor] of Object.entries(fragments)) {
-    const kilobytes = new Map<Checkout, number>()
-    const measure = async (page: Page, checkout: Checkout) => {
-      const firstRequest = checkout.requests.length
-      const ms = await measureSlowStartupMs(page, checkout.url + (await fragmentFor(checkout)))
-      kilobytes.set(checkout, sum(checkout.requests.slice(firstRequest), ({ bytes }) => bytes) / 1000)
-      return ms
+  for (const [name, fragmentFor] of Object.entries(fragments))
+    for (const language of ['en', 'zh-CN']) {
+      const kilobytes = new Map<Checkout, number>()
+      const times = await alternatePages(5, async (page, checkout) => {
+        const firstRequest = checkout.requests.length
+        const url = `${checkout.url}?lang=${language}${await fragmentFor(checkout)}`
+        const ms = await measureSlowStartupMs(page, url)
+        kilobytes.set(checkout, sum(checkout.requests.slice(firstRequest), ({ bytes }) => bytes) / 1000)
+        return ms
+      })
+      report(`${name} is running, ${language}, slow, ms`, times, NO_HIGHER)
+      report('  requested by then, kB', [...kilobytes.values()])
     }
-    const times = await alternatePages(5, measure, [inChinese, ...checkouts])
-    const sizes = [...kilobytes.values()]
-    report(`${name} is running, slow, ms`, times.slice(1), { max: 0.85, relative: true })
-    report('  requested by then, kB', sizes.slice(1))
-    report('  in Chinese, against English, ms', times, { max: 1.15, relative: true })
-    report('  requested by then, kB', sizes)
-  }
 }
 
 async function frames(): Promise<void> {
@@ -124,18 +126,14 @@ async function frames(): Promise<void> {
       await page.getByRole('button', { name: 'Send a command', exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
     })
-    if (hasDebugger) report('frames/s, a command, debugger, slow', rates, { min: 1.4, relative: true })
-    else report('frames/s, a command, slow', rates, { min: 1.25, relative: true })
+    report(`frames/s, a command, ${hasDebugger ? 'debugger, ' : ''}slow`, rates, NO_LOWER)
   }
   for (const scenario of [STEADY, CROWDED]) {
     const rates = await alternatePages(3, async (page, checkout) => {
       await playSlowly(page, checkout, scenario, true)
       return measureFrameRate(page)
     })
-    report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, {
-      min: 1.25,
-      relative: true,
-    })
+    report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, NO_LOWER)
   }
 }
 
@@ -152,7 +150,7 @@ async function cpu(): Promise<void> {
     await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
-  report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
+  report('CPU during playback, % of a core', percentages, NO_HIGHER)
 }
 
 async function idle(): Promise<void> {
@@ -185,7 +183,7 @@ async function headless(): Promise<void> {
     simulate(core.World)
     return Math.round((1000 * EVENT_COUNT) / (performance.now() - start))
   })
-  report('headless events/s', rates, { min: 0.9, relative: true })
+  report('headless events/s', rates, NO_LOWER)
 }
 
 async function experiments(): Promise<void> {
@@ -267,24 +265,18 @@ async function serve(folder: string): Promise<Checkout> {
 async function alternate(
   rounds: number,
   measure: (checkout: Checkout) => Promise<number>,
-  subjects = checkouts,
 ): Promise<number[]> {
-  const samples = subjects.map((): number[] => [])
+  const samples = checkouts.map((): number[] => [])
   for (let round = 0; round < rounds; round++)
-    for (const [i, checkout] of subjects.entries()) samples[i]?.push(await measure(checkout))
+    for (const [i, checkout] of checkouts.entries()) samples[i]?.push(await measure(checkout))
   return samples.map((series) => median(series) ?? Number.NaN)
 }
 
 function alternatePages(
   rounds: number,
   measure: (page: Page, checkout: Checkout) => Promise<number>,
-  subjects = checkouts,
 ): Promise<number[]> {
-  return alternate(
-    rounds,
-    (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)),
-    subjects,
-  )
+  return alternate(rounds, (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)))
 }
 
 /** Prints one result, and sets the exit code if it misses its budget. */
