@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { defineConfig } from 'rolldown'
-import { compiledContentPlugin } from './bundle/bundle.mjs'
+import { BUILD_CHECKS, compiledContentPlugin } from './bundle/bundle.mjs'
 import { createLicensePlugins } from './vite/license-plugin.ts'
 
 const { name, version, description, license, type, engines } = JSON.parse(
@@ -13,6 +13,7 @@ const manifest = { name, version, description, license, type, engines, bin: { wh
 export default defineConfig({
   input: { whitewater: 'src/cli/whitewater.ts' },
   platform: 'node',
+  checks: BUILD_CHECKS,
   output: { dir: 'dist-cli', cleanDir: true },
   plugins: [
     compiledContentPlugin(process.cwd()),

@@ -1,26 +1,32 @@
-import { readdirSync } from 'node:fs'
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
+import { createHash, randomUUID } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { uneval } from 'devalue'
 import { rolldown } from 'rolldown'
 
 /**
+ * Rolldown's `checks` for every build. It would warn that plugins take most of the time, which is expected: they
+ * compile and validate all of the lessons.
+ */
+export const BUILD_CHECKS = { bundlerTimings: false }
+
+/**
  * Bundles a TypeScript module and its imports into one file in the cache folder, so that Node can import it.
  * @param {string} root The project's folder.
  * @param {string} name The module's path in `src` without `.ts`, such as `cli/sim`.
- * @param {string} [suffix] Makes the bundle's name unique.
  * @returns {Promise<string>} the bundle's path
  */
-export async function bundle(root, name, suffix = '') {
-  const path = join(root, 'node_modules/.cache/whitewater', `${name}${suffix}.mjs`)
+export async function bundle(root, name) {
+  const path = join(root, 'node_modules/.cache/whitewater', `${name}.mjs`)
   const input = join(root, 'src', `${name}.ts`)
   const isCompiledContent = name.endsWith('.compiled')
   const build = await rolldown({
     cwd: root,
     input,
     platform: 'node',
-    checks: { bundlerTimings: false },
+    checks: BUILD_CHECKS,
     // Builtins, packages, and the catalogs, which only a page loads.
     external: (id) => (!/^[./#]|\.loaded$/.test(id) && !/^[A-Za-z]:\\/.test(id)) || id.endsWith('.po'),
     plugins: [
@@ -46,24 +52,25 @@ export async function bundle(root, name, suffix = '') {
   })
   await build.close()
   // Concurrent runs must never read a partial bundle.
-  const tempPath = `${path}.${process.pid}`
+  const tempPath = `${path}.${randomUUID()}`
   await mkdir(dirname(path), { recursive: true })
   await writeFile(tempPath, output[0].code)
   await rename(tempPath, path)
   return path
 }
 
-let evaluations = 0
-
 /**
- * Imports a fresh copy of a TypeScript module, so that it reads the Markdown files as they are now.
+ * Imports a TypeScript module that reads the Markdown content. Node caches a module by its URL, so this one is evaluated
+ * again only if its code or the content has changed.
  * @param {string} root The project's folder.
  * @param {string} name The module's path in `src` without `.ts`.
  * @returns {Promise<Record<string, unknown>>} its exports
  */
 export async function importFreshModule(root, name) {
-  const path = await bundle(root, name, `.${process.pid}-${evaluations++}`)
-  return import(pathToFileURL(path).href).finally(() => rm(path))
+  const path = await bundle(root, name)
+  const hash = createHash('sha256')
+  for (const file of [path, ...listMarkdownPaths(root)]) hash.update(file).update(readFileSync(file))
+  return import(`${pathToFileURL(path)}?${hash.digest('hex')}`)
 }
 
 /**

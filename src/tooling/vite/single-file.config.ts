@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin, type Rolldown } from 'vite'
-import { compiledContentPlugin } from '../bundle/bundle.mjs'
+import { BUILD_CHECKS, compiledContentPlugin } from '../bundle/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES, LICENSES_FILE } from './license-plugin.ts'
@@ -98,7 +98,7 @@ export default defineConfig({
   worker: {
     format: 'iife',
     plugins: () => [licenses.collect, compiledContentPlugin(process.cwd())],
-    rolldownOptions: { output: { codeSplitting: false } },
+    rolldownOptions: { checks: BUILD_CHECKS, output: { codeSplitting: false } },
   },
   build: {
     outDir: 'dist-single',
@@ -106,6 +106,6 @@ export default defineConfig({
     cssCodeSplit: false,
     minify: 'oxc',
     modulePreload: false,
-    rolldownOptions: { output: { codeSplitting: false } },
+    rolldownOptions: { checks: BUILD_CHECKS, output: { codeSplitting: false } },
   },
 })
