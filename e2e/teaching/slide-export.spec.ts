@@ -53,10 +53,7 @@ const measureInk = (page: Page, png: Uint8Array | undefined) =>
 
 test.use({ colorScheme: 'dark' })
 
-test('a lesson is saved as PowerPoint, with links to its live steps @journey', async ({
-  page,
-  newIsolatedPage,
-}) => {
+test('a lesson is saved as PowerPoint, with links to its live steps', async ({ page, newIsolatedPage }) => {
   await saveLesson(page, SAMPLE_LESSON_TEXT)
   await click(button(page, 'Share'))
   await expectNoAxeViolations(page, 'the Share dialog of a lesson', '[role=dialog]')

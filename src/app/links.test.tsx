@@ -58,7 +58,7 @@ test('a link with a different state hash reports a replay mismatch and its time'
   expect(run.player.now).toBe(millis(90))
 })
 
-test('each link saves the work before it, and older work is not evicted', async () => {
+test('each link saves the work before it, and older work is not evicted', { tags: 'slow' }, async () => {
   const names = Array.from({ length: 12 }, (_, i) => `Work ${i + 1}`)
   await renderApp(await linkTo('Work 1'))
   for (const [i, name] of names.entries()) {

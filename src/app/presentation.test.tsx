@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 // Slides in the whole app, with a clicker, which sends PageDown and PageUp.
 
 import { screen } from '@testing-library/react'
@@ -66,18 +67,14 @@ test.for([
   ['a question', '> answer: [S1]\n\n### Who leads?\n\nS1 won the election.'],
   ['a decision', '> at: 100 ms\n> be: S2\n> decide: append\n\n### Do you accept?'],
   ['a goal', GOAL],
-])(
-  'one press returns from a crash, a cut or a command on a slide with %s',
-  { tags: 'slow' },
-  async ([, step = '']) => {
-    await present(step)
-    await expectEitherKeyReturns()
-    if (!step.includes('###')) return
-    await press('{PageDown}')
-    await playUntil(() => !isPlaying() && screen.queryByRole('button', { name: 'Pause' }) === null)
-    await expectEitherKeyReturns()
-  },
-)
+])('one press returns from a crash, a cut or a command on a slide with %s', async ([, step = '']) => {
+  await present(step)
+  await expectEitherKeyReturns()
+  if (!step.includes('###')) return
+  await press('{PageDown}')
+  await playUntil(() => !isPlaying() && screen.queryByRole('button', { name: 'Pause' }) === null)
+  await expectEitherKeyReturns()
+})
 
 test('an action that has to wait for a leader plays the run, and one press drops it', async () => {
   await present('> at: 95 ms\n\n```scenario\nservers: 3\n```\n\n## No leader\n> at: 1 ms', 3)
@@ -162,7 +159,7 @@ test('an allowed move is an attempt at the goal, which the clicker takes back un
   expect(readTitle()).toBe('Last')
 })
 
-test('a comparison is headed by its question and then by its explanation', { tags: 'slow' }, async () => {
+test('a comparison is headed by its question and then by its explanation', async () => {
   await present(
     '> whatIf: crash S1\n> until: 600 ms\n\n### What if S1 crashes?\n\nAnother server takes over.',
   )

@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 // Lessons, exercises and present mode in the whole app. Text and answers come from each lesson's data.
 
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
@@ -72,7 +73,7 @@ describe('a lesson', () => {
     )
   })
 
-  test('resumes at its step after a comparison or an example', { tags: 'slow' }, async () => {
+  test('resumes at its step after a comparison or an example', async () => {
     await renderApp('#/learn/two-leaders/2')
     await chooseLessonOption('What if…')
     await click(server(1, region('What if')))
@@ -89,7 +90,7 @@ describe('a lesson', () => {
     await expectText(step, getStepText('two-leaders', 2))
   })
 
-  test('plays both runs of a what-if question, and then explains the outcome', { tags: 'slow' }, async () => {
+  test('plays both runs of a what-if question, and then explains the outcome', async () => {
     const { text, reply } = getWhatIfQuestion('is-my-request-lost', 3)
     await renderApp('#/learn/is-my-request-lost/3')
     await clickButton('Compare runs', step())
@@ -101,7 +102,7 @@ describe('a lesson', () => {
     await expectText(step, reply)
   })
 
-  test('about an outage compares it with the remedy', { tags: 'slow' }, async () => {
+  test('about an outage compares it with the remedy', async () => {
     await renderApp('#/learn/partial-connectivity/8')
     await clickButton('Compare runs', step())
     await speedUp()
@@ -122,7 +123,7 @@ describe('a lesson', () => {
     await expectText(step, getStepText(entry.lesson, entry.step))
   })
 
-  test('about an outage is found in the palette and the search', { tags: 'slow' }, async () => {
+  test('about an outage is found in the palette and the search', async () => {
     await renderApp('#/lectures')
     await runCommand('without fsync')
     await expectText(step, getStepText('writes-lost-without-fsync', 1))
@@ -185,7 +186,7 @@ describe('a lesson’s score', () => {
     await expectText(card, `Score: ${score}`)
   })
 
-  test('does not count answers that were shown, and “Try again” reopens them', { tags: 'slow' }, async () => {
+  test('does not count answers that were shown, and “Try again” reopens them', async () => {
     await renderApp(`#/learn/${FIGURE_8.id}`)
     for (const { stepIndex } of questions) {
       await goToStep(stepIndex)
@@ -222,7 +223,7 @@ describe('the introduction', () => {
     await playUntilGoalIsReached()
   }
 
-  test('is played to its end by clicking', { tags: 'slow' }, async () => {
+  test('is played to its end by clicking', async () => {
     await renderApp(`#/learn/${INTRODUCTION}`)
     for (const [i, { text, question }] of listLessonSteps(INTRODUCTION).entries()) {
       if (i > 0) await clickButton(/^Next/, step())
@@ -236,9 +237,7 @@ describe('the introduction', () => {
     }
   })
 
-  test('calls the election of the wrong server a dead end, from which Reset recovers', {
-    tags: 'slow',
-  }, async () => {
+  test('calls the election of the wrong server a dead end, from which Reset recovers', async () => {
     await renderApp(`#/learn/${INTRODUCTION}/wrong-leader`)
     await click(server(3))
     await playUntil(() => goalBar().textContent.includes(sourceText('goalDeadEnd')))
@@ -275,9 +274,7 @@ describe('exercises', () => {
     await expectText(() => screen.getByRole('link', { name: /^Elect S4/ }), 'Solved')
   })
 
-  test('the palette opens the exercises, where each topic puts its question in the URL', {
-    tags: 'slow',
-  }, async () => {
+  test('the palette opens the exercises, where each topic puts its question in the URL', async () => {
     await renderApp('#/lectures')
     await runCommand('Exercises')
     for (const kind of PRACTICE_KINDS) {
@@ -318,7 +315,7 @@ describe('a presented lesson', () => {
     await press('p')
   }
 
-  test('takes one press for each step and answer, and stops at its end', { tags: 'slow' }, async () => {
+  test('takes one press for each step and answer, and stops at its end', async () => {
     const { id, title } = getLesson('whose-log-is-right')
     const steps = listLessonSteps(id)
     await presentLesson(id, 1)

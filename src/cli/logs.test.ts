@@ -41,7 +41,7 @@ test('unreachable logs have no link, electable servers or commit statuses', () =
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })
 })
 
-test('the output uses the labels and indexes of the input', () => {
+test('the output uses the labels and indexes of the input', { tags: 'slow' }, () => {
   const { status, stdout } = logs('index 10 11', 'a: 1 2', 'b: 1 2', 'c: 1', '--down', 'c', '--down', '1')
   expect(status).toBe(0)
   expect(stdout).toContain('  index 10 11\n  a: 1 2 down\n  b: 1 2\n  c: 1 down')
@@ -49,7 +49,7 @@ test('the output uses the labels and indexes of the input', () => {
   expect(stdout).not.toMatch(/\bS\d\b/)
 })
 
-test('a link is read without the punctuation after it, as on the page', () => {
+test('a link is read without the punctuation after it, as on the page', { tags: 'slow' }, () => {
   const { readAs } = JSON.parse(logs('https://example.org/#/board/112.11.0).', '--json').stdout)
   expect(readAs).toEqual(['S1: 1 1 2', 'S2: 1 1', 'S3: -'])
 })

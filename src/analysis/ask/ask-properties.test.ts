@@ -50,7 +50,7 @@ interface Moment {
   readonly isIntact: boolean
 }
 
-const RUNS = byTestSize({ quick: 6, full: 60, long: 900 })
+const RUNS = byTestSize({ quick: 3, full: 60, long: 900 })
 const PLANS = [oneWayCutFuzzPlans, oneWayCutAndBugFuzzPlans, anyBugFuzzPlans, editFuzzPlans, unsafeFuzzPlans]
 
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(

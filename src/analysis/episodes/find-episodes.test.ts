@@ -17,7 +17,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Episode } from './episode.ts'
 import { findEpisodes } from './find-episodes.ts'
 
-const RANDOM_EVENTS = byTestSize({ quick: 8_000, full: 30_000, long: 800_000 })
+const RANDOM_EVENTS = byTestSize({ quick: 3_000, full: 30_000, long: 800_000 })
 
 /** What the oracle saw. `sentIn` is the event that sent the message that caused it. */
 interface Observations {

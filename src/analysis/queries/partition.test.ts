@@ -113,7 +113,9 @@ const faultyCluster = fc.integer({ min: 2, max: 7 }).chain((servers) => {
   })
 })
 
-test('in simulation, a side elects a leader exactly if it is labeled a majority, and no message leaves it', () => {
+test('in simulation, a side elects a leader exactly if it is labeled a majority, and no message leaves it', {
+  tags: 'slow',
+}, () => {
   const shares = new Set<string>()
   fc.assert(
     fc.property(faultyCluster, ({ servers, groups, cuts, crashes }) => {

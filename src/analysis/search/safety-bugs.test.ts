@@ -271,7 +271,7 @@ describe('a search', () => {
     expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
   })
 
-  it('reports duplicate commands without sessions only on request (§8)', () => {
+  it('reports duplicate commands without sessions only on request (§8)', { tags: 'slow' }, () => {
     const find = (wanted: readonly SearchableViolationKind[] | null) =>
       new CounterexampleSearch({ settings: DEFAULT_SETTINGS, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { findSearchableBug, getSearchHints, settingsWithBugs } from '#analysis/search/bugs.ts'
 import { CounterexampleSearch } from '#analysis/search/search.ts'

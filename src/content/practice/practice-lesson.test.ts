@@ -17,7 +17,7 @@ import { explainDecision } from '../decisions/explanation.ts'
 import { buildPracticeLesson } from './practice-lesson.ts'
 
 const questionsOf = (kind: PracticeKind) =>
-  Array.from({ length: byTestSize({ quick: 200, full: 1000 }) }, (_, seed) =>
+  Array.from({ length: byTestSize({ quick: 40, full: 1000 }) }, (_, seed) =>
     generatePracticeQuestion(kind, seed),
   )
 

@@ -207,7 +207,7 @@ test.for<[string, string, string]>([
 test('code and escapes may contain what looks like HTML', () =>
   expect(parseLessonFile(EXAMPLE.replace('wrapped.', '`<b>`, \\<b> and 1 < 2 > 0.')).ok).toBe(true))
 
-test('the lessons of an assignment share one budget', () => {
+test('the lessons of an assignment share one budget', { tags: 'slow' }, () => {
   const padded = EXAMPLE.padEnd(MAX_LESSON_FILE_LENGTH, '\n')
   const results = withSharedLessonBudget(() => Array.from({ length: 40 }, () => parseLessonFile(padded).ok))
   expect([results[0], results.at(-1), parseLessonFile(padded).ok]).toEqual([true, false, true])
@@ -293,7 +293,7 @@ describe('a copy', () => {
     expect(copySteps('A: "title"', steps)).toMatchObject({ title: 'A: "title"', steps })
   })
 
-  test('of any text can be read, and copying it again changes nothing', () => {
+  test('of any text can be read, and copying it again changes nothing', { tags: 'slow' }, () => {
     const piece = fc.constantFrom(
       ...['\n', '\n', '\n\n', ' ', '  ', 'a', '- ', '* ', '1. ', '|', '|-|', '---', '```', '~~~', '# ', '> '],
       ...['[x] ', '\\', '<b>', '<!--', 'at: ', 'servers: 3', 'scenario', '=', '[a]: b'],

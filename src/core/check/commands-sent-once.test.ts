@@ -47,7 +47,7 @@ test('with crashes, pauses and duplicated messages, a lost write never takes eff
   tags: 'sized',
 }, () => {
   const seen = { lost: 0, appliedWithoutReply: 0 }
-  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 25, full: 600 }) })) {
+  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 8, full: 600 }) })) {
     const { seed, steps, ...settings } = plan
     const script = [...steps.map((step, i) => scriptItemAt(300 + 40 * i, toAct(step, i))), ...RECOVERY]
     const { run, violations } = runChecked({ seed, servers: 5, settings, script }, 5500)

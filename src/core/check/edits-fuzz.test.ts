@@ -9,7 +9,7 @@ import { World } from '../simulation/world.ts'
 import { editFuzzPlans } from './testing/fuzz-plans.ts'
 import { runFuzzPlan } from './testing/fuzz-run.ts'
 
-const RUNS = byTestSize({ quick: 40, full: 400, long: 20_000 })
+const RUNS = byTestSize({ quick: 12, full: 400, long: 20_000 })
 const PLANS = { seed: FUZZ_SEED, numRuns: RUNS, endOnFailure: true }
 /** Far more events than any microsecond of these runs needs. */
 const MAX_SIMULTANEOUS_EVENTS = 300

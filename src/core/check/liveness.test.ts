@@ -10,7 +10,7 @@ import type { ScriptItem, SimulationConfig } from '../simulation/model/script.ts
 import { DEFAULT_SETTINGS, type Settings } from '../simulation/model/settings.ts'
 import { World } from '../simulation/world.ts'
 
-const RUNS = byTestSize({ quick: 50, full: 150, long: 15_000 })
+const RUNS = byTestSize({ quick: 15, full: 150, long: 15_000 })
 
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
 const ELECTION_DEADLINE_MICROS = 12 * DEFAULT_SETTINGS.electionTimeoutMax

@@ -17,7 +17,7 @@ import { World } from '../simulation/world.ts'
 import { anyBugFuzzPlans, bugFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/fuzz-plans.ts'
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
-const RUNS = byTestSize({ quick: 100, full: 200, long: 10_000 })
+const RUNS = byTestSize({ quick: 50, full: 200, long: 10_000 })
 const UNSAFE_RUNS = byTestSize({ quick: 200, long: 4000 })
 
 /**

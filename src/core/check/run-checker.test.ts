@@ -247,7 +247,7 @@ describe('RunChecker', () => {
     }
   })
 
-  test('restores checkpoints in runs with bugs and failing disks', { tags: 'sized' }, () => {
+  test('restores checkpoints in runs with bugs and failing disks', { tags: 'slow' }, () => {
     const found = new Set<string>()
     const seeds = byTestSize({ quick: [3, 4], full: [1, 2, 3, 4, 5, 6] })
     for (const seed of seeds) for (const kind of checkWithRestores(seed)) found.add(kind)

@@ -51,7 +51,7 @@ describe('a scenario file', () => {
     })
   })
 
-  it('loads or fails with a readable message for arbitrary field values', () => {
+  it('loads or fails with a readable message for arbitrary field values', { tags: 'slow' }, () => {
     const odd = fc.constantFrom<unknown>(
       null,
       -1,

@@ -202,7 +202,7 @@ describe('a link', () => {
         const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
         expect(opened).toEqual({ ok: true, scenario, stateHash })
       }),
-      { seed: 1, numRuns: byTestSize({ quick: 100, full: 300 }) },
+      { seed: 1, numRuns: byTestSize({ quick: 40, full: 300 }) },
     )
   })
 
@@ -228,7 +228,7 @@ describe('a link', () => {
 describe('a damaged link', () => {
   const links = [...SCENARIO_LIBRARY.map((entry) => entry.scenario), ...sample]
 
-  it('is reported as truncated at any length', async () => {
+  it('is reported as truncated at any length', { tags: 'slow' }, async () => {
     for (const scenario of links) {
       const link = await encodeScenarioLink(scenario, 0xdead_beef)
       for (let length = 0; length < link.length; length++) {
@@ -239,7 +239,7 @@ describe('a damaged link', () => {
 
   it('is rejected if any single character is wrong', { tags: 'sized' }, async () => {
     let tried = 0
-    const stride = byTestSize({ quick: 5, full: 1 })
+    const stride = byTestSize({ quick: 23, full: 1 })
     for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % stride === 0)) {
       const link = await encodeScenarioLink(scenario, 1)
       for (let i = 1; i < link.length; i++) {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -42,7 +43,7 @@ function createTimeStarvedSession(scenario: Scenario) {
   return { mirror, session, frame }
 }
 
-test('a frame truncates the in-flight messages but counts them all', { tags: 'slow' }, () => {
+test('a frame truncates the in-flight messages but counts them all', () => {
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let responses = 1; ; responses++) {
@@ -62,7 +63,7 @@ test('a frame truncates the in-flight messages but counts them all', { tags: 'sl
   }
 })
 
-test('new and changed records arrive in bounded batches', { tags: 'slow' }, () => {
+test('new and changed records arrive in bounded batches', () => {
   const at = millis(100)
   const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
   const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)

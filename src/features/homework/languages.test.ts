@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'

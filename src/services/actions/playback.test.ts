@@ -133,7 +133,7 @@ describe('a jump ahead', () => {
     },
   )
 
-  test('stays in place if there is nothing to find', async () => {
+  test('stays in place if there is nothing to find', { tags: 'slow' }, async () => {
     await jumpFrom(DEFAULT_SCENARIO, 1000, 'commit')
     expect(run.player.now).toBe(millis(1000))
     expect(port.lastResponse).toMatchObject({ eventCount: null })

@@ -99,10 +99,11 @@ describe.each(SLIDES)('$id', (step) => {
   })
 
   // Picking majorities involves no run.
-  test.runIf(step.scene !== null && step.question?.kind !== 'majorities')('its run bears it out', () => {
-    expect(step.claims).not.toEqual({})
-    expect(findStepProblems(step)).toEqual([])
-  })
+  if (step.scene !== null && step.question?.kind !== 'majorities')
+    test('its run bears it out', () => {
+      expect(step.claims).not.toEqual({})
+      expect(findStepProblems(step)).toEqual([])
+    })
 })
 
 test('the Chinese lectures differ only in their text', () => {

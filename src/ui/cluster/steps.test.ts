@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { CLOSE_UP_IDS } from '#core/scenario/step.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
@@ -40,9 +41,9 @@ const SIDEWAYS_PHONE = {
   logs: { width: 282, height: 342 },
 }
 
-describe.for(BUILT_IN_LESSONS)('$id', ({ id, steps }) => {
+describe.for(splitByTestSize(BUILT_IN_LESSONS, 5))('$id', ({ id, steps }) => {
   const screens = id === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
-  test('every step rests on a finished picture of its subject', () => {
+  test('every step rests on a finished picture of its subject', { tags: 'sized' }, () => {
     const problems = listRestingPictures(steps).flatMap((picture) =>
       Object.entries(screens).flatMap(([screen, panes]) =>
         findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),

@@ -85,16 +85,19 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
 
   // The introduction covers all of Raft. Its own test limits its words instead.
   const isShort = lesson.id !== 'raft-in-ten-minutes'
-  test.runIf(isShort)('has 5 to 14 steps and a question', () => {
-    expect(steps.length).toBeGreaterThanOrEqual(5)
-    expect(steps.length).toBeLessThanOrEqual(14)
-    expect(steps.some(({ question }) => question !== null)).toBe(true)
-    const answers = steps.filter(({ question }) => question !== null)
-    expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(18)
-  })
+  if (isShort)
+    test('has 5 to 14 steps and a question', () => {
+      expect(steps.length).toBeGreaterThanOrEqual(5)
+      expect(steps.length).toBeLessThanOrEqual(14)
+      expect(steps.some(({ question }) => question !== null)).toBe(true)
+      const answers = steps.filter(({ question }) => question !== null)
+      expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(
+        18,
+      )
+    })
 
   test('its claims hold, and its goals can be played', { tags: 'sized' }, () => {
-    expect(findLessonProblems(lesson, byTestSize({ quick: 5, full: 100, long: 400 }))).toEqual([])
+    expect(findLessonProblems(lesson, byTestSize({ quick: 1, full: 100, long: 400 }))).toEqual([])
   })
 
   test.each(steps.map((step) => [step.text, step] as const))('%s', (_, step) => {

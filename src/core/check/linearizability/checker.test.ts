@@ -9,7 +9,7 @@ import { type LinearizabilityEvidence, truncateClientHistory } from './evidence.
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
 import { findLinearization } from './testing/wing-gong.ts'
 
-const RUNS = byTestSize({ quick: 2500, long: 50_000 })
+const RUNS = byTestSize({ quick: 500, full: 2500, long: 50_000 })
 
 const put = (value: string, key = 'x'): KeyValueCommand => ({ kind: 'Put', key, value })
 const get = (key = 'x'): KeyValueCommand => ({ kind: 'Get', key })
@@ -419,7 +419,7 @@ describe('on small histories', () => {
     expect(wrong).toBeLessThan(RUNS * 0.9)
   })
 
-  it('every returned order is a valid linearization', () => {
+  it('every returned order is a valid linearization', { tags: 'sized' }, () => {
     forAll(drafts(8), (all) => {
       const result = checkLinearizabilityOffline(toHistory(all))
       if (result.kind !== 'yes') return
@@ -436,7 +436,9 @@ describe('on small histories', () => {
     })
   })
 
-  it('evidence is contradictory and minimal, and lists exactly the possible values', () => {
+  it('evidence is contradictory and minimal, and lists exactly the possible values', {
+    tags: 'sized',
+  }, () => {
     let wrong = 0
     forAll(drafts(8), (all) => {
       const operations = toHistory(all)
@@ -503,7 +505,7 @@ describe('on small histories', () => {
     })
   }
 
-  it('restoring a checkpoint discards all later operations', () => {
+  it('restoring a checkpoint discards all later operations', { tags: 'sized' }, () => {
     forAll(
       fc.tuple(drafts(8), drafts(8), fc.nat(30)),
       ([all, others, cut]) => {
@@ -525,7 +527,7 @@ describe('on small histories', () => {
   })
 })
 
-describe('on longer histories', () => {
+describe('on longer histories', { tags: 'sized' }, () => {
   it('the offline and online checkers agree', () => {
     let wrong = 0
     let unknown = 0

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, serverId, term } from '../../base/ids.ts'
+import { splitByTestSize } from '../../base/testing/test-size.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
   buildAppendEntriesReply,
@@ -281,41 +282,47 @@ describe('any two logs converge, wherever they are compacted', () => {
   const canCoexist = (s1: string, s2: string): boolean =>
     [...s1].every((digit, i) => digit !== s2[i] || s1.slice(0, i) === s2.slice(0, i))
 
-  it.each([
+  const cases = [
     { pipeline: 0, snapshotChunk: 0, backUp: 'term' },
     { pipeline: 0, snapshotChunk: 30, backUp: 'one' },
     { pipeline: 1, snapshotChunk: 30, backUp: 'term' },
     { pipeline: 3, snapshotChunk: 0, backUp: 'one' },
     { pipeline: 3, snapshotChunk: 30, backUp: 'term' },
-  ] as const)('pipeline $pipeline, chunks of $snapshotChunk, backing up by $backUp', (settings) => {
-    let count = 0
-    for (const mine of logs)
-      for (const theirs of logs.filter((other) => canCoexist(mine, other)))
-        for (let base = 0; base <= mine.length; base++)
-          for (let theirBase = 0; theirBase <= theirs.length; theirBase++) {
-            // Entries in a snapshot are committed, so every leader has them.
-            if (mine.slice(0, theirBase) !== theirs.slice(0, theirBase)) continue
-            const s1 = createLeaderBench({
-              term: 8,
-              log: mine,
-              base,
-              settings: { ...settings, maxEntries: 2 },
-            })
-            const s2 = createFollowerBench({ id: 2, term: 7, log: theirs, base: theirBase })
-            exchangeMessages(s1.receive(buildClientRequest()), s2)
-            const start = s2.server.log.base
-            expect([mine, base, theirs, theirBase, s2.log]).toEqual([
-              mine,
-              base,
-              theirs,
-              theirBase,
-              `${mine}8`.slice(start),
-            ])
-            expect(start).toBeGreaterThanOrEqual(theirBase)
-            count++
-          }
-    expect(count).toBeGreaterThan(200)
-  })
+  ] as const
+
+  it.each(splitByTestSize(cases, cases.length))(
+    'pipeline $pipeline, chunks of $snapshotChunk, backing up by $backUp',
+    { tags: 'sized' },
+    (settings) => {
+      let count = 0
+      for (const mine of logs)
+        for (const theirs of logs.filter((other) => canCoexist(mine, other)))
+          for (let base = 0; base <= mine.length; base++)
+            for (let theirBase = 0; theirBase <= theirs.length; theirBase++) {
+              // Entries in a snapshot are committed, so every leader has them.
+              if (mine.slice(0, theirBase) !== theirs.slice(0, theirBase)) continue
+              const s1 = createLeaderBench({
+                term: 8,
+                log: mine,
+                base,
+                settings: { ...settings, maxEntries: 2 },
+              })
+              const s2 = createFollowerBench({ id: 2, term: 7, log: theirs, base: theirBase })
+              exchangeMessages(s1.receive(buildClientRequest()), s2)
+              const start = s2.server.log.base
+              expect([mine, base, theirs, theirBase, s2.log]).toEqual([
+                mine,
+                base,
+                theirs,
+                theirBase,
+                `${mine}8`.slice(start),
+              ])
+              expect(start).toBeGreaterThanOrEqual(theirBase)
+              count++
+            }
+      expect(count).toBeGreaterThan(200)
+    },
+  )
 })
 
 it('ignores a reply about the previous snapshot', () => {

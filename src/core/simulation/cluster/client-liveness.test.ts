@@ -99,6 +99,6 @@ test('liveness: while a majority is connected, every request is answered', { tag
       expect(run.factsOfKind('ClientGaveUp')).toEqual([])
       expect(manualClient(run).done.at(-1)).toMatchObject({ command, state: 'answered' })
     }),
-    { numRuns: byTestSize({ quick: 100, full: 500 }), seed: 1 },
+    { numRuns: byTestSize({ quick: 25, full: 500 }), seed: 1 },
   )
 })

@@ -93,7 +93,7 @@ test('in random runs, exactly the appended commands that are never applied are r
     snapshotAt: fc.constantFrom(0, 3),
   })
   let losses = 0
-  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 40, full: 1000 }) })) {
+  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 15, full: 1000 }) })) {
     const { seed, steps, ...settings } = plan
     const faults = steps.map(({ n, server }, i) => {
       const command = { kind: 'Put', key: `k${i}`, value: '1' } as const

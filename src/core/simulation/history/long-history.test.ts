@@ -58,7 +58,7 @@ const hashAfter = (eventCount: number): number => {
 }
 
 describe('a long history', () => {
-  test('stays within its memory budget', () => {
+  test('stays within its memory budget', { tags: 'slow' }, () => {
     const history = long()
     const { recording } = history
     const most = 2 * BUDGET.records
@@ -120,7 +120,7 @@ describe('a long history', () => {
     },
   )
 
-  test('has the same landmarks', () => {
+  test('has the same landmarks', { tags: 'slow' }, () => {
     const history = long()
     const isOver = () => whole.world.eventCount > EVENTS
     const events = (what: SeekableEventKind): number[] => {

@@ -50,7 +50,7 @@ test('overlapping calls get their frames, and no record is sent twice', async ()
   expect(run.records.truncationCount).toBe(truncationCount)
 })
 
-test('a seek and calls that aim far apart all arrive', async () => {
+test('a seek and calls that aim far apart all arrive', { tags: 'slow' }, async () => {
   const { run, finish } = await open()
   const seek = run.player.seek(at(40_000))
   const [far, near] = [run.frameAt(at(90_000), WINDOW), run.frameAt(at(100), WINDOW)]

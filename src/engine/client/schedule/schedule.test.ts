@@ -193,7 +193,7 @@ describe('the pace', () => {
   })
 })
 
-test('a very long run keeps only recent groups, at unchanged viewing times', () => {
+test('a very long run keeps only recent groups, at unchanged viewing times', { tags: 'slow' }, () => {
   const schedule = new PlaybackSchedule(FRESH_SCENARIO.settings)
   const heal = (event: number) => ({ event, at: millis(event), cause: -1, fact: { kind: 'Healed' } }) as const
   const facts = Array.from({ length: 40_000 }, (_, i) => heal(500 * i))

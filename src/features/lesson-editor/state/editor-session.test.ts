@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
@@ -115,7 +115,7 @@ describe('a round trip', () => {
   test('covers the whole course', () =>
     expect(Object.keys(FILES)).toHaveLength(COURSE_LESSONS.length + COURSE_CHALLENGES.length))
 
-  test.for(Object.entries(FILES))('keeps the file %s', ([, text]) => {
+  test.for(splitByTestSize(Object.entries(FILES), 8))('keeps the file %s', { tags: 'sized' }, ([, text]) => {
     const { session, getText } = open(text)
     const original = parse(text)
     session.edit((draft) => ({ ...draft }))
@@ -434,7 +434,7 @@ test('no sequence of edits, undos and reloads loses anything', { tags: 'sized' }
   }
   fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 10, full: 100, long: 1500 }),
+    numRuns: byTestSize({ quick: 2, full: 100, long: 1500 }),
   })
 })
 
@@ -464,6 +464,6 @@ test('whatever is typed into a field is read back as it is shown', { tags: 'size
       ['', '', '', '**|\n|-|'],
       ['', '', '', '1. word\n  - word'],
     ],
-    numRuns: byTestSize({ quick: 200, full: 3000, long: 30_000 }),
+    numRuns: byTestSize({ quick: 60, full: 3000, long: 30_000 }),
   })
 })

@@ -20,6 +20,7 @@ const LARGE_TERM_MODELS = [
 
 test.each(byTestSize({ quick: SMALL_TERM_MODELS, long: LARGE_TERM_MODELS }))(
   'matches the term model: last terms $until, $entries entries, written up to term $written',
+  { tags: 'slow' },
   ({ until, entries, written }) => {
     expect(checkLogBoardAgainstTermModel(until, entries, written)).toEqual([])
   },

@@ -32,10 +32,14 @@ test('current terms can make a board unreachable', () => {
   expect(isReachable(['1', '1', '2'], [3, 3, 2])).toBe(true)
 })
 
-test.each(PRACTICE_KINDS)('%s practice questions show a state that a correct cluster can reach', (kind) => {
-  for (let seed = 0; seed < 100; seed++) {
-    // The search requires a marked leader to be in the latest term, which a deposed one is not.
-    const board = generatePracticeQuestion(kind, seed).cluster.map(({ isLeader: _, ...server }) => server)
-    expect(findLeaderHistoryProducingLogs(board), JSON.stringify(board)).not.toBeNull()
-  }
-})
+test.each(PRACTICE_KINDS)(
+  '%s practice questions show a state that a correct cluster can reach',
+  { tags: 'slow' },
+  (kind) => {
+    for (let seed = 0; seed < 100; seed++) {
+      // The search requires a marked leader to be in the latest term, which a deposed one is not.
+      const board = generatePracticeQuestion(kind, seed).cluster.map(({ isLeader: _, ...server }) => server)
+      expect(findLeaderHistoryProducingLogs(board), JSON.stringify(board)).not.toBeNull()
+    }
+  },
+)

@@ -21,13 +21,21 @@ function listShownStatuses(board: LogBoardState) {
     : analysis.kind
 }
 
-test.for([0, 10, 101])('starting at index %i does not change what is reachable or committed', (first) => {
-  for (let seed = 1; seed <= 12; seed++) {
-    const { board } = runRandomRaftModel(seed, 3 + (seed % 3), 8, 6)
-    const text = formatClusterLogs(board.map((server) => ({ ...server, currentTerm: null, votedFor: null })))
-    expect(listShownStatuses(parse(`index ${first}\n${text}`)), text).toEqual(listShownStatuses(parse(text)))
-  }
-})
+test.for([0, 10, 101])(
+  'starting at index %i does not change what is reachable or committed',
+  { tags: 'slow' },
+  (first) => {
+    for (let seed = 1; seed <= 12; seed++) {
+      const { board } = runRandomRaftModel(seed, 3 + (seed % 3), 8, 6)
+      const text = formatClusterLogs(
+        board.map((server) => ({ ...server, currentTerm: null, votedFor: null })),
+      )
+      expect(listShownStatuses(parse(`index ${first}\n${text}`)), text).toEqual(
+        listShownStatuses(parse(text)),
+      )
+    }
+  },
+)
 
 test.for([0, 10, 1045])('sentences use the user’s indexes, which start at %i', (first) => {
   const explain = (logs: string) => {

@@ -33,7 +33,7 @@ test('finds a history for every state that the simulator reaches', { tags: 'slow
   expect(seen.size).toBeGreaterThan(2000)
 })
 
-test('replaying a history produces exactly the logs on the board', () => {
+test('replaying a history produces exactly the logs on the board', { tags: 'slow' }, () => {
   const all = generateAllPossibleLogs(3, 3)
   let count = 0
   for (const logs of enumerateLogCombinations([all, all, all])) {

@@ -161,7 +161,7 @@ for (const [name, language] of Object.entries(languages)) {
       expect(listTraceFindings(lines)).toEqual([`${LINES_PER_RUN} problem: ${WRONG_VOTE}`])
     })
 
-    test('appends the next cluster of a test suite', async () => {
+    test('appends the next cluster of a test suite', { tags: 'slow' }, async () => {
       await run({ RAFT_TRACE: 'suite.ndjson' })
       const correctRun = linesOf('suite.ndjson').slice(0, -1)
       writeFileSync(join(folder, 'suite.ndjson'), `${correctRun.join('\n')}\n`)
@@ -171,7 +171,7 @@ for (const [name, language] of Object.entries(languages)) {
       ])
     })
 
-    test('lets concurrent processes share a file and name their runs', async () => {
+    test('lets concurrent processes share a file and name their runs', { tags: 'slow' }, async () => {
       const names = ['a', 'b', 'c']
       await Promise.all(names.map((RAFT_RUN) => run({ RAFT_RUN, RAFT_TRACE: 'shared.ndjson' })))
       const runs = linesOf('shared.ndjson').map((line) => JSON.parse(line).run)

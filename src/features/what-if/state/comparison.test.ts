@@ -109,7 +109,9 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   },
 )
 
-test('wherever playback is paused, the marked entries are those of the two frames on screen', async () => {
+test('wherever playback is paused, the marked entries are those of the two frames on screen', {
+  tags: 'slow',
+}, async () => {
   const { original, variant, differences } = await compareWithS1Isolated({
     ...DEFAULT_SCENARIO,
     settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
@@ -130,7 +132,9 @@ test('wherever playback is paused, the marked entries are those of the two frame
   }
 })
 
-test('the what-if run never shows an event and then takes it back, even if frames are far apart', async () => {
+test('the what-if run never shows an event and then takes it back, even if frames are far apart', {
+  tags: 'slow',
+}, async () => {
   const { original, variant } = await compareWithS1Isolated({
     ...DEFAULT_SCENARIO,
     settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
@@ -298,6 +302,7 @@ test('keeping the variant is a single undoable edit', async () => {
 
 test.each([0, 1])(
   'a comparison requested %i replies into a seek intervenes at its target',
+  { tags: 'slow' },
   async (replies) => {
     const earlier = scriptItemAt(15_000, { kind: 'Crash', server: 2 })
     const original = await runOf({ ...DEFAULT_SCENARIO, script: [earlier] })

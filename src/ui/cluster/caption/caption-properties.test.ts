@@ -102,7 +102,7 @@ test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags:
 test.each([
   [148, 'a leader adds a voter and commits that change on a minority within one event'],
   [480, 'a follower commits a wrong entry that precedes a right one'],
-])('every sentence is true in the random run with seed %i, in which %s', (seed) => {
+])('every sentence is true in the random run with seed %i, in which %s', { tags: 'slow' }, (seed) => {
   const checker = new ClaimChecker()
   checkRandomRun(checker, seed)
   expect([...checker.failures.values()]).toEqual([])
@@ -120,7 +120,7 @@ test('a leader whose snapshot has passed its commitIndex can be shown', () => {
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const ONE_WAY_RUNS = byTestSize({ quick: 4, full: 60, long: 600 })
+const ONE_WAY_RUNS = byTestSize({ quick: 2, full: 60, long: 600 })
 
 test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`, {
   tags: 'sized',
@@ -131,7 +131,7 @@ test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const EDITED_RUNS = byTestSize({ quick: 5, full: 100, long: 3000 })
+const EDITED_RUNS = byTestSize({ quick: 2, full: 100, long: 3000 })
 
 test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'sized' }, () => {
   const checker = new ClaimChecker()
@@ -142,7 +142,7 @@ test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const REWRITTEN_RUNS = byTestSize({ quick: 10, full: 60, long: 600 })
+const REWRITTEN_RUNS = byTestSize({ quick: 3, full: 60, long: 600 })
 
 test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, {
   tags: 'sized',

@@ -69,7 +69,7 @@ test('an audience gets buttons for the answers that a learner picks in the log',
 test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {
   tags: 'sized',
 }, () => {
-  const decisions = listRandomDecisions(byTestSize({ quick: 15, full: 100 }))
+  const decisions = listRandomDecisions(byTestSize({ quick: 6, full: 100 }))
   const isPassed = ({ kind, answer, server }: Decision) =>
     ({
       vote: answer === VOTE_ANSWERS.grant,

@@ -62,7 +62,7 @@ const ANSWER_FILES = await vi.hoisted(async () => {
   return files
 })
 
-const RUNS = byTestSize({ quick: 20, full: 60, long: 2000 })
+const RUNS = byTestSize({ quick: 5, full: 60, long: 2000 })
 const SAMPLES_PER_RUN = 20
 const ORACLE_IDS = [STATUS_ORACLES, CANDIDATE_ORACLES, ENTRY_ORACLES].flatMap(Object.keys)
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { PROBE } from '../sandbox/instrument.ts'
 import { checkStages } from './check-program.ts'
 import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
@@ -46,7 +46,7 @@ test.for(CORRECT_PROGRAMS)('%s passes every stage', { tags: 'slow' }, async ([, 
   expect(await check(write())).toMatchObject({ passed: true, stage: 8, runs: { random: 120 } })
 })
 
-test('a pass counts the runs up to its stage', async () => {
+test('a pass counts the runs up to its stage', { tags: 'slow' }, async () => {
   expect(await checkStages(SOLUTION, (runTest) => runTest(), { lastStage: 2 })).toEqual({
     passed: true,
     stage: 2,
@@ -69,7 +69,7 @@ test('§5.4.2: a no-op and batches of five do not hide the bug of Figure 8', { t
   expect(await check(source)).toMatchObject({ stage: 6, finding })
 })
 
-test('stage 4 needs every field of AppendEntries', async () => {
+test('stage 4 needs every field of AppendEntries', { tags: 'slow' }, async () => {
   const source = edit('prevLogTerm: this.log', 'prevTerm: this.log', writeProgramUpTo(4))
   expect(await check(source)).toMatchObject({ stage: 4, finding: { rule: 'AppendEntriesIsComplete' } })
 })
@@ -96,7 +96,10 @@ test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 7))(
   },
 )
 
-test.for(splitByTestSize(PLANTED_BUGS, 16))(
+// A bug in a late stage takes seconds to reach, because the program must first pass the earlier ones.
+const EARLY_BUGS = PLANTED_BUGS.filter(([stage], i) => stage <= 3 && i % 16 === 0)
+
+test.for(byTestSize({ quick: EARLY_BUGS, full: PLANTED_BUGS }))(
   'stage %i finds %s when “%s” becomes “%s”',
   { tags: 'sized' },
   async ([stage, rule, from, to, culprit, hasNoEffect]) => {

@@ -20,9 +20,9 @@ test.for(byTestSize({ quick: sample(997), full: sample(199), long: CASES }))(
   },
 )
 
-test.for(byTestSize({ quick: [5], full: [5, 64, 256] }))(
+test.for([5, 64, 256])(
   'a leader that backs up on every rejection does not hide a follower that commits too far, with batches of %i',
-  { tags: 'sized' },
+  { tags: 'slow' },
   async (batch) => {
     const correct = edit(
       'if (request.prevLogIndex !== this.nextIndex[peer] - 1) return',

@@ -99,7 +99,7 @@ test('10,000 servers get a verdict on the first 100', () => {
   expect(report.unreadable[0]).toEqual({ line: 101, why: sourceText('traceServerLimit', { limit: 100 }) })
 })
 
-test('10,000 peers get a verdict that is not an all-clear', () => {
+test('10,000 peers get a verdict that is not an all-clear', { tags: 'slow' }, () => {
   const requests = Array.from({ length: 10_000 }, (_, i) => sendLine(1, i + 2, requestVote(2)))
   expect(getTraceOutcome(reportOnTrace([startLine(1), timeoutLine(1, 2), ...requests]))).toBe('partial')
 })

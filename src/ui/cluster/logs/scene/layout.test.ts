@@ -35,7 +35,7 @@ const PANES = {
   presentation: { width: 590, height: 520, minFontSize: 20 },
 }
 const LIBRARY_RUNS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }).map(libraryRun)
-const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 2, full: 12, long: 60 }) }, (_, i) =>
+const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 1, full: 12, long: 60 }) }, (_, i) =>
   randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
 )
 
@@ -87,32 +87,28 @@ describe('between two frames, no entry jumps or vanishes', () => {
     { name: 'minority-leader', plan: 'a plan that it outgrows', options: { plannedLength: 1 } },
     { name: 'long-absent', plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
   ]
-  test.for(splitByTestSize(cases, cases.length))(
-    '$name with $plan',
-    { tags: 'sized' },
-    ({ name: id, options }) => {
-      const run = libraryRun(id)
-      const problems: string[] = []
-      let before: ReturnType<typeof locateEntries> = new Map()
-      for (const moment of playRun(run, 25)) {
-        const scene = buildRunScene(run, moment, options)
-        const after = locateEntries(scene)
-        for (const [name, { box, index, server, opacity }] of before) {
-          const next = after.get(name)?.box
-          const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
-          const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
-          if (
-            next === undefined
-              ? opacity > 0.2 && !isCompacted && !isAtEdge
-              : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
-          )
-            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
-        }
-        before = after
+  test.for(cases)('$name with $plan', { tags: 'slow' }, ({ name: id, options }) => {
+    const run = libraryRun(id)
+    const problems: string[] = []
+    let before: ReturnType<typeof locateEntries> = new Map()
+    for (const moment of playRun(run, 25)) {
+      const scene = buildRunScene(run, moment, options)
+      const after = locateEntries(scene)
+      for (const [name, { box, index, server, opacity }] of before) {
+        const next = after.get(name)?.box
+        const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
+        const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
+        if (
+          next === undefined
+            ? opacity > 0.2 && !isCompacted && !isAtEdge
+            : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
+        )
+          problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
       }
-      expect(problems.slice(0, 5)).toEqual([])
-    },
-  )
+      before = after
+    }
+    expect(problems.slice(0, 5)).toEqual([])
+  })
 })
 
 /** Finds each server's entries, whether they are in its log or have been erased from it. */
@@ -148,13 +144,19 @@ function* mapLazily<T, U>(items: Iterable<T>, convert: (item: T) => U): Generato
 
 const describeScene = (scene: LogsScene) => JSON.stringify([scene.rows, listShapeGroups(scene)])
 
-test.for([
-  { name: 'minority-leader', minReused: 0.5 },
-  { name: 'long-absent-snapshot', minReused: 0.5 },
-  // Here, some repair is moving most of the time.
-  { name: 'figure-7', minReused: 0.3 },
-])(
+test.for(
+  splitByTestSize(
+    [
+      { name: 'minority-leader', minReused: 0.5 },
+      { name: 'long-absent-snapshot', minReused: 0.5 },
+      // Here, some repair is moving most of the time.
+      { name: 'figure-7', minReused: 0.3 },
+    ],
+    3,
+  ),
+)(
   'a scene of $name is reused for $minReused of the frames, and only if a new one would equal it',
+  { tags: 'sized' },
   ({ name, minReused }) => {
     const run = libraryRun(name)
     const buildMemoized = createLogsSceneBuilder()

@@ -22,10 +22,10 @@ import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 
 const SEEDS = Array.from(
-  { length: byTestSize({ quick: 2, full: 30, long: 150 }) },
+  { length: byTestSize({ quick: 1, full: 30, long: 150 }) },
   (_, i) => 1000 * FUZZ_SEED + i,
 )
-const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 2, full: 15, long: 60 }))
+const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 1, full: 15, long: 60 }))
 const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
 const DEMONSTRATION_IDS = byTestSize({
   quick: ['append-duplicates', 'commit-past-last-new-entry', 'count-minority', 'match-own-last-index'],

@@ -122,7 +122,9 @@ test('a follower above its leader gets the request from below, and its erased en
   expect(sides).toEqual([[true, true]])
 })
 
-test('with reduced motion, the picture changes only at events and when marks expire', () => {
+test('with reduced motion, the picture changes only at events and when marks expire', {
+  tags: 'slow',
+}, () => {
   const run = libraryRun('figure-7')
   const read = ({ rows, request }: LogsScene) => [rows.map(({ nameBox }) => nameBox), request?.shapes]
   const countChangesBetweenEvents = (reducedMotion: boolean) => {
