@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
+import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
+import { listIsolatedTestFiles } from './src/tooling/test-sizes/test-files.mjs'
 import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
@@ -16,14 +17,7 @@ import {
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
-/** Tests of code without module-level state. They share their modules, which are then loaded and optimized only once. */
-const STATELESS_TESTS = [
-  '{core,analysis,content,cli,tooling}',
-  'engine/{worker,client/schedule}',
-  'features/*/{model,worker}',
-  'ui/close-up',
-  'ui/cluster/{caption,inspector,logs,playback,scene,selectors,ring/*,variables}',
-].map((folders) => `src/${folders}/**/*.test.ts`)
+const isolatedTests = listIsolatedTestFiles()
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
@@ -52,18 +46,20 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [workerStringsPlugin(), licenses.collect, compiledContentPlugin(process.cwd())],
-    rolldownOptions: { output: { codeSplitting: false } },
+    rolldownOptions: { checks: BUILD_CHECKS, output: { codeSplitting: false } },
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
   optimizeDeps: { entries: ['*.html', 'src/features/build-raft/worker/main.ts'] },
   build: {
     outDir: 'dist',
     sourcemap: false,
+    reportCompressedSize: false,
     assetsInlineLimit: 0, // The Content Security Policy forbids data-URL fonts.
     minify: 'oxc',
     chunkSizeWarningLimit: 1400, // kB; `startupBudgetPlugin` limits the chunks that matter
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      checks: BUILD_CHECKS,
       input: ['index.html', 'embed.html'],
       output: { chunkFileNames: nameChunkFile, codeSplitting: { groups: CHUNK_GROUPS } },
     },
@@ -84,14 +80,19 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',
-    // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+    execArgv: [
+      // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+      // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
+      ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
+    ],
     projects: [
-      { extends: true, test: { name: 'stateless', include: STATELESS_TESTS, isolate: false } },
       {
         extends: true,
-        test: { name: 'isolated', include: ['src/**/*.test.{ts,tsx}'], exclude: STATELESS_TESTS },
+        test: { name: 'shared', include: ['src/**/*.test.{ts,tsx}'], exclude: isolatedTests, isolate: false },
       },
+      { extends: true, test: { name: 'isolated', include: isolatedTests } },
     ],
   },
 })

@@ -24,14 +24,23 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: npm run test:rest
 
-  oldest-node:
+  other-node-versions:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest that `engines` in package.json allows, and the newest release.
+        node: ['20.19.0', latest]
+    env:
+      # Turkish has a decimal comma and its own case rules, and this zone's offset is not a whole hour.
+      LANG: tr_TR.UTF-8
+      TZ: Pacific/Chatham
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20.19.0 # The oldest that `engines` in package.json allows.
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test

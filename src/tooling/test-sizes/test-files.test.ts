@@ -1,7 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { LONG_TEST_PARTS, listLongTestFiles, listTestFilesWithSize } from './test-files.mjs'
+import {
+  LONG_TEST_PARTS,
+  listLongTestFiles,
+  listTestFilesMatching,
+  listTestFilesWithSize,
+} from './test-files.mjs'
 
 const PARTS = Object.keys(LONG_TEST_PARTS)
 
@@ -29,10 +34,7 @@ test('a file runs at a larger size only if it declares that size', () => {
 })
 
 test('a file with cases for the full size tags a test, or they would never run', () => {
-  const sized = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .map((path) => `src/${path.replaceAll('\\', '/')}`)
-    .filter((path) => /\.test\.tsx?$/.test(path))
-    .filter((path) => /splitByTestSize\(|byTestSize[(<].*\bfull: /s.test(readFileSync(path, 'utf8')))
+  const sized = listTestFilesMatching(/splitByTestSize\(|byTestSize[(<].*\bfull: /s)
   expect(sized).toContain('src/core/check/properties.test.ts')
   expect(listTestFilesWithSize('full')).toEqual(expect.arrayContaining(sized))
 })
