@@ -20,9 +20,9 @@ export interface PlaybackMoment {
   /** The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
   readonly facts: readonly FactRecord[]
   readonly factCount: number
-  /** The recorded messages, in sending order. Those with `event >= frame.events` lie in the future. */
+  /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
   readonly messages: readonly MessageRecord[]
-  /** Each server's first status and its changes, in event order. Those with `event >= frame.events` lie in the future. */
+  /** Each server's first status and its changes, in event order. Those with `event >= frame.eventCount` lie in the future. */
   readonly statusChanges: readonly ServerStatusChange[]
   /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
