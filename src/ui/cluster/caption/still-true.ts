@@ -1,0 +1,267 @@
+// A caption stays on screen while the run goes on. This file decides whether it may keep the present tense.
+
+import { dequal } from 'dequal'
+import {
+  areConnected,
+  canSendMessage,
+  compareLogRecency,
+  currentLeader,
+  getCommitStateAtIndex,
+} from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { hasQuorum, isSameConfiguration, listMembers } from '#core/raft/model/configuration.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+
+/** Whether a fact's summary is true in `frame`. One that the frame cannot confirm lasts only until the next event. */
+export function isSummaryStillTrue({ fact, event }: FactRecord, frame: Frame): boolean {
+  const verdict = holdsInFrame(fact, frame)
+  return verdict === 'unknown' ? event === frame.eventCount - 1 : verdict
+}
+
+/** Whether a summary is true, or `unknown` if the frame lacks the data to decide. */
+type Verdict = boolean | 'unknown'
+
+/** Checks a fact about clients, faults or the network. Any other holds only while its server is running. */
+function holdsInFrame(fact: Fact, frame: Frame): Verdict {
+  const ids = frame.servers.map(({ id }) => id)
+  const isConnected = () => ids.every((from) => ids.every((to) => canSendMessage(frame, from, to)))
+  switch (fact.kind) {
+    // Nothing that happens later changes these.
+    case 'Committed':
+    case 'CommandSkipped':
+    case 'SessionEnded':
+    case 'ClientSent':
+    case 'ClientAnswered':
+    case 'ClientTimedOut':
+    case 'ClientGaveUp':
+    case 'CommandLost':
+    case 'ClientLostSession':
+    case 'ChangeRefused':
+    case 'CatchUpGivenUp':
+    case 'StorageLost':
+    case 'LogTailLost':
+    case 'VariableEdited':
+    case 'LogEdited':
+    case 'TimerEdited':
+    case 'MessageEdited':
+    case 'ConfigurationForced':
+    case 'MessageLost':
+    case 'MessageDelayed':
+      return true
+    case 'Healed':
+      return isConnected()
+    case 'Partitioned': {
+      const sideOf = (id: ServerId) => fact.groups.findIndex((group) => group.includes(id))
+      if (fact.groups.filter((group) => group.length > 0).length < 2) return isConnected()
+      return (
+        frame.cuts.length > 0 &&
+        ids.every((a) => ids.every((b) => sideOf(a) === sideOf(b) || isCut(frame, a, b)))
+      )
+    }
+    case 'Isolated':
+      return ids.every((id) => id === fact.server || isCut(frame, fact.server, id))
+    case 'LinkCut':
+      return isCut(frame, fact.from, fact.to)
+    case 'LinkRestored':
+      return canSendMessage(frame, fact.from, fact.to)
+    case 'LinkSetBothWays': {
+      const { from, to, cut } = fact
+      if (cut === 'none') return areConnected(frame, from, to)
+      return isCut(frame, from, to) && isCut(frame, to, from) === (cut === 'both')
+    }
+    case 'ServersCrashed':
+      return fact.servers.every((id) => findServer(frame, id)?.state === 'down')
+    case 'ServersRestarted':
+      return fact.servers
+        .map((id) => findServer(frame, id))
+        .every((server) => server?.state === 'up' && server.role === 'follower')
+    case 'ServersAdded':
+      return fact.servers.every((server) => holdsInFrame({ kind: 'ServerAdded', server }, frame))
+    case 'SitesChanged':
+      return dequal(fact.sites, frame.topology.sites)
+    case 'ServerPlaced':
+      return serversIn(frame, fact.site).includes(fact.server)
+    case 'SiteCrashed':
+      return [...fact.servers, ...serversIn(frame, fact.site)].every(
+        (id) => findServer(frame, id)?.state === 'down',
+      )
+    case 'SiteRestarted':
+      return [...fact.servers, ...serversIn(frame, fact.site)].every(
+        (id) => findServer(frame, id)?.state !== 'down',
+      )
+    case 'SiteDisconnected':
+    case 'SiteReconnected':
+      return frame.topology.disconnected.includes(fact.site) === (fact.kind === 'SiteDisconnected')
+    case 'ClientPlaced':
+      return dequal(frame.topology.clients[fact.client] ?? null, fact.place)
+    case 'ServerCrashed':
+      return findServer(frame, fact.server)?.state === 'down'
+    case 'DiskStalled':
+    case 'DiskRecovered':
+      return (findServer(frame, fact.server)?.stalledUntil !== null) === (fact.kind === 'DiskStalled')
+    case 'ServerPaused':
+      return findServer(frame, fact.server)?.state === 'paused'
+    default: {
+      const server = 'server' in fact ? findServer(frame, fact.server) : undefined
+      return server === undefined ? 'unknown' : server.state === 'up' && holdsForServer(fact, server, frame)
+    }
+  }
+}
+
+/** Checks what a running server did against its present state. */
+function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verdict {
+  const { id, role, currentTerm, lastIndex, members, leaderState } = server
+  const isSameTerm = 'term' in fact && fact.term === currentTerm
+  switch (fact.kind) {
+    case 'ServerResumed':
+      return true
+    case 'ServerRestarted':
+      return role === 'follower' && (lastIndex === 0) === (fact.lastIndex === 0)
+    case 'ServerAdded':
+      return lastIndex === 0 && frame.servers.every((other) => !listMembers(other.members).includes(id))
+
+    // Elections
+    case 'PreVoteStarted':
+      return role === 'pre-candidate' && fact.term === currentTerm + 1
+    case 'BecameCandidate':
+      return role === 'candidate' && isSameTerm
+    case 'TimeoutNowTaken':
+      return role === 'candidate'
+    case 'VoteGranted':
+      return isSameTerm
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return voteRefusalHolds(fact, server, frame)
+    case 'BecameLeader':
+    case 'LeaderHasNoElectionTimer':
+      // With a bug, two servers can lead the latest term.
+      return role === 'leader' && isSameTerm && currentLeader(frame.servers)?.currentTerm === currentTerm
+    case 'TermAdopted':
+    case 'SteppedDown':
+      return role === 'follower' && isSameTerm
+    case 'YieldedToLeader':
+      return role === 'follower' && isCurrentLeader(frame, fact.leader)
+
+    // Replication and reads
+    case 'CommandAppended':
+    case 'EntryAdded':
+    case 'NoOpAppended':
+      return role === 'leader' && isSameTerm
+    case 'CommandRedirected':
+      return role !== 'leader' && server.leaderId === fact.leader
+    case 'CommitHeld':
+      return role === 'leader' && isSameTerm && isCommitStillHeld(fact, server, frame)
+    case 'AppendRefused':
+      return appendRefusalHolds(fact, server, frame)
+    case 'NextBackedUp':
+      return (
+        role === 'leader' &&
+        server.peers.some((peer) => peer.id === fact.follower && peer.nextIndex === fact.to)
+      )
+    case 'EntriesErased':
+      return server.leaderId === fact.leader || 'unknown'
+    case 'ReadHeld':
+      return (
+        leaderState?.hasCommittedInTerm === false &&
+        leaderState.reads.some(({ client, index }) => client === fact.client && index === null)
+      )
+
+    // Membership changes and leadership transfer
+    case 'ConfigurationAppended':
+    case 'ConfigurationAdopted':
+    case 'ConfigurationRolledBack':
+      return isSameConfiguration(members, fact.configuration)
+    case 'CatchUpStarted':
+      return fact.learners.every((learner) => leaderState?.change?.learners.includes(learner))
+    case 'TransferStarted':
+    case 'TimeoutNowSent':
+      return leaderState?.transfer?.to === fact.to
+    case 'TransferAbandoned':
+      return isCurrentLeader(frame, id)
+
+    // Snapshots
+    case 'SnapshotTaken':
+      return server.snapshot?.lastIncludedIndex === fact.last
+    case 'SnapshotSent':
+      return server.peers.some((peer) => peer.id === fact.to && peer.mode === 'snapshot')
+    case 'SnapshotInstalled':
+    case 'SnapshotIgnored':
+      return lastIndex >= fact.lastIncludedIndex
+    default:
+      return 'unknown'
+  }
+}
+
+function voteRefusalHolds(
+  fact: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
+  voter: ServerViewModel,
+  frame: Frame,
+): boolean {
+  const { why: reason } = fact
+  const candidate = findServer(frame, fact.candidate)
+  switch (reason.kind) {
+    case 'StaleTerm':
+      return voter.currentTerm === reason.mine
+    case 'AlreadyVoted':
+      return voter.votedFor === reason.votedFor
+    case 'HearsLeader':
+      return reason.leader === voter.id ? isCurrentLeader(frame, voter.id) : voter.leaderId === reason.leader
+    case 'LogBehind':
+      // An edited log can end in a later term without having any entry that the candidate lacks.
+      if (frame.safety.hasUnsafeEdit) return false
+      return candidate !== undefined && compareLogRecency(voter, candidate) > 0
+    case 'LogShorter':
+      return voter.lastIndex > reason.theirs.index && candidate?.lastIndex === reason.theirs.index
+  }
+}
+
+/** Whether a leader still has an earlier term's entry on a majority without being able to commit it (§5.4.2). */
+function isCommitStillHeld(
+  { index, alreadyCommitted }: FactOfKind<'CommitHeld'>,
+  leader: ServerViewModel,
+  frame: Frame,
+): Verdict {
+  if (leader.commitIndex >= index) return false
+  // A later edit may have replaced the copies that were counted.
+  if (frame.safety.hasUnsafeEdit) return false
+  if (getCommitStateAtIndex(frame, index).isCommitted) return alreadyCommitted === true
+  // Once a later leader has written entries, a log's length does not show whether it has this one.
+  if (frame.servers.some(({ lastTerm }) => lastTerm > leader.currentTerm)) return 'unknown'
+  return (
+    hasQuorum(leader.members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= index) || 'unknown'
+  )
+}
+
+function appendRefusalHolds(
+  fact: FactOfKind<'AppendRefused'>,
+  follower: ServerViewModel,
+  frame: Frame,
+): Verdict {
+  const { why, staleMatchIndex } = fact
+  const leader = findServer(frame, fact.leader)
+  if (leader === undefined) return 'unknown'
+  if (why.kind === 'StaleTerm') return leader.role !== 'leader' || leader.currentTerm === why.theirs
+  if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
+  if (staleMatchIndex !== undefined) {
+    const isCounted = leader.peers.some(
+      ({ id, matchIndex }) => id === follower.id && matchIndex >= staleMatchIndex,
+    )
+    return (isCounted && follower.lastIndex < staleMatchIndex) || 'unknown'
+  }
+  if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
+  const hasConflictingEntry =
+    why.index <= follower.lastIndex && follower.tail.at(why.index - follower.lastIndex - 1) === why.mine
+  return hasConflictingEntry || 'unknown'
+}
+
+/** Returns a server's state in a frame, or `undefined` if it has not been added yet. */
+export const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | undefined =>
+  servers.find((server) => server.id === id)
+
+const isCurrentLeader = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
+const serversIn = ({ topology }: Frame, site: string): readonly ServerId[] =>
+  topology.sites.find(({ name }) => name === site)?.servers ?? []
+const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
+  cuts.some(([a, b]) => a === from && b === to)
