@@ -17,39 +17,39 @@ export interface FactGroup {
  * fits. Returns an empty list if the fact's own summary says as much.
  */
 export function summarizeFactGroup({ fact, servers, command }: FactGroup): readonly Claim[] {
-  const count = servers.length
   const values = {
     servers,
-    count,
+    count: servers.length,
     ...(command !== null && { command }),
     ...('leader' in fact && fact.leader !== null && { leader: fact.leader }),
   }
+
+  // The command is worth naming even for a single server.
+  if (command !== null && fact.kind === 'EntriesErased')
+    return [
+      claim('groupDeleted', '{servers} {count, plural, one {deletes} other {delete}} {command}.', values),
+    ]
+  if (command !== null && fact.kind === 'Committed')
+    return [claim('commandIsCommitted', '{command} is committed.', values)]
+
+  if (servers.length === 1) return []
   switch (fact.kind) {
     case 'BecameCandidate':
-      if (count === 1) return []
       return [
         claim('groupStoodForElection', '{servers} compete for term {term}.', { servers, term: fact.term }),
         claim('groupStoodForElection', 'Each has voted for itself.'),
       ]
     case 'VoteGranted':
-      if (count === 1) return []
       return [claim('groupVoted', '{servers} vote for {candidate}.', { servers, candidate: fact.candidate })]
     case 'VoteRefused':
-      return count === 1 ? [] : summarizeRefusals(fact, servers)
+      return summarizeRefusals(fact, servers)
     case 'AppendRefused':
-      if (count === 1) return []
       return [
         claim('groupFailedLogCheck', '{servers} reject {leader}’s message.', values),
         claim('groupFailedLogCheck', 'Their logs do not match {leader}’s.', values),
       ]
     case 'EntriesErased':
-      if (command !== null)
-        return [
-          claim('groupDeleted', '{servers} {count, plural, one {deletes} other {delete}} {command}.', values),
-        ]
-      return count === 1 ? [] : [claim('groupDeleted', '{servers} delete conflicting entries.', values)]
-    case 'Committed':
-      return command === null ? [] : [claim('commandIsCommitted', '{command} is committed.', values)]
+      return [claim('groupDeleted', '{servers} delete conflicting entries.', values)]
     default:
       return []
   }

@@ -1,3 +1,5 @@
+// Key events are those that Auto speed slows down for and that get a caption. This file says which they are.
+
 import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** How playback treats the key events of one topic. */
@@ -51,8 +53,10 @@ const KEY_EVENT_TOPICS = {
   request: { ...PER_COMMAND, isBrief: true },
 } as const satisfies Record<string, KeyEventTraits>
 
+/** A class of key events that playback treats alike, such as `commit`. */
 export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 
+/** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
 
 /** What a key event is about. Events with equal subjects that happen in one round form a group. */
@@ -66,6 +70,7 @@ export interface KeyEventSubject {
   readonly term?: number
 }
 
+/** The kinds of fact that always make a key event, and whose subject needs no term or reason. */
 const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   Impossible: 'violation',
   ServerCrashed: 'serverFault',
@@ -144,22 +149,30 @@ function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
     case 'AppendRefused':
       if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'appendRefused', kind }
-    case 'TermAdopted':
-      return fact.role === 'leader' ? { topic: 'stepDown', kind } : null
-    case 'EntriesKnown':
-      return fact.erasedRest ? { topic: 'erasure', kind } : null
-    case 'SnapshotSent':
-      return fact.offset === 0 ? { topic: 'snapshotSent', kind } : null
-    case 'ClientSent':
-      return fact.attempt === 1 ? { topic: 'request', kind } : null
-    case 'MessageLost':
-      return fact.why === 'Dropped' ? { topic: 'messageFault', kind } : null
-    case 'MessageDuplicated':
-      return fact.byHand ? { topic: 'messageFault', kind } : null
     default: {
-      const topic = TOPIC_OF_FACT[kind]
-      return topic === undefined ? null : { topic, kind }
+      const topic = TOPIC_OF_FACT[kind] ?? findConditionalTopic(fact)
+      return topic === null ? null : { topic, kind }
     }
+  }
+}
+
+/** Returns the topic of a fact whose kind is routine except in one case, or `null` if it is routine. */
+function findConditionalTopic(fact: Fact): KeyEventTopic | null {
+  switch (fact.kind) {
+    case 'TermAdopted':
+      return fact.role === 'leader' ? 'stepDown' : null
+    case 'EntriesKnown':
+      return fact.erasedRest ? 'erasure' : null
+    case 'SnapshotSent':
+      return fact.offset === 0 ? 'snapshotSent' : null
+    case 'ClientSent':
+      return fact.attempt === 1 ? 'request' : null
+    case 'MessageLost':
+      return fact.why === 'Dropped' ? 'messageFault' : null
+    case 'MessageDuplicated':
+      return fact.byHand ? 'messageFault' : null
+    default:
+      return null
   }
 }
 

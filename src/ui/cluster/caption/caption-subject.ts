@@ -7,7 +7,7 @@ import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
-import { isSameDeed } from './group-facts.ts'
+import { canShareSentence } from './group-facts.ts'
 
 /** The event that has just run. */
 export type DisplayedEvent = NonNullable<Frame['lastEvent']>
@@ -39,13 +39,18 @@ export function findCaptionSubject(
   moment: PlaybackMoment,
   { schedule, isPaused }: SubjectOptions,
 ): CaptionSubject | null {
-  const { frame, facts, factCount } = moment
-  const { lastEvent } = frame
-  const group = schedule.findKeyEventGroup(frame.eventCount)
+  const group = schedule.findKeyEventGroup(moment.frame.eventCount)
   const latest = group ? (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment)) : null
-  if (isPaused && lastEvent !== null && moment.transition === 1 && moment.now === frame.at)
-    return latest?.record.event === lastEvent.event ? latest : findSubjectOfStep(lastEvent, moment)
-  if (latest !== null) return latest
+  const step = isPaused ? findEventJustShown(moment) : null
+  if (step !== null && step.event !== latest?.record.event) return findSubjectOfStep(step, moment)
+  return latest ?? findSubjectWithoutKeyEvent(moment)
+}
+
+/** Returns the last event if its transition has finished and no simulated time has passed since. */
+const findEventJustShown = ({ frame, now, transition }: PlaybackMoment): DisplayedEvent | null =>
+  transition === 1 && now === frame.at ? frame.lastEvent : null
+
+function findSubjectWithoutKeyEvent({ frame, facts, factCount }: PlaybackMoment): CaptionSubject | null {
   const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.eventCount)
   // What sets a scenario up, such as its sites, does not replace the opening caption.
   return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
@@ -81,7 +86,9 @@ function findSubjectOfGroup(
   const [first] = keys
   // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
   const followsLatest = group.topic === 'serverFault' || group.topic === 'environment'
-  const key = keys.findLast((other) => followsLatest || (first !== undefined && isSameDeed(other, first)))
+  const key = keys.findLast(
+    (other) => followsLatest || (first !== undefined && canShareSentence(other, first)),
+  )
   if (key === undefined) return null
   // A bug or a lost disk explains the key event. A candidate that gives up its own election does not.
   const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')

@@ -56,28 +56,39 @@ export function buildCaptionText(
   { isTrace = false, hasProgram = false } = {},
 ): CaptionText {
   if (!('fact' in record)) return describeRoutineEvent(record)
-  const { event, rule } = formatTechnicalLine(record.at, describeFact(record.fact))
+  const technicalLine = formatTechnicalLine(record.at, describeFact(record.fact))
+  const isBuiltInRaft = !isTrace && !hasProgram
   const current = listCurrentClaims(record, moment.frame).filter(
-    ({ id }) => id !== 'neverLost' || !(isTrace || hasProgram),
+    ({ id }) => isBuiltInRaft || id !== 'neverLost',
   )
   const isOld = moment.ageOf(record) > LIFETIME_MS[current.length > 0 ? 'current' : 'outdated']
   const status = isOld && !isTrace ? describeLeadership(moment.frame) : null
-  if (status !== null) return { ...status, event, rule }
-  const shared = summarizeFactGroup(groupSimilarFacts(record, neighbors, moment.facts))
-  const headline = shared[0] ?? current[0] ?? listFactClaims(record.fact).statement
-  // A command is usually lost by an erasure or a commit, which takes the headline.
-  const loss = neighbors.find((other) => other.fact.kind === 'CommandLost' && other.fact !== record.fact)
+  return { ...(status ?? describeSubject(record, neighbors, current, moment)), ...technicalLine }
+}
+
+/** A caption without its technical line. */
+type CaptionSentences = Omit<CaptionText, 'event' | 'rule'>
+
+/**
+ * Chooses the two sentences. What several servers did together is preferred to what one did, and the present tense to
+ * the past. Other news from the same events takes the place of the detail, since it gets no caption of its own.
+ * @param current The sentences about `record` that are still true.
+ */
+function describeSubject(
+  record: FactRecord,
+  neighbors: readonly FactRecord[],
+  current: readonly Claim[],
+  moment: PlaybackMoment,
+): CaptionSentences {
+  const [groupHeadline, groupDetail] = summarizeFactGroup(groupSimilarFacts(record, neighbors, moment.facts))
+  const [ownHeadline, ownDetail] = current
+  const headline = groupHeadline ?? ownHeadline ?? listFactClaims(record.fact).statement
   const detail =
-    (loss && listCurrentClaims(loss, moment.frame)[0]) ??
+    describeLostCommand(record, neighbors, moment) ??
     describeRivalVotes(record, neighbors, moment) ??
-    shared[1] ??
-    current[1]
-  return {
-    headline: formatClaim(headline),
-    detail: detail === undefined ? '' : formatClaim(detail),
-    event,
-    rule,
-  }
+    groupDetail ??
+    ownDetail
+  return { headline: formatClaim(headline), detail: detail === undefined ? '' : formatClaim(detail) }
 }
 
 const formatTechnicalLine = (
@@ -98,6 +109,16 @@ function describeRoutineEvent({ at, what, facts: [fact] }: DisplayedEvent): Capt
   return { headline: formatClaim(statement), detail: '', ...formatTechnicalLine(at, sentence) }
 }
 
+/** Says that a command was lost. It is usually lost by an erasure or a commit, which takes the headline. */
+function describeLostCommand(
+  record: FactRecord,
+  neighbors: readonly FactRecord[],
+  { frame }: PlaybackMoment,
+): Claim | undefined {
+  const loss = neighbors.find(({ fact }) => fact.kind === 'CommandLost' && fact !== record.fact)
+  return loss && listCurrentClaims(loss, frame)[0]
+}
+
 /** In a split vote, says who votes for another candidate than the one in the headline. */
 function describeRivalVotes(
   record: FactRecord,
@@ -115,7 +136,7 @@ function describeRivalVotes(
 }
 
 /** Says who leads. Returns `null` while a leader is paused, which is too uncertain a state to sum up. */
-function describeLeadership(frame: Frame): Omit<CaptionText, 'event' | 'rule'> | null {
+function describeLeadership(frame: Frame): CaptionSentences | null {
   if (frame.servers.some(({ role, state }) => role === 'leader' && state === 'paused')) return null
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders

@@ -4,7 +4,7 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 
 /** How many facts back to look for the command in an entry. */
 const MAX_LOOKBACK = 2000
@@ -19,7 +19,7 @@ export function groupSimilarFacts(
   neighbors: readonly FactRecord[],
   facts: readonly FactRecord[],
 ): FactGroup & { readonly records: readonly FactRecord[] } {
-  const records = [...new Set([...neighbors, record])].filter((other) => isSameDeed(other, record))
+  const records = [...new Set([...neighbors, record])].filter((other) => canShareSentence(other, record))
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
   const [command = null, ...others] = records.map((member) => findCommand(member, facts))
   return {
@@ -31,14 +31,14 @@ export function groupSimilarFacts(
 }
 
 /** Whether two records can share a sentence, such as two votes for the same candidate. */
-export function isSameDeed(a: FactRecord, b: FactRecord): boolean {
+export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
   if (a === b) return true
-  const deed = a.fact.kind === b.fact.kind ? identifyDeed(a.fact) : null
-  return deed !== null && dequal(deed, identifyDeed(b.fact))
+  const key = a.fact.kind === b.fact.kind ? getGroupingKey(a.fact) : null
+  return key !== null && dequal(key, getGroupingKey(b.fact))
 }
 
 /** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */
-function identifyDeed(fact: Fact): readonly unknown[] | null {
+function getGroupingKey(fact: Fact): readonly unknown[] | null {
   switch (fact.kind) {
     case 'BecameCandidate':
       return [fact.term]
@@ -53,6 +53,20 @@ function identifyDeed(fact: Fact): readonly unknown[] | null {
     default:
       return null
   }
+}
+
+/** Returns the command in the only entry that a fact is about, if its leader's append is on record. */
+function findCommand(record: FactRecord, facts: readonly FactRecord[]): FactGroup['command'] {
+  const entry = identifyOnlyEntry(record.fact)
+  if (entry === null) return null
+  const append = findAppend(entry, record.event, facts)
+  if (append === null) return null
+  if (append.kind === 'EntryAdded') return append.text || null
+  const { command } = append
+  if (!isKeyValueCommand(command)) return null
+  // An edit may have changed the command since.
+  const removed = record.fact.kind === 'EntriesErased' ? record.fact.removed?.[0] : undefined
+  return removed === undefined || isSamePayload(command, removed.command) ? command : null
 }
 
 /** An entry, identified by its index and either its term or the leader whose log it is in. */
@@ -74,22 +88,19 @@ function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   return isPlainCommit ? { index, leader: fact.server } : null
 }
 
-/** Returns the command in the only entry that a fact is about, if its leader's append is on record. */
-function findCommand(record: FactRecord, facts: readonly FactRecord[]): FactGroup['command'] {
-  const entry = identifyOnlyEntry(record.fact)
-  if (entry === null) return null
-  const end = countLeadingMatches(facts, ({ event }) => event <= record.event)
+/** Searches back from the event with index `lastEvent` for the leader's append of an entry. */
+function findAppend(
+  { index, term, leader }: EntryQuery,
+  lastEvent: number,
+  facts: readonly FactRecord[],
+): FactOfKind<'CommandAppended' | 'EntryAdded'> | null {
+  const end = countLeadingMatches(facts, ({ event }) => event <= lastEvent)
   for (let i = end - 1; i >= Math.max(0, end - MAX_LOOKBACK); i--) {
     const { fact } = facts[i] as FactRecord
-    if (fact.kind === 'BecameLeader' && fact.server === entry.leader) return null
-    if ((fact.kind !== 'CommandAppended' && fact.kind !== 'EntryAdded') || fact.index !== entry.index)
-      continue
-    if (fact.server !== entry.leader && fact.term !== entry.term) continue
-    if (fact.kind === 'EntryAdded') return fact.text || null
-    if (!isKeyValueCommand(fact.command)) return null
-    // An edit may have changed the command since.
-    const removed = record.fact.kind === 'EntriesErased' ? record.fact.removed?.[0] : undefined
-    return removed === undefined || isSamePayload(fact.command, removed.command) ? fact.command : null
+    // What the leader appended at this index in an earlier term may have been replaced.
+    if (fact.kind === 'BecameLeader' && fact.server === leader) return null
+    const isAppend = fact.kind === 'CommandAppended' || fact.kind === 'EntryAdded'
+    if (isAppend && fact.index === index && (fact.server === leader || fact.term === term)) return fact
   }
   return null
 }
