@@ -1,18 +1,21 @@
 // Replays the events before a timeout, and records what happened to leaders and messages on the way.
 
-import { isServer, type Micros, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
+import { isServer, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
-import type { MessageLossReason } from '#core/simulation/model/facts.ts'
+import type { Fact, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { MessageFate, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {
-  /** Called with the world as it is after `executed`, which is `null` at the start of the run. */
-  observe(world: World, executed: ExecutedEvent | null, until: Micros): void
+  /**
+   * Called with the world as it is after an event, and with that event's facts. The start of the run has none.
+   * @param duration How long the world stays in this state, in µs.
+   */
+  observe(world: World, facts: readonly Fact[], duration: number): void
 }
 
 /** Shows the observers each event from index `first` on, and leaves the history just before `timeout`. */
@@ -24,8 +27,9 @@ export function replay(
 ): void {
   for (let event = first; event < timeout.event; event++) {
     history.seek(event + 1)
+    const { world, lastEvent } = history
     for (const observer of observers)
-      observer.observe(history.world, history.lastEvent, history.world.nextAt())
+      observer.observe(world, lastEvent?.facts ?? [], world.nextAt() - world.now)
   }
 }
 
@@ -57,50 +61,63 @@ export class LeadershipLog implements ReplayObserver {
     this.follower = follower
   }
 
-  observe(world: World, executed: ExecutedEvent | null, until: Micros): void {
-    const { event } = world
-    const { currentTerm } = hostOf(world, this.follower).server
-    const elapsed = until - world.now
+  observe(world: World, facts: readonly Fact[], duration: number): void {
+    this.startNewPeriods(world, facts)
+    for (const period of this.all) if (period.end === null) this.updatePeriod(period, world, facts, duration)
+    this.countTimeWithoutLeader(duration)
+  }
+
+  private startNewPeriods(world: World, facts: readonly Fact[]): void {
     for (const { id, server } of world.hosts) {
       const { role, currentTerm: term } = server
-      if (role !== 'leader' || term < currentTerm || id === this.follower) continue
-      if (this.all.some((period) => period.leader === id && period.term === term)) continue
-      const isNew = executed?.facts.some((fact) => fact.kind === 'BecameLeader' && fact.server === id)
-      this.all.push({ leader: id, term, electedAt: isNew ? event : -1, pause: null, skips: [], end: null })
+      const isAcceptedLeader = role === 'leader' && id !== this.follower && term >= this.followerTermIn(world)
+      if (!isAcceptedLeader || this.all.some((period) => period.leader === id && period.term === term))
+        continue
+      const wasJustElected = facts.some((fact) => fact.kind === 'BecameLeader' && fact.server === id)
+      const electedAt = wasJustElected ? world.event : -1
+      this.all.push({ leader: id, term, electedAt, pause: null, skips: [], end: null })
     }
-    for (const period of this.all) {
-      if (period.end !== null) continue
-      if (
-        executed?.facts.some(
-          (fact) =>
-            fact.kind === 'BugTriggered' &&
-            hasBugEffect(fact.bug, 'skipsHeartbeats') &&
-            fact.server === period.leader,
-        )
-      )
-        period.skips.push(event)
-      const timeoutCause = findEndOfLeadership(period, world, executed, currentTerm)
-      if (timeoutCause !== null) period.end = { timeoutCause, duration: 0 }
-      else if (hostOf(world, period.leader).paused) {
-        period.pause ??= { event, duration: 0 }
-        period.pause.duration += elapsed
-      }
+  }
+
+  private updatePeriod(
+    period: LeadershipPeriod,
+    world: World,
+    facts: readonly Fact[],
+    duration: number,
+  ): void {
+    const { event } = world
+    if (facts.some((fact) => isSkippedHeartbeat(fact, period.leader))) period.skips.push(event)
+    const timeoutCause = findEndOfLeadership(period, world, facts, this.followerTermIn(world))
+    if (timeoutCause !== null) period.end = { timeoutCause, duration: 0 }
+    else if (hostOf(world, period.leader).paused) {
+      period.pause ??= { event, duration: 0 }
+      period.pause.duration += duration
     }
-    const last = this.all.at(-1)?.end
-    if (last && this.all.every(({ end }) => end !== null)) last.duration += elapsed
+  }
+
+  private countTimeWithoutLeader(duration: number): void {
+    const lastEnd = this.all.at(-1)?.end
+    if (lastEnd && this.all.every(({ end }) => end !== null)) lastEnd.duration += duration
+  }
+
+  private followerTermIn(world: World): Term {
+    return hostOf(world, this.follower).server.currentTerm
   }
 }
+
+const isSkippedHeartbeat = (fact: Fact, leader: ServerId): boolean =>
+  fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'skipsHeartbeats') && fact.server === leader
 
 function findEndOfLeadership(
   { leader, term }: LeadershipPeriod,
   world: World,
-  executed: ExecutedEvent | null,
+  facts: readonly Fact[],
   followerTerm: Term,
 ): TimeoutCause | null {
   const { event } = world
   if (hostOf(world, leader).server.role === 'leader')
     return followerTerm > term ? { kind: 'StaleLeader', leader, term: followerTerm, event } : null
-  const hasCrashed = executed?.facts.some(({ kind }) => kind === 'ServerCrashed')
+  const hasCrashed = facts.some(({ kind }) => kind === 'ServerCrashed')
   return { kind: hasCrashed ? 'Crashed' : 'SteppedDown', server: leader, role: 'leader', event }
 }
 
@@ -138,28 +155,9 @@ export class MessageLog implements ReplayObserver {
     readonly event: number
   }[] = []
 
-  observe(world: World, executed: ExecutedEvent | null, until: Micros): void {
-    const { event } = world
-    for (const fact of executed?.facts ?? []) {
-      if (fact.kind === 'ServerCrashed') this.stops.push({ kind: 'Crashed', server: fact.server, event })
-      else if (fact.kind === 'ServerPaused') this.stops.push({ kind: 'Paused', server: fact.server, event })
-      else if (fact.kind === 'VoteCounted' || fact.kind === 'PreVoteCounted')
-        this.votes.push({ candidate: fact.server, voter: fact.voter, answer: 'Counted', event })
-      else if (fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused') {
-        const answer = fact.why.kind === 'AlreadyVoted' ? 'SplitVote' : 'Refused'
-        this.votes.push({ candidate: fact.candidate, voter: fact.server, answer, event })
-      } else if (fact.kind === 'MessageLost')
-        this.add(FATE_BY_LOSS_REASON[fact.why], fact.message, fact, event)
-      else if (fact.kind === 'MessageHeld') this.add('RecipientPaused', fact.message, fact, event)
-      else if (fact.kind === 'MessageDelayed') this.add('Delayed', fact.message, fact, event, fact.by)
-    }
-    for (const { writing } of world.hosts)
-      for (const { message } of writing.heldMessages) {
-        const wait = this.diskWaits.get(message) ?? this.add('Disk', message.kind, message, event)
-        if (wait === null) continue
-        this.diskWaits.set(message, wait)
-        wait.duration += until - world.now
-      }
+  observe(world: World, facts: readonly Fact[], duration: number): void {
+    for (const fact of facts) this.recordFact(fact, world.event)
+    this.countDiskWaits(world, duration)
   }
 
   /** Returns what has happened to the messages so far, including those that are still in flight in `world`. */
@@ -174,7 +172,51 @@ export class MessageLog implements ReplayObserver {
     return [...this.faults, ...late]
   }
 
-  private add(
+  private recordFact(fact: Fact, event: number): void {
+    switch (fact.kind) {
+      case 'ServerCrashed':
+        this.stops.push({ kind: 'Crashed', server: fact.server, event })
+        break
+      case 'ServerPaused':
+        this.stops.push({ kind: 'Paused', server: fact.server, event })
+        break
+      case 'VoteCounted':
+      case 'PreVoteCounted':
+        this.votes.push({ candidate: fact.server, voter: fact.voter, answer: 'Counted', event })
+        break
+      case 'VoteRefused':
+      case 'PreVoteRefused': {
+        const answer = fact.why.kind === 'AlreadyVoted' ? 'SplitVote' : 'Refused'
+        this.votes.push({ candidate: fact.candidate, voter: fact.server, answer, event })
+        break
+      }
+      case 'MessageLost':
+        this.addFault(FATE_BY_LOSS_REASON[fact.why], fact.message, fact, event)
+        break
+      case 'MessageHeld':
+        this.addFault('RecipientPaused', fact.message, fact, event)
+        break
+      case 'MessageDelayed':
+        this.addFault('Delayed', fact.message, fact, event, fact.by)
+        break
+      default:
+        break
+    }
+  }
+
+  /** Adds `duration` to the wait of each message that is held until its sender's disk write finishes. */
+  private countDiskWaits({ hosts, event }: World, duration: number): void {
+    for (const { writing } of hosts)
+      for (const { message } of writing.heldMessages) {
+        const wait = this.diskWaits.get(message) ?? this.addFault('Disk', message.kind, message, event)
+        if (wait === null) continue
+        this.diskWaits.set(message, wait)
+        wait.duration += duration
+      }
+  }
+
+  /** Records a fault and returns it, or returns `null` for a message to or from a client. */
+  private addFault(
     fate: MessageFate,
     kind: MessageKind,
     { from, to }: { readonly from: NodeId; readonly to: NodeId },
