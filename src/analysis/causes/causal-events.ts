@@ -8,7 +8,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import { findEventsExplainingViolation } from '../search/conflicting-events.ts'
 import type { FoundViolation } from '../search/counterexample.ts'
 import { findHarmlessFaults } from './harmless-faults.ts'
-import type { StateCause } from './state-causes.ts'
+import type { StateCause } from './state-origins.ts'
 import type { TimeoutCause, TimeoutCauseOrigin } from './timeout-causes.ts'
 import { isHarmless } from './violation-causes.ts'
 

@@ -1,46 +1,29 @@
 // A rejection or a retry is triggered by a message or a timer, but happens because of a state that an earlier
 // fault left behind. This file finds that fault, to which the chain of triggers does not lead.
 
-import { isServer, type LogIndex, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
+import { isServer, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, termAt } from '#core/raft/model/log.ts'
-import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
+import type { Server } from '#core/raft/model/server.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
-import type { World } from '#core/simulation/world.ts'
-import { findLeaderHost, isLogBehind } from '../queries/world.ts'
+import { isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
 import { hostOf } from './replay-logs.ts'
-import { findCutOrigin, findLastChange } from './timeout-causes.ts'
-
-/**
- * A state that an event depends on. `event` is the index of an event at which it can be seen, and `origin` is the
- * index of the intervention behind it, or -1.
- */
-export type StateCause = { readonly event: number; readonly origin: number } & (
-  | { readonly kind: 'Down' | 'Paused' | 'DiskStalled'; readonly server: ServerId }
-  | { readonly kind: 'Cut'; readonly from: NodeId; readonly to: NodeId }
-  /** The server no longer has an entry that it once had. */
-  | { readonly kind: 'LostEntry'; readonly server: ServerId; readonly index: LogIndex }
-  /** The voter would have refused this candidate if it had not lost data. */
-  | { readonly kind: 'ForgetfulVoter'; readonly server: ServerId; readonly candidate: ServerId }
-  /** The leader raised a matchIndex to cover a lost entry. `isLate` if the follower had lost it by then. */
-  | {
-      readonly kind: 'Acknowledged'
-      readonly leader: ServerId
-      readonly follower: ServerId
-      readonly index: LogIndex
-      readonly isLate: boolean
-    }
-  /** The value that was read comes from the entry at `index`, which holds the same request as the one at `first`. */
-  | { readonly kind: 'RepeatedWrite'; readonly first: LogIndex; readonly index: LogIndex }
-  /** An intervention delayed, duplicated or edited the message that arrived. */
-  | { readonly kind: 'MessageFault' }
-  /** The server acted on a value that an edit had set. */
-  | { readonly kind: 'Edit' }
-)
+import {
+  explainMissingEntry,
+  explainMissingQuorum,
+  explainMissingReply,
+  explainStaleMatchIndex,
+  explainStalledPeer,
+  findCuts,
+  findMessageFaults,
+  findOutage,
+  type StateCause,
+  worldAfter,
+} from './state-origins.ts'
+import { findLastChange } from './timeout-causes.ts'
 
 /** What an event owes to earlier state. */
 export interface StateExplanation {
@@ -96,81 +79,117 @@ export function findMissingQuorumCauses(history: History, event: number): StateC
 const withoutRepeatedOrigins = (causes: readonly StateCause[]): StateCause[] =>
   causes.filter(({ origin }, i) => origin < 0 || causes.findIndex((other) => other.origin === origin) === i)
 
-/** Seeks to just after an event. The result is valid until the next seek. */
-function worldAfter(history: History, event: number): World {
-  history.seek(event + 1)
-  return history.world
-}
-
+/**
+ * Finds the state behind a refusal, a miscount, a retry, a lost message or a timeout. Returns nothing for other facts.
+ * @param recipient Ignores the messages for other nodes, unless it is `null`.
+ */
 function explainFact(
   history: History,
-  { event, cause }: ExecutedEvent,
+  executed: ExecutedEvent,
   fact: Fact,
-  only: NodeId | null,
+  recipient: NodeId | null,
 ): StateCause[] {
-  const isRelevant = (id: ServerId) => id === (only ?? id)
-  const stuck = (leader: ServerId, follower: ServerId) =>
-    explainStaleMatchIndex(history, event, leader, follower)
-  const unanswered = (sender: NodeId, recipient: ServerId) => {
-    // The previous attempt was sent in event `cause`, but a fault may have struck while it was under way.
-    const atFirst = findBlockers(history, cause, sender, recipient)
-    return atFirst.length > 0 ? atFirst : findBlockers(history, event, sender, recipient)
-  }
+  const { event } = executed
   switch (fact.kind) {
-    case 'AppendRefused': {
-      if (fact.staleMatchIndex !== undefined) return stuck(fact.leader, fact.server)
-      if (fact.why.kind === 'StaleTerm') return []
-      const index = fact.why.kind === 'LogTooShort' ? logIndex(fact.why.lastLogIndex + 1) : fact.why.index
-      return explainMissingEntry(history, event, fact.server, index, fact.leader)
-    }
+    case 'AppendRefused':
+      return explainAppendRefusal(history, event, fact)
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return explainVoteRefusal(history, event, fact)
     case 'AppendReplyIgnored':
     case 'NextBackedUp':
-      return fact.staleMatchIndex === undefined ? [] : stuck(fact.server, fact.follower)
+      if (fact.staleMatchIndex === undefined) return []
+      return explainStaleMatchIndex(history, event, fact.server, fact.follower)
     case 'MatchAdvanced':
     case 'Committed':
     case 'CommitHeld':
-      return (fact.lostBy ?? []).flatMap((follower) => stuck(fact.server, follower))
+      return (fact.lostBy ?? []).flatMap((id) => explainStaleMatchIndex(history, event, fact.server, id))
     case 'HeartbeatsSent':
-      return fact.behind
-        .filter(isRelevant)
-        .flatMap((id) => [...stuck(fact.server, id), ...unanswered(fact.server, id)])
     case 'EntriesSent':
-      return fact.why === 'Unanswered' && isRelevant(fact.to) ? unanswered(fact.server, fact.to) : []
-    case 'SnapshotSent': {
-      if (!isRelevant(fact.to)) return []
-      if (fact.why !== 'TooFarBehind' && fact.why !== 'Unanswered') return []
-      const blockers = fact.why === 'Unanswered' ? unanswered(fact.server, fact.to) : []
-      if (blockers.length > 0) return blockers
-      const index = logIndex(hostOf(worldAfter(history, event), fact.to).server.log.length + 1)
-      return explainMissingEntry(history, event, fact.to, index, fact.server)
-    }
+    case 'SnapshotSent':
     case 'VoteRetried':
-      return isRelevant(fact.to) ? unanswered(fact.server, fact.to) : []
-    case 'VoteRefused':
-    case 'PreVoteRefused': {
-      if (fact.why.kind !== 'LogBehind') return []
-      const index = logIndex(Math.min(fact.why.theirs.index + 1, fact.why.mine.index))
-      return explainMissingEntry(history, event, fact.candidate, index, fact.server)
-    }
+      return (fact.kind === 'HeartbeatsSent' ? fact.behind : [fact.to])
+        .filter((id) => recipient === null || id === recipient)
+        .flatMap((id) => explainRequest(history, executed, fact, id))
     case 'MessageLost':
-      if (fact.why === 'Cut') return findCuts(history, event, [[fact.from, fact.to]])
-      return fact.why === 'ServerDown' && isServer(fact.to) ? findOutage(history, event, fact.to) : []
-    case 'ClientTimedOut': {
-      const direct = unanswered(fact.client, fact.server)
-      if (direct.length > 0) return direct
-      const { role } = hostOf(worldAfter(history, event), fact.server).server
-      return role === 'leader' ? explainMissingQuorum(history, event, fact.server) : []
-    }
+      return explainMessageLoss(history, event, fact)
+    case 'ClientTimedOut':
+      return explainClientTimeout(history, executed, fact)
     case 'CatchUpGivenUp':
-      return fact.learners.flatMap((id) => [
-        ...stuck(fact.server, id),
-        ...findBlockers(history, event, fact.server, id),
-      ])
+      return fact.learners.flatMap((id) => explainStalledPeer(history, event, fact.server, id))
     case 'TransferAbandoned':
-      return [...stuck(fact.server, fact.to), ...findBlockers(history, event, fact.server, fact.to)]
+      return explainStalledPeer(history, event, fact.server, fact.to)
     default:
       return []
   }
+}
+
+function explainAppendRefusal(
+  history: History,
+  event: number,
+  { server, leader, why, staleMatchIndex }: FactOfKind<'AppendRefused'>,
+): StateCause[] {
+  if (staleMatchIndex !== undefined) return explainStaleMatchIndex(history, event, leader, server)
+  if (why.kind === 'StaleTerm') return []
+  const missingIndex = why.kind === 'LogTooShort' ? logIndex(why.lastLogIndex + 1) : why.index
+  return explainMissingEntry(history, event, server, missingIndex, leader)
+}
+
+function explainVoteRefusal(
+  history: History,
+  event: number,
+  { server, candidate, why }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
+): StateCause[] {
+  if (why.kind !== 'LogBehind') return []
+  const missingIndex = logIndex(Math.min(why.theirs.index + 1, why.mine.index))
+  return explainMissingEntry(history, event, candidate, missingIndex, server)
+}
+
+/** Explains why a server had to repeat a request to `peer`, or to send it a snapshot. */
+function explainRequest(
+  history: History,
+  executed: ExecutedEvent,
+  fact: FactOfKind<'HeartbeatsSent' | 'EntriesSent' | 'SnapshotSent' | 'VoteRetried'>,
+  peer: ServerId,
+): StateCause[] {
+  const { event } = executed
+  const explainRetry = () => explainMissingReply(history, executed, fact.server, peer)
+  switch (fact.kind) {
+    case 'VoteRetried':
+      return explainRetry()
+    case 'HeartbeatsSent':
+      return [...explainStaleMatchIndex(history, event, fact.server, peer), ...explainRetry()]
+    case 'EntriesSent':
+      return fact.why === 'Unanswered' ? explainRetry() : []
+    case 'SnapshotSent': {
+      if (fact.why !== 'TooFarBehind' && fact.why !== 'Unanswered') return []
+      const blockers = fact.why === 'Unanswered' ? explainRetry() : []
+      if (blockers.length > 0) return blockers
+      const missingIndex = logIndex(hostOf(worldAfter(history, event), peer).server.log.length + 1)
+      return explainMissingEntry(history, event, peer, missingIndex, fact.server)
+    }
+  }
+}
+
+function explainMessageLoss(
+  history: History,
+  event: number,
+  { from, to, why }: FactOfKind<'MessageLost'>,
+): StateCause[] {
+  if (why === 'Cut') return findCuts(history, event, [[from, to]])
+  return why === 'ServerDown' && isServer(to) ? findOutage(history, event, to) : []
+}
+
+/** Either the client could not reach the server, or the server is a leader that cannot reach a quorum. */
+function explainClientTimeout(
+  history: History,
+  executed: ExecutedEvent,
+  { client, server }: FactOfKind<'ClientTimedOut'>,
+): StateCause[] {
+  const blockers = explainMissingReply(history, executed, client, server)
+  if (blockers.length > 0) return blockers
+  const { role } = hostOf(worldAfter(history, executed.event), server).server
+  return role === 'leader' ? explainMissingQuorum(history, executed.event, server) : []
 }
 
 /** For a request that was refused for its term, returns the event that gave the server its higher term, or -1. */
@@ -183,59 +202,6 @@ function findTermOrigin(history: History, event: number, fact: Fact): number {
   if (!isRefusal || fact.why.kind !== 'StaleTerm') return -1
   const { mine } = fact.why
   return history.findEventThatMadeTrue(event, (hosts) => hosts[fact.server - 1]?.server.currentTerm === mine)
-}
-
-/** Explains a matchIndex that covers an entry that the follower has lost. Returns nothing for any other. */
-function explainStaleMatchIndex(
-  history: History,
-  event: number,
-  leader: ServerId,
-  follower: ServerId,
-): StateCause[] {
-  const matchIndexIn = (server: Server | undefined) =>
-    (server?.role === 'leader' && findPeer(server, follower)?.matchIndex) || logIndex(0)
-  const world = worldAfter(history, event)
-  const index = matchIndexIn(hostOf(world, leader).server)
-  if (index <= hostOf(world, follower).server.log.length) return []
-  const loss = findLostEntry(history, event, follower, index)
-  if (loss === null) return []
-  const arrival = history.findEventThatMadeTrue(
-    event + 1,
-    (hosts) => matchIndexIn(hosts[leader - 1]?.server) >= index,
-  )
-  history.seek(arrival + 1)
-  const faults = history.lastEvent === null ? [] : findMessageFaults(history, history.lastEvent)
-  const isLate = arrival > loss.origin
-  const acknowledged: StateCause = {
-    kind: 'Acknowledged',
-    leader,
-    follower,
-    index,
-    isLate,
-    event: arrival,
-    origin: -1,
-  }
-  return [acknowledged, loss, ...faults]
-}
-
-/** Explains why `server` lacks the entry that `holder` has at `index`: it lost the entry, or could not get it. */
-function explainMissingEntry(
-  history: History,
-  event: number,
-  server: ServerId,
-  index: LogIndex,
-  holder: ServerId,
-): StateCause[] {
-  const loss = findLostEntry(history, event, server, index)
-  if (loss !== null) return [loss]
-  const stored = history.findEventThatMadeTrue(
-    event + 1,
-    (hosts) => (hosts[holder - 1]?.server.log.length ?? 0) >= index,
-  )
-  const world = worldAfter(history, stored)
-  const leader = findLeaderHost(world.hosts)
-  if (stored < 0 || leader === null) return []
-  return findBlockers(history, stored, leader.id, server)
 }
 
 /** Explains why the server that answered a read lacked the last acknowledged write to its key. */
@@ -298,19 +264,6 @@ function findRepeatedWrite(
   }
 }
 
-/** Finds the last intervention that removed the entry at `index` from a server that has not had one there since. */
-function findLostEntry(
-  history: History,
-  event: number,
-  server: ServerId,
-  index: LogIndex,
-): StateCause | null {
-  const lacksEntry = (hosts: World['hosts']) => (hosts[server - 1]?.server.log.length ?? 0) < index
-  if (!lacksEntry(worldAfter(history, event).hosts)) return null
-  const origin = findLastChange(history, event, 'dataLoss', ({ hosts }) => lacksEntry(hosts))
-  return origin < 0 ? null : { kind: 'LostEntry', server, index, event: origin, origin }
-}
-
 /** Finds the voters whose vote, granted or counted in this event, their lost data would have prevented. */
 function findForgetfulVoters(history: History, event: number, fact: Fact): StateCause[] {
   if (fact.kind !== 'VoteGranted' && fact.kind !== 'BecameLeader') return []
@@ -333,72 +286,3 @@ function findForgetfulVoters(history: History, event: number, fact: Fact): State
 
 const hasVotedAgainst = ({ currentTerm, votedFor }: Server, candidate: ServerId, term: Term): boolean =>
   currentTerm > term || (currentTerm === term && votedFor !== null && votedFor !== candidate)
-
-/** Finds what keeps a leader or a candidate from a quorum. Returns nothing if it has one. */
-function explainMissingQuorum(history: History, event: number, leader: ServerId): StateCause[] {
-  const { server } = hostOf(worldAfter(history, event), leader)
-  const configuration = currentConfiguration(server)
-  const blockers = new Map(
-    server.peers
-      .map(({ id }) => id)
-      .map((id) => [
-        id,
-        [...explainStaleMatchIndex(history, event, leader, id), ...findBlockers(history, event, leader, id)],
-      ]),
-  )
-  return hasQuorum(configuration, (id) => !blockers.get(id)?.length) ? [] : [...blockers.values()].flat()
-}
-
-/** Finds what, just after an event, keeps a request from reaching `recipient` or its reply from coming back. */
-function findBlockers(history: History, event: number, sender: NodeId, recipient: ServerId): StateCause[] {
-  const outage = findOutage(history, event, recipient)
-  if (outage.length > 0) return outage
-  return findCuts(history, event, [
-    [sender, recipient],
-    [recipient, sender],
-  ])
-}
-
-function findOutage(history: History, event: number, server: ServerId): StateCause[] {
-  const host = worldAfter(history, event).hostOf(server)
-  if (host === undefined) return []
-  if (!host.up) {
-    const origin = findLastChange(history, event, 'crash', (world) => world.hostOf(server)?.up)
-    return [{ kind: 'Down', server, event, origin }]
-  }
-  if (host.paused) {
-    const origin = findLastChange(history, event, 'pause', (world) => world.hostOf(server)?.paused)
-    return [{ kind: 'Paused', server, event, origin }]
-  }
-  const { stall } = host.writing
-  return stall === null ? [] : [{ kind: 'DiskStalled', server, event, origin: stall.cause }]
-}
-
-/** Explains each of the links that is cut. */
-function findCuts(
-  history: History,
-  event: number,
-  links: readonly (readonly [NodeId, NodeId])[],
-): StateCause[] {
-  const { network } = worldAfter(history, event)
-  return links
-    .filter(([from, to]) => network.isCut(from, to))
-    .map(([from, to]) => ({ kind: 'Cut', from, to, event, origin: findCutOrigin(history, event, from, to) }))
-}
-
-/** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */
-function findMessageFaults(history: History, { what, event }: ExecutedEvent): StateCause[] {
-  if (what.kind !== 'Arrival') return []
-  const { from, to, n, copy } = what.flight.name
-  const { script } = history.world.setup
-  return [...history.interventionEvents].flatMap((origin, i): StateCause[] => {
-    const act = script[i]?.act
-    if (origin > event || act === undefined || !('message' in act)) return []
-    const { message } = act
-    const isSameCopy = act.kind === 'Duplicate' ? message.copy < copy : message.copy === copy
-    if (message.from !== from || message.to !== to || message.n !== n || !isSameCopy) return []
-    history.seek(origin + 1)
-    const hadNoEffect = history.lastEvent?.facts.some(({ kind }) => kind === 'NothingToDo')
-    return hadNoEffect ? [] : [{ kind: 'MessageFault', event: origin, origin }]
-  })
-}

@@ -1,6 +1,6 @@
 // Sentences about the state that an event depends on.
 
-import type { StateCause } from '#analysis/causes/state-causes.ts'
+import type { StateCause } from '#analysis/causes/state-origins.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

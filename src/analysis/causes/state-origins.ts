@@ -1,0 +1,201 @@
+// Traces a state, such as a missing entry or an unreachable server, back to the fault that brought it about. Each
+// function looks at the state just after the given event, and changes the history's position.
+
+import { type LogIndex, logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
+import { hasQuorum } from '#core/raft/model/configuration.ts'
+import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
+import type { SimulationHistory } from '#core/simulation/history/history.ts'
+import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { World } from '#core/simulation/world.ts'
+import { findLeaderHost } from '../queries/world.ts'
+import { hostOf } from './replay-logs.ts'
+import { findCutOrigin, findLastChange } from './timeout-causes.ts'
+
+/**
+ * A state that an event depends on. `event` is the index of an event at which it can be seen, and `origin` is the
+ * index of the intervention behind it, or -1.
+ */
+export type StateCause = { readonly event: number; readonly origin: number } & (
+  | { readonly kind: 'Down' | 'Paused' | 'DiskStalled'; readonly server: ServerId }
+  | { readonly kind: 'Cut'; readonly from: NodeId; readonly to: NodeId }
+  /** The server no longer has an entry that it once had. */
+  | { readonly kind: 'LostEntry'; readonly server: ServerId; readonly index: LogIndex }
+  /** The voter would have refused this candidate if it had not lost data. */
+  | { readonly kind: 'ForgetfulVoter'; readonly server: ServerId; readonly candidate: ServerId }
+  /** The leader raised a matchIndex to cover a lost entry. `isLate` if the follower had lost it by then. */
+  | {
+      readonly kind: 'Acknowledged'
+      readonly leader: ServerId
+      readonly follower: ServerId
+      readonly index: LogIndex
+      readonly isLate: boolean
+    }
+  /** The value that was read comes from the entry at `index`, which holds the same request as the one at `first`. */
+  | { readonly kind: 'RepeatedWrite'; readonly first: LogIndex; readonly index: LogIndex }
+  /** An intervention delayed, duplicated or edited the message that arrived. */
+  | { readonly kind: 'MessageFault' }
+  /** The server acted on a value that an edit had set. */
+  | { readonly kind: 'Edit' }
+)
+
+type History = SimulationHistory<unknown>
+
+/** Explains a matchIndex that covers an entry that the follower has lost. Returns nothing for any other. */
+export function explainStaleMatchIndex(
+  history: History,
+  event: number,
+  leader: ServerId,
+  follower: ServerId,
+): StateCause[] {
+  const matchIndexIn = (server: Server | undefined) =>
+    (server?.role === 'leader' && findPeer(server, follower)?.matchIndex) || logIndex(0)
+  const world = worldAfter(history, event)
+  const index = matchIndexIn(hostOf(world, leader).server)
+  if (index <= hostOf(world, follower).server.log.length) return []
+  const loss = findLostEntry(history, event, follower, index)
+  if (loss === null) return []
+  const arrival = history.findEventThatMadeTrue(
+    event + 1,
+    (hosts) => matchIndexIn(hosts[leader - 1]?.server) >= index,
+  )
+  history.seek(arrival + 1)
+  const faults = history.lastEvent === null ? [] : findMessageFaults(history, history.lastEvent)
+  const isLate = arrival > loss.origin
+  const acknowledged: StateCause = {
+    kind: 'Acknowledged',
+    leader,
+    follower,
+    index,
+    isLate,
+    event: arrival,
+    origin: -1,
+  }
+  return [acknowledged, loss, ...faults]
+}
+
+/** Explains why `server` lacks the entry that `holder` has at `index`: it lost the entry, or could not get it. */
+export function explainMissingEntry(
+  history: History,
+  event: number,
+  server: ServerId,
+  index: LogIndex,
+  holder: ServerId,
+): StateCause[] {
+  const loss = findLostEntry(history, event, server, index)
+  if (loss !== null) return [loss]
+  const stored = history.findEventThatMadeTrue(
+    event + 1,
+    (hosts) => (hosts[holder - 1]?.server.log.length ?? 0) >= index,
+  )
+  const world = worldAfter(history, stored)
+  const leader = findLeaderHost(world.hosts)
+  if (stored < 0 || leader === null) return []
+  return findBlockers(history, stored, leader.id, server)
+}
+
+/** Finds the last intervention that removed the entry at `index` from a server that has not had one there since. */
+function findLostEntry(
+  history: History,
+  event: number,
+  server: ServerId,
+  index: LogIndex,
+): StateCause | null {
+  const lacksEntry = (hosts: World['hosts']) => (hosts[server - 1]?.server.log.length ?? 0) < index
+  if (!lacksEntry(worldAfter(history, event).hosts)) return null
+  const origin = findLastChange(history, event, 'dataLoss', ({ hosts }) => lacksEntry(hosts))
+  return origin < 0 ? null : { kind: 'LostEntry', server, index, event: origin, origin }
+}
+
+/** Finds what keeps a leader or a candidate from a quorum. Returns nothing if it has one. */
+export function explainMissingQuorum(history: History, event: number, leader: ServerId): StateCause[] {
+  const { server } = hostOf(worldAfter(history, event), leader)
+  const configuration = currentConfiguration(server)
+  const blockers = new Map(
+    server.peers.map(({ id }) => id).map((id) => [id, explainStalledPeer(history, event, leader, id)]),
+  )
+  return hasQuorum(configuration, (id) => !blockers.get(id)?.length) ? [] : [...blockers.values()].flat()
+}
+
+/** Finds what keeps a leader or a candidate from making progress with one peer. */
+export const explainStalledPeer = (
+  history: History,
+  event: number,
+  server: ServerId,
+  peer: ServerId,
+): StateCause[] => [
+  ...explainStaleMatchIndex(history, event, server, peer),
+  ...findBlockers(history, event, server, peer),
+]
+
+/** Explains why the request that an event repeats or gives up on got no reply. */
+export function explainMissingReply(
+  history: History,
+  { event, cause }: ExecutedEvent,
+  sender: NodeId,
+  recipient: ServerId,
+): StateCause[] {
+  // The previous attempt was sent in event `cause`, but a fault may have struck while it was under way.
+  const whenSent = findBlockers(history, cause, sender, recipient)
+  return whenSent.length > 0 ? whenSent : findBlockers(history, event, sender, recipient)
+}
+
+/** Finds what, just after an event, keeps a request from reaching `recipient` or its reply from coming back. */
+function findBlockers(history: History, event: number, sender: NodeId, recipient: ServerId): StateCause[] {
+  const outage = findOutage(history, event, recipient)
+  if (outage.length > 0) return outage
+  return findCuts(history, event, [
+    [sender, recipient],
+    [recipient, sender],
+  ])
+}
+
+/** Explains a server that is down, paused or waiting for a stalled disk. */
+export function findOutage(history: History, event: number, server: ServerId): StateCause[] {
+  const host = worldAfter(history, event).hostOf(server)
+  if (host === undefined) return []
+  if (!host.up) {
+    const origin = findLastChange(history, event, 'crash', (world) => world.hostOf(server)?.up)
+    return [{ kind: 'Down', server, event, origin }]
+  }
+  if (host.paused) {
+    const origin = findLastChange(history, event, 'pause', (world) => world.hostOf(server)?.paused)
+    return [{ kind: 'Paused', server, event, origin }]
+  }
+  const { stall } = host.writing
+  return stall === null ? [] : [{ kind: 'DiskStalled', server, event, origin: stall.cause }]
+}
+
+/** Explains each of the links that is cut. */
+export function findCuts(
+  history: History,
+  event: number,
+  links: readonly (readonly [NodeId, NodeId])[],
+): StateCause[] {
+  const { network } = worldAfter(history, event)
+  return links
+    .filter(([from, to]) => network.isCut(from, to))
+    .map(([from, to]) => ({ kind: 'Cut', from, to, event, origin: findCutOrigin(history, event, from, to) }))
+}
+
+/** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */
+export function findMessageFaults(history: History, { what, event }: ExecutedEvent): StateCause[] {
+  if (what.kind !== 'Arrival') return []
+  const { from, to, n, copy } = what.flight.name
+  const { script } = history.world.setup
+  return [...history.interventionEvents].flatMap((origin, i): StateCause[] => {
+    const act = script[i]?.act
+    if (origin > event || act === undefined || !('message' in act)) return []
+    const { message } = act
+    const isSameCopy = act.kind === 'Duplicate' ? message.copy < copy : message.copy === copy
+    if (message.from !== from || message.to !== to || message.n !== n || !isSameCopy) return []
+    history.seek(origin + 1)
+    const hadNoEffect = history.lastEvent?.facts.some(({ kind }) => kind === 'NothingToDo')
+    return hadNoEffect ? [] : [{ kind: 'MessageFault', event: origin, origin }]
+  })
+}
+
+/** Seeks to just after an event. The result is valid until the next seek. */
+export function worldAfter(history: History, event: number): World {
+  history.seek(event + 1)
+  return history.world
+}
