@@ -11,7 +11,7 @@ import type { SimulationEventContext } from './cluster/event-context.ts'
 import { type Host, persistServerState, simulationTimeToHostClock } from './cluster/host.ts'
 import { lastCommittedIndexIn } from './cluster/world-state.ts'
 import { hasUnsafeEdit } from './interventions/intervention-traits.ts'
-import type { Fact, FactAnnotations } from './model/facts.ts'
+import type { Fact, FactAnnotations, FactOfKind } from './model/facts.ts'
 import type { Settings } from './model/settings.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
@@ -136,68 +136,98 @@ function heldRecipients(
   }
 }
 
-const ALREADY_COMMITTED = { alreadyCommitted: true } as const
-
-function correctBelief(
-  fact: ServerFact,
-  { server, diskFailureCount, unsafeEditCount }: Host,
-  world: SimulationEventContext,
-): FactAnnotations | null {
+/** Returns how the cluster's true state differs from what a server assumes in a fact, or `null` if it does not. */
+function correctBelief(fact: ServerFact, host: Host, world: SimulationEventContext): FactAnnotations | null {
+  const { server } = host
   switch (fact.kind) {
     case 'VoteGranted':
-      return diskFailureCount + unsafeEditCount > 0 || isBugEffectActive(world.settings, 'losesVote')
-        ? { mayHaveVoted: true }
-        : null
+      return noteForgottenVote(host, world)
     case 'AppendRefused':
-      return staleMatchIndex(world.hostOf(fact.leader)?.server, server.id, world)
+      return noteStaleMatchIndex(world.hostOf(fact.leader)?.server, server.id, world)
     case 'AppendReplyIgnored':
-      return fact.why === 'KnownToMatch' ? staleMatchIndex(server, fact.follower, world) : null
+      return fact.why === 'KnownToMatch' ? noteStaleMatchIndex(server, fact.follower, world) : null
     case 'NextBackedUp': {
-      const stale = staleMatchIndex(server, fact.follower, world)
+      const stale = noteStaleMatchIndex(server, fact.follower, world)
       return stale?.staleMatchIndex === fact.to - 1 ? stale : null
     }
     case 'HeartbeatAccepted':
-    case 'CommitLearned': {
-      const leader = (world.hostOf(fact.leader) as Host).server
-      const { first, last } = fact.kind === 'CommitLearned' ? fact : { first: fact.upTo, last: fact.upTo }
-      for (let index = first; index <= last; index++)
-        if (lacksEntry(server, leader, index)) return { logsDiffer: true }
-      return null
-    }
+      return noteDifferingLogs(server, fact.leader, fact.upTo, fact.upTo, world)
+    case 'CommitLearned':
+      return noteDifferingLogs(server, fact.leader, fact.first, fact.last, world)
     case 'MatchAdvanced':
-      return lostCopies(server, [fact.follower], fact.to, world)
-    case 'Committed': {
-      const lost = lostCopies(server, fact.storedOn, fact.last, world)
-      const committedBefore = logIndex(Math.min(fact.last, lastCommittedIndexIn(server.log, world)))
-      if (committedBefore < fact.first) return lost
-      // A server that has lost its disk can lead a term again, and reuse the index of a committed entry.
-      const isAmbiguous =
-        (diskFailureCount > 0 && termAt(server.log, committedBefore) === server.currentTerm) ||
-        world.hosts.some((other) => hasOtherCommand(other.server.log, server.log, committedBefore))
-      return { ...lost, committedBefore, ...(isAmbiguous && { logsDiffer: true }) }
-    }
+      return noteLostCopies(server, [fact.follower], fact.to, world)
+    case 'Committed':
+      return correctCommit(fact, host, world)
+    case 'CommitHeld':
+      return (
+        noteAlreadyCommitted(server, fact.index, world) ??
+        noteLostCopies(server, listCountedFollowers(server, fact.index), fact.index, world)
+      )
     case 'NoOpAppended':
-      return fact.index - 1 <= lastCommittedIndexIn(server.log, world) ? ALREADY_COMMITTED : null
+      return noteAlreadyCommitted(server, logIndex(fact.index - 1), world)
     case 'ChangeHeld': {
       const latest = server.configurations.at(-1)
       const isFinal = fact.why === 'AnotherChange' && latest?.configuration.next === null
-      return isFinal && latest.index <= lastCommittedIndexIn(server.log, world) ? ALREADY_COMMITTED : null
-    }
-    case 'CommitHeld': {
-      if (fact.index <= lastCommittedIndexIn(server.log, world)) return ALREADY_COMMITTED
-      const counted = server.peers.flatMap(({ id, matchIndex }) => (matchIndex >= fact.index ? [id] : []))
-      return lostCopies(server, counted, fact.index, world)
+      return isFinal ? noteAlreadyCommitted(server, latest.index, world) : null
     }
     default:
       return null
   }
 }
 
+function noteForgottenVote(
+  { diskFailureCount, unsafeEditCount }: Host,
+  world: SimulationEventContext,
+): FactAnnotations | null {
+  return diskFailureCount + unsafeEditCount > 0 || isBugEffectActive(world.settings, 'losesVote')
+    ? { mayHaveVoted: true }
+    : null
+}
+
+/** Notes that a follower lacks one of the leader's entries from `first` through `last`. */
+function noteDifferingLogs(
+  follower: Server,
+  leaderId: ServerId,
+  first: LogIndex,
+  last: LogIndex,
+  world: SimulationEventContext,
+): FactAnnotations | null {
+  const leader = (world.hostOf(leaderId) as Host).server
+  for (let index = first; index <= last; index++)
+    if (lacksEntry(follower, leader, index)) return { logsDiffer: true }
+  return null
+}
+
+/** Notes the counted copies that no longer exist, and the entries that had been committed before. */
+function correctCommit(
+  fact: FactOfKind<'Committed'>,
+  { server, diskFailureCount }: Host,
+  world: SimulationEventContext,
+): FactAnnotations | null {
+  const lost = noteLostCopies(server, fact.storedOn, fact.last, world)
+  const committedBefore = logIndex(Math.min(fact.last, lastCommittedIndexIn(server.log, world)))
+  if (committedBefore < fact.first) return lost
+  // A server that has lost its disk can lead a term again, and reuse the index of a committed entry.
+  const isAmbiguous =
+    (diskFailureCount > 0 && termAt(server.log, committedBefore) === server.currentTerm) ||
+    world.hosts.some((other) => hasOtherCommand(other.server.log, server.log, committedBefore))
+  return { ...lost, committedBefore, ...(isAmbiguous && { logsDiffer: true }) }
+}
+
+const noteAlreadyCommitted = (
+  { log }: Server,
+  index: LogIndex,
+  world: SimulationEventContext,
+): FactAnnotations | null => (index <= lastCommittedIndexIn(log, world) ? { alreadyCommitted: true } : null)
+
+const listCountedFollowers = ({ peers }: Server, index: LogIndex): ServerId[] =>
+  peers.filter(({ matchIndex }) => matchIndex >= index).map(({ id }) => id)
+
 /**
  * Returns the leader's matchIndex for a follower that has lost entries it acknowledged, otherwise `null`.
  * The leader will not resend them, because matchIndex never decreases within a term (Figure 2).
  */
-function staleMatchIndex(
+function noteStaleMatchIndex(
   leader: Server | undefined,
   id: ServerId,
   world: SimulationEventContext,
@@ -212,7 +242,7 @@ function staleMatchIndex(
   return { staleMatchIndex: peer.matchIndex, ...noteMiscount(leader, [id], world) }
 }
 
-function lostCopies(
+function noteLostCopies(
   leader: Server,
   counted: readonly ServerId[],
   index: LogIndex,

@@ -2,7 +2,7 @@ import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RuleEvaluation, RuleId } from '../../raft/model/rules.ts'
 import type { ServerInput } from '../../raft/step.ts'
 import type { SimulationEventTrigger } from '../cluster/event-context.ts'
-import type { Fact } from '../model/facts.ts'
+import type { Fact, FactOfKind } from '../model/facts.ts'
 import type { FactRecord } from './records.ts'
 import type { ServerVariables } from './variables.ts'
 
@@ -87,17 +87,35 @@ export function factImportance(fact: Fact): FactImportance {
     case 'EntriesSent':
       return fact.why === 'Unanswered' ? 'quiet' : 'minor'
     case 'SnapshotSent':
-      if (fact.why === 'Unanswered') return 'quiet'
-      return fact.why === 'NextChunk' || fact.why === 'ChunkMissing' ? 'minor' : 'notable'
+      return snapshotChunkImportance(fact)
     case 'MessageDuplicated':
       return fact.byHand ? 'notable' : 'minor'
     case 'MessageLost':
-      if (fact.why === 'Dropped') return 'notable'
-      // Unlike heartbeats, a client's messages are not routine.
-      if (fact.why === 'Cut' && !(isServer(fact.from) && isServer(fact.to))) return 'notable'
-      return fact.why === 'Cut' || fact.why === 'ServerDown' ? 'quiet' : 'minor'
+      return messageLossImportance(fact)
     default:
       return 'notable'
+  }
+}
+
+/** A transfer is notable when it starts, and not for each further chunk or retry. */
+function snapshotChunkImportance({ why }: FactOfKind<'SnapshotSent'>): FactImportance {
+  if (why === 'Unanswered') return 'quiet'
+  return why === 'NextChunk' || why === 'ChunkMissing' ? 'minor' : 'notable'
+}
+
+/** A lasting fault loses every heartbeat, so its losses are routine. A message that the user drops is not. */
+function messageLossImportance({ why, from, to }: FactOfKind<'MessageLost'>): FactImportance {
+  switch (why) {
+    case 'Dropped':
+      return 'notable'
+    case 'Loss':
+    case 'ServerCrashed':
+      return 'minor'
+    case 'ServerDown':
+      return 'quiet'
+    case 'Cut':
+      // Unlike heartbeats, a client's messages are not routine.
+      return isServer(from) && isServer(to) ? 'quiet' : 'notable'
   }
 }
 
