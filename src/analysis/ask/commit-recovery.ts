@@ -1,5 +1,4 @@
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { Host } from '#core/simulation/cluster/host.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
 import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
@@ -45,53 +44,70 @@ export function findSmallestCommitRecoveryPlan(
   extraSteps: readonly CommitRecoveryStep[],
   succeeds: (future: ForkedSimulation, steps: readonly CommitRecoveryStep[]) => boolean,
 ): CommitRecoveryPlan | null {
-  const { hosts } = fork.state
-  const triedBefore = fork.forkCount
-  const alternatives: (readonly CommitRecoveryStep[])[] = []
-  let smallest: Omit<CommitRecoveryPlan, 'alternatives'> | null = null
   const cluster = summarizeCluster(fork.state)
-  const leader = currentLeader(cluster.servers)
-  const depose =
-    leader === null ? [] : (['Crash', 'Reboot'] as const).map((kind) => ({ kind, server: leader.id }))
-  for (const steps of subsets<CommitRecoveryStep>([
-    ...recoverySteps(fork, hosts),
-    ...extraSteps,
-    ...depose,
-  ])) {
-    if (
-      smallest !== null &&
-      (steps.length > smallest.steps.length || alternatives.length === MAX_ALTERNATIVES)
-    )
-      break
-    if (fork.isBudgetExhausted || fork.forkCount - triedBefore >= MAX_FUTURES) break
-    if (steps.length > 0 && !isWorthTrying(cluster, steps)) continue
-    const future = fork.createFuture()
-    for (const step of steps) {
-      if (step.kind === 'Reboot') {
-        future.intervene({ kind: 'Crash', server: step.server })
-        future.intervene({ kind: 'Restart', server: step.server })
-      } else if (step.kind !== 'Command' && step.kind !== 'Elect') future.intervene(step)
-    }
+  const possibleSteps = [...listRepairSteps(fork), ...extraSteps, ...listStepsToDeposeLeader(cluster)]
+  const maxForkCount = fork.forkCount + MAX_FUTURES
+  let plan: CommitRecoveryPlan | null = null
+  // Smaller sets come first, so the first that succeeds is the plan, and later ones are its alternatives.
+  for (const steps of subsets(possibleSteps)) {
+    if (fork.isBudgetExhausted || fork.forkCount >= maxForkCount) break
+    if (plan !== null && !canAddAlternative(plan, steps)) break
+    if (!isWorthTrying(cluster, steps)) continue
+    const future = createFutureWith(fork, steps)
     if (!succeeds(future, steps)) continue
-    if (smallest !== null) {
-      alternatives.push(steps)
-      continue
-    }
-    const script = future.toScript()
-    smallest = { steps, future: script, timeToCommit: (script.until - fork.at) as Micros }
+    plan = plan === null ? buildPlan(fork, future, steps) : addAlternative(plan, steps)
   }
-  return smallest && { ...smallest, alternatives }
+  return plan
 }
 
-function recoverySteps(fork: SimulationForkPoint, hosts: readonly Host[]): CommitRecoveryStep[] {
-  const { network } = fork.state
-  const cut = hosts.some((a) => hosts.some((b) => network.isCut(a.id, b.id)))
+/** Lists the steps that undo the present faults. */
+function listRepairSteps(fork: SimulationForkPoint): CommitRecoveryStep[] {
+  const { hosts, network } = fork.state
+  const hasCut = hosts.some((a) => hosts.some((b) => network.isCut(a.id, b.id)))
   return [
-    ...(cut ? [{ kind: 'Heal' } as const] : []),
+    ...(hasCut ? [{ kind: 'Heal' } as const] : []),
     ...hosts.filter(({ paused }) => paused).map(({ id }) => ({ kind: 'Resume', server: id }) as const),
     ...hosts.filter(({ up }) => !up).map(({ id }) => ({ kind: 'Restart', server: id }) as const),
   ]
 }
+
+function listStepsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryStep[] {
+  const leader = currentLeader(servers)
+  if (leader === null) return []
+  return [
+    { kind: 'Crash', server: leader.id },
+    { kind: 'Reboot', server: leader.id },
+  ]
+}
+
+/** Starts a continuation and takes the steps in it, except for `Elect` and `Command`. */
+function createFutureWith(fork: SimulationForkPoint, steps: readonly CommitRecoveryStep[]): ForkedSimulation {
+  const future = fork.createFuture()
+  for (const step of steps) {
+    if (step.kind === 'Reboot') {
+      future.intervene({ kind: 'Crash', server: step.server })
+      future.intervene({ kind: 'Restart', server: step.server })
+    } else if (step.kind !== 'Command' && step.kind !== 'Elect') future.intervene(step)
+  }
+  return future
+}
+
+function buildPlan(
+  fork: SimulationForkPoint,
+  future: ForkedSimulation,
+  steps: readonly CommitRecoveryStep[],
+): CommitRecoveryPlan {
+  const script = future.toScript()
+  return { steps, future: script, timeToCommit: (script.until - fork.at) as Micros, alternatives: [] }
+}
+
+const canAddAlternative = (plan: CommitRecoveryPlan, steps: readonly CommitRecoveryStep[]): boolean =>
+  steps.length === plan.steps.length && plan.alternatives.length < MAX_ALTERNATIVES
+
+const addAlternative = (
+  plan: CommitRecoveryPlan,
+  steps: readonly CommitRecoveryStep[],
+): CommitRecoveryPlan => ({ ...plan, alternatives: [...plan.alternatives, steps] })
 
 /** Yields all subsets, ordered by size and then lexicographically. */
 function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
@@ -106,6 +122,8 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
 
 /** Whether a set of recovery actions is free of contradictions and leaves a quorum of servers running. */
 function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly CommitRecoveryStep[]): boolean {
+  // Simply waiting is always tried.
+  if (steps.length === 0) return true
   const has = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
     steps.some((step) => step.kind === kind && 'server' in step && step.server === id)
   const runs = (id: ServerId) =>
