@@ -1,3 +1,4 @@
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { entryAt, type Log } from '#core/raft/model/log.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
@@ -87,12 +88,18 @@ export interface LagBetweenRuns {
   readonly delay: number
 }
 
+/** The time at which a metric took a new value. */
+interface MetricChange {
+  readonly at: Micros
+  readonly value: string
+}
+
 /**
  * Records when a run's committed entries and each server's term, leadership and log change, and to which
  * value.
  */
 class MetricChangeRecorder {
-  readonly changes = new Map<RunComparisonMetric, { readonly at: Micros; readonly value: string }[]>()
+  readonly changes = new Map<RunComparisonMetric, MetricChange[]>()
   private readonly positions = new Map<RunComparisonMetric, { index: number; term: number }>()
 
   /** Records any changed metrics of `servers`. Call it at the start of the run and after every event. */
@@ -136,23 +143,30 @@ function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): La
   ]
 }
 
+/** Yields a lag for each change that `ahead` makes first. It lasts until `behind` follows or `ahead` moves on. */
 function* findLagsBehind(
   ahead: MetricChangeRecorder,
   behind: MetricChangeRecorder,
 ): Generator<LagBetweenRuns> {
   for (const [measure, changes] of ahead.changes) {
     const others = behind.changes.get(measure) ?? []
-    let start = 0
-    for (const [i, { at, value }] of changes.entries()) {
-      while (start < others.length && others[start]!.at <= at) start++
-      if (others[start - 1]?.value === value) continue
-      for (let j = start; j < others.length && others[j]!.at <= at + MAX_LAG_MICROS; j++) {
-        const other = others[j]!
-        if (other.value !== value) continue
-        const to = Math.min(other.at, changes[i + 1]?.at ?? Infinity) as Micros
-        if (at < to) yield { measure, from: at, to, delay: other.at - at }
-        break
-      }
+    for (const [i, change] of changes.entries()) {
+      const caughtUpAt = findCatchUpTime(change, others)
+      if (caughtUpAt === null) continue
+      const from = change.at
+      const to = Math.min(caughtUpAt, changes[i + 1]?.at ?? Infinity) as Micros
+      if (from < to) yield { measure, from, to, delay: caughtUpAt - from }
     }
   }
+}
+
+/**
+ * Returns when another run makes the same change, or `null` if it has that value already or does not follow soon.
+ * @param others The other run's changes of this metric, in order of time.
+ */
+function findCatchUpTime({ at, value }: MetricChange, others: readonly MetricChange[]): Micros | null {
+  const start = countLeadingMatches(others, (other) => other.at <= at)
+  if (others[start - 1]?.value === value) return null
+  const end = countLeadingMatches(others, (other) => other.at <= at + MAX_LAG_MICROS)
+  return others.slice(start, end).find((other) => other.value === value)?.at ?? null
 }
