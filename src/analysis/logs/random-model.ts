@@ -1,8 +1,8 @@
-import { serverId, type Term, term } from '#core/base/ids.ts'
+import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { LogBoardState } from './board.ts'
 
-interface WalkResult {
+interface ModelResult {
   readonly board: LogBoardState
   /** The longest prefix ever committed. */
   readonly committed: readonly Term[]
@@ -10,110 +10,211 @@ interface WalkResult {
   readonly leader: number
 }
 
-interface ModelServer {
-  log: Term[]
-  currentTerm: number
-  votedFor: number | null
-  isLeader: boolean
-}
-
-/** A sent request, which can be delivered at any later time and more than once. */
-type Request =
-  | { readonly kind: 'vote'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
-  | { readonly kind: 'append'; readonly from: number; readonly term: number; readonly log: readonly Term[] }
-
 /**
  * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state. Elections are
  * frequent so that the logs diverge. Shares no code with the history search, which is tested against it.
  * Practice questions are built on the result, so changing it requires a new `PRACTICE_GENERATOR_VERSION`.
+ * That includes any change in the order or range of the random draws.
+ * @param maxEntries The length at which a leader stops appending to its log.
+ * @param lastTerm The term after which no election starts.
  */
 export function runRandomRaftModel(
   seed: number,
-  servers: number,
+  serverCount: number,
   maxEntries: number,
   lastTerm: number,
-): WalkResult {
+): ModelResult {
   const random = new RandomSequence(seed, RandomPurpose.Search, 1)
-  const upTo = (max: number) => random.between(0, max)
-  const all: ModelServer[] = Array.from({ length: servers }, () => ({
-    log: [],
-    currentTerm: 0,
-    votedFor: null,
-    isLeader: false,
-  }))
-  const sent: Request[] = []
-  const votes = new Map<string, Set<number>>()
-  const observeTerm = (server: ModelServer, now: number) => {
-    if (now > server.currentTerm) Object.assign(server, { currentTerm: now, votedFor: null, isLeader: false })
+  const model = new RandomRaftModel(random, serverCount, { maxEntries, lastTerm })
+  const stepCount = random.between(MIN_STEPS, MAX_STEPS)
+  for (let step = 0; step < stepCount; step++) {
+    model.takeRandomAction()
+    model.deliverRandomRequest()
   }
-  // For each term, the log that each server stored while in that term.
-  const stored = new Map<number, (readonly Term[])[]>()
-  let committed: readonly Term[] = []
-  const store = (serverIndex: number) => {
-    const { log, currentTerm } = all[serverIndex] as ModelServer
-    if (log.at(-1) !== currentTerm) return
-    const parts = stored.get(currentTerm) ?? all.map(() => [])
-    parts[serverIndex] = log
-    stored.set(currentTerm, parts)
-    const common = parts.toSorted((a, b) => b.length - a.length)[Math.floor(servers / 2)] ?? []
-    if (common.length > committed.length) committed = common
-  }
-  const deliver = (request: Request, to: number) => {
-    const server = all[to] as ModelServer
-    const sender = all[request.from] as ModelServer
-    if (to === request.from) return
-    observeTerm(server, request.term)
-    if (upTo(3) === 0) observeTerm(sender, server.currentTerm)
-    if (server.currentTerm > request.term) return
-    if (request.kind === 'vote') {
-      if ((server.votedFor ?? request.from) !== request.from || isNewer(server.log, request.log)) return
-      server.votedFor = request.from
-      const key = `${request.from} ${request.term}`
-      const granted = (votes.get(key) ?? new Set([request.from])).add(to)
-      votes.set(key, granted)
-      if (sender.currentTerm === request.term && granted.size * 2 > servers) sender.isLeader = true
-    } else {
-      const part = request.log.slice(0, upTo(request.log.length))
-      if (part.some((entry, i) => server.log[i] !== entry)) server.log = part
-      store(to)
-    }
-  }
-  const steps = 10 + upTo(60)
-  for (let i = 0; i < steps; i++) {
-    const serverIndex = upTo(servers - 1)
-    const server = all[serverIndex] as ModelServer
-    const kind = upTo(9)
-    // Crash and restart.
-    if (kind === 9) server.isLeader = false
-    if (server.isLeader && kind < 5) {
-      if (server.log.length < maxEntries && upTo(1) === 0)
-        server.log = [...server.log, term(server.currentTerm)]
-      store(serverIndex)
-      sent.push({ kind: 'append', from: serverIndex, term: server.currentTerm, log: server.log })
-    } else if (kind < 2 && !server.isLeader && server.currentTerm < lastTerm) {
-      Object.assign(server, {
-        currentTerm: server.currentTerm + 1,
-        votedFor: serverIndex,
-        isLeader: servers === 1,
-      })
-      sent.push({ kind: 'vote', from: serverIndex, term: server.currentTerm, log: server.log })
-    }
-    // Favor recent requests.
-    const request = sent[sent.length - 1 - (upTo(2) > 0 ? upTo(2) : upTo(Math.max(0, sent.length - 1)))]
-    if (request !== undefined) deliver(request, upTo(servers - 1))
-  }
-  const board: LogBoardState = all.map(({ log, currentTerm, votedFor }) => ({
-    log,
-    currentTerm: currentTerm as Term,
-    votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
-    up: true,
-  }))
-  const latest = Math.max(...all.map(({ currentTerm }) => currentTerm))
-  const leader = all.findIndex(({ isLeader, currentTerm }) => isLeader && currentTerm === latest)
-  return { board, committed, leader }
+  return model.toResult()
 }
 
-function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
-  const [x, y] = [a.at(-1) ?? 0, b.at(-1) ?? 0]
-  return x > y || (x === y && a.length > b.length)
+const MIN_STEPS = 10
+const MAX_STEPS = 70
+
+type Action = 'replicate' | 'startElection' | 'wait' | 'restart'
+
+/** Repeats each action as often as its weight says, so that a uniform pick from the list is a weighted one. */
+const listByWeight = (...weights: [action: Action, weight: number][]): readonly Action[] =>
+  weights.flatMap(([action, weight]) => Array<Action>(weight).fill(action))
+
+const LEADER_ACTIONS = listByWeight(['replicate', 5], ['wait', 4], ['restart', 1])
+const FOLLOWER_ACTIONS = listByWeight(['startElection', 2], ['wait', 8])
+
+/** A leader appends an entry before one in this many of its AppendEntries. */
+const NEW_ENTRY_ONE_IN = 2
+/** A sender learns the recipient's term from one in this many deliveries. */
+const TERM_REPLY_ONE_IN = 4
+/** One in this many deliveries picks among all requests. The others pick among the most recent. */
+const ANY_REQUEST_ONE_IN = 3
+const RECENT_REQUEST_COUNT = 3
+
+interface ModelLimits {
+  readonly maxEntries: number
+  readonly lastTerm: number
+}
+
+interface ModelServer {
+  readonly id: ServerId
+  /** The term of each entry. */
+  log: readonly Term[]
+  currentTerm: Term
+  votedFor: ServerId | null
+  isLeader: boolean
+}
+
+/** A sent request, which can be delivered to any server, at any later time and more than once. */
+type Request = RequestVote | AppendEntries
+
+/** A request's sender, with the term and the whole log that it had at the time. */
+interface RequestBase {
+  readonly sender: ModelServer
+  readonly term: Term
+  readonly log: readonly Term[]
+}
+
+interface RequestVote extends RequestBase {
+  readonly kind: 'RequestVote'
+  /** The servers that have granted it so far. */
+  readonly voters: Set<ServerId>
+}
+
+interface AppendEntries extends RequestBase {
+  readonly kind: 'AppendEntries'
+}
+
+class RandomRaftModel {
+  private readonly random: RandomSequence
+  private readonly limits: ModelLimits
+  private readonly servers: readonly ModelServer[]
+  private readonly quorumSize: number
+  private readonly requests: Request[] = []
+  /** For each term, the log that each server stored while in that term. */
+  private readonly logsByTerm = new Map<Term, Map<ServerId, readonly Term[]>>()
+  private committed: readonly Term[] = []
+
+  constructor(random: RandomSequence, serverCount: number, limits: ModelLimits) {
+    this.random = random
+    this.limits = limits
+    this.quorumSize = Math.floor(serverCount / 2) + 1
+    this.servers = Array.from({ length: serverCount }, (_, i) => ({
+      id: serverId(i + 1),
+      log: [],
+      currentTerm: term(0),
+      votedFor: null,
+      isLeader: false,
+    }))
+  }
+
+  takeRandomAction(): void {
+    const server = this.random.pick(this.servers)
+    const action = this.random.pick(server.isLeader ? LEADER_ACTIONS : FOLLOWER_ACTIONS)
+    if (action === 'replicate') this.replicate(server)
+    else if (action === 'startElection') this.startElection(server)
+    else if (action === 'restart') server.isLeader = false
+  }
+
+  deliverRandomRequest(): void {
+    const request = this.pickRequest()
+    if (request === undefined) return
+    const recipient = this.random.pick(this.servers)
+    if (recipient === request.sender) return
+    adoptHigherTerm(recipient, request.term)
+    if (this.oneIn(TERM_REPLY_ONE_IN)) adoptHigherTerm(request.sender, recipient.currentTerm)
+    if (request.term < recipient.currentTerm) return
+    if (request.kind === 'RequestVote') this.onRequestVote(recipient, request)
+    else this.onAppendEntries(recipient, request)
+  }
+
+  toResult(): ModelResult {
+    const { servers, committed } = this
+    const board: LogBoardState = servers.map(({ log, currentTerm, votedFor }) => ({
+      log,
+      currentTerm,
+      votedFor: currentTerm === 0 ? null : (votedFor ?? 'nobody'),
+      up: true,
+    }))
+    const latestTerm = Math.max(...servers.map(({ currentTerm }) => currentTerm))
+    const leader = servers.findIndex(({ isLeader, currentTerm }) => isLeader && currentTerm === latestTerm)
+    return { board, committed, leader }
+  }
+
+  private replicate(leader: ModelServer): void {
+    if (leader.log.length < this.limits.maxEntries && this.oneIn(NEW_ENTRY_ONE_IN))
+      leader.log = [...leader.log, leader.currentTerm]
+    this.countTowardCommit(leader)
+    this.requests.push({ kind: 'AppendEntries', sender: leader, term: leader.currentTerm, log: leader.log })
+  }
+
+  private startElection(server: ModelServer): void {
+    if (server.currentTerm >= this.limits.lastTerm) return
+    server.currentTerm = term(server.currentTerm + 1)
+    server.votedFor = server.id
+    const voters = new Set([server.id])
+    server.isLeader = voters.size >= this.quorumSize
+    this.requests.push({
+      kind: 'RequestVote',
+      sender: server,
+      term: server.currentTerm,
+      log: server.log,
+      voters,
+    })
+  }
+
+  private onRequestVote(voter: ModelServer, request: RequestVote): void {
+    const { sender: candidate, voters } = request
+    const canVote = voter.votedFor === null || voter.votedFor === candidate.id
+    if (!canVote || isMoreUpToDate(voter.log, request.log)) return
+    voter.votedFor = candidate.id
+    voters.add(voter.id)
+    if (candidate.currentTerm === request.term && voters.size >= this.quorumSize) candidate.isLeader = true
+  }
+
+  /** Copies a random prefix of the leader's log, which stands for any number of rounds of backtracking (§5.3). */
+  private onAppendEntries(follower: ModelServer, { log }: AppendEntries): void {
+    const prefix = log.slice(0, this.random.between(0, log.length))
+    if (prefix.some((entry, i) => follower.log[i] !== entry)) follower.log = prefix
+    this.countTowardCommit(follower)
+  }
+
+  /** An entry is committed, with all before it, once a majority has stored it during the entry's own term (§5.4.2). */
+  private countTowardCommit({ id, log, currentTerm }: ModelServer): void {
+    if (log.at(-1) !== currentTerm) return
+    const logs = this.logsByTerm.get(currentTerm) ?? new Map<ServerId, readonly Term[]>()
+    logs.set(id, log)
+    this.logsByTerm.set(currentTerm, logs)
+    const longestFirst = [...logs.values()].sort((a, b) => b.length - a.length)
+    const onMajority = longestFirst[this.quorumSize - 1] ?? []
+    if (onMajority.length > this.committed.length) this.committed = onMajority
+  }
+
+  /** Favors recent requests. While there are only a few, it may pick none. */
+  private pickRequest(): Request | undefined {
+    const choiceCount = this.oneIn(ANY_REQUEST_ONE_IN)
+      ? Math.max(1, this.requests.length)
+      : RECENT_REQUEST_COUNT
+    return this.requests.at(-1 - this.random.below(choiceCount))
+  }
+
+  private oneIn(count: number): boolean {
+    return this.random.below(count) === 0
+  }
+}
+
+function adoptHigherTerm(server: ModelServer, seenTerm: Term): void {
+  if (seenTerm <= server.currentTerm) return
+  server.currentTerm = seenTerm
+  server.votedFor = null
+  server.isLeader = false
+}
+
+/** Whether log `a` is more up-to-date than log `b` (§5.4.1). */
+function isMoreUpToDate(a: readonly Term[], b: readonly Term[]): boolean {
+  const [lastTermA, lastTermB] = [a.at(-1) ?? 0, b.at(-1) ?? 0]
+  return lastTermA > lastTermB || (lastTermA === lastTermB && a.length > b.length)
 }
