@@ -3,7 +3,6 @@
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
 import { listRepairs } from '../../logs/scene/repairs.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
@@ -21,7 +20,7 @@ import {
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import type { Subject } from '../../scene/subject.ts'
-import { isSameMessageId, listUndelivered, messageProgressFraction } from '../../selectors/messages.ts'
+import { messageProgressFraction } from '../../selectors/messages.ts'
 import {
   fractionOnTrack,
   getTrack,
@@ -35,6 +34,7 @@ import { findWallCrossing, type Wall } from '../layout/wall.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
 import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
+import { MESSAGE_RANK, type RankedMessage, rankMessages, wasJustSent } from './message-ranks.ts'
 
 /** A message on the ring. */
 export interface SceneMessage {
@@ -68,8 +68,6 @@ interface Options {
   readonly reducedMotion: boolean
 }
 
-/** With more messages than this in flight, only the subject's and those of an election are more than dots. */
-const HEAVY_LOAD_MESSAGES = 32
 /** Where a message stands on its arrow with reduced motion. The two directions of a link then do not collide. */
 const STILL_PROGRESS = 0.35
 /**
@@ -86,88 +84,95 @@ const STRETCHES = 5
 /** How far the subject may be drawn from where it is at rest, as fractions of its way, the nearest first. */
 const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
 const MIN_PROMINENCE = 0.15
+/** A plain shape is faintest once it is this deep under something else, as a share of its height. */
+const FULL_FADE_DEPTH = 0.4
+/** The opacity at which a new message starts, and how much it would gain in a whole transition. */
+const FADE_IN = { from: 0.2, speed: 1.5 } as const
+const MAX_LABELS = { roomy: 6, cramped: 4 } as const
+const DOT_SIZE_EM = 0.6
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
-  const { frame, facts, factCount, transition } = moment
-  const flights = listUndelivered(frame)
+  const ranked = rankMessages(moment.frame, options.subject)
+  const labeled = labelMessages(ranked, moment)
+  const focused = focusOnRepair(labeled, moment, options)
+  const placed = placeInOrder(focused, moment, options)
+  return fadeCoveredShapes(placed, options.space)
+}
+
+interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
+  /** From the longest to the plain shape. A dot has none. */
+  readonly labels: readonly Label[]
+  readonly isRoutine: boolean
+}
+
+/** Lists what each message could say. The subject has words even if it is only a heartbeat. */
+function labelMessages(
+  messages: readonly RankedMessage[],
+  { frame, facts, factCount }: PlaybackMoment,
+): LabeledMessage[] {
   const context = { eventCount: frame.eventCount, factCount, servers: frame.servers, facts }
-  const { subject } = options
-  const ranked = flights
-    .map((flight) => {
-      if (isNamedBy(subject, flight, frame)) {
-        const labels = getLabels(flight, context)
-        return {
-          flight,
-          rank: SUBJECT_RANK,
-          labels: labels.length > 0 ? labels : listRoutineLabels(flight),
-          isRoutine: false,
-        }
-      }
-      const isSequel = subject.isOutcome && flight.cause === frame.eventCount - 1
-      if (isSequel || (subject.isExclusive && !isPartOf(subject, flight)))
-        return { flight, rank: ROUTINE_RANK, labels: [], isRoutine: true }
-      const rank = rankMessage(flight, moment)
-      const mayHaveLabel = flights.length <= HEAVY_LOAD_MESSAGES || rank <= ELECTION_RANK
-      const labels = mayHaveLabel ? getLabels(flight, context) : []
-      return { flight, rank, labels, isRoutine: mayHaveLabel ? labels.length === 0 : rank === ROUTINE_RANK }
-    })
-    .sort((a, b) => a.rank - b.rank || a.flight.serial - b.flight.serial)
-  // While the logs follow one repair, the leader's exchanges with the other followers recede.
-  const [repair] = ranked.some(({ rank, labels }) => rank > CLIENT_RANK && labels.length > 1)
-    ? listRepairs(frame, new SceneTiming(moment, { reducedMotion: options.reducedMotion }), options.selected)
-    : []
-  const recedes = ({ message: { from, to } }: InFlightMessage, rank: number) =>
-    repair !== undefined && rank > CLIENT_RANK && from !== repair.server && to !== repair.server
+  return messages.map(({ flight, rank, mayHaveLabel }) => {
+    if (!mayHaveLabel) return { flight, rank, labels: [], isRoutine: rank === MESSAGE_RANK.routine }
+    const news = getLabels(flight, context)
+    const labels = news.length === 0 && rank === MESSAGE_RANK.subject ? listRoutineLabels(flight) : news
+    return { flight, rank, labels, isRoutine: labels.length === 0 }
+  })
+}
+
+const getLabels = memoizeByObject<
+  InFlightMessage,
+  Label[],
+  MessageContext & { eventCount: number; factCount: number }
+>(listMessageLabels)
+
+/** While the logs follow one repair, shrinks the leader's exchanges with the other followers to plain shapes. */
+function focusOnRepair(
+  messages: readonly LabeledMessage[],
+  moment: PlaybackMoment,
+  { reducedMotion, selected }: Options,
+): readonly LabeledMessage[] {
+  const canShrink = ({ rank, labels }: LabeledMessage) => rank > MESSAGE_RANK.client && labels.length > 1
+  // This spares most frames the search for repairs.
+  if (!messages.some(canShrink)) return messages
+  const [repair] = listRepairs(moment.frame, new SceneTiming(moment, { reducedMotion }), selected)
+  if (repair === undefined) return messages
+  return messages.map((message) => {
+    const { from, to } = message.flight.message
+    const isElsewhere = from !== repair.server && to !== repair.server
+    return isElsewhere && canShrink(message) ? { ...message, labels: message.labels.slice(-1) } : message
+  })
+}
+
+/** Places each message in the room that the earlier ones have left. */
+function placeInOrder(
+  messages: readonly LabeledMessage[],
+  moment: PlaybackMoment,
+  options: Options,
+): SceneMessage[] {
   const traffic = new Traffic(moment, options)
-  const placed = ranked.map(({ flight, rank, labels: all }) => {
-    const labels = recedes(flight, rank) ? all.slice(-1) : all
-    return options.isAtRest
-      ? traffic.addAtRest(flight, labels, rank === SUBJECT_RANK)
+  const newOpacity = Math.min(1, FADE_IN.from + FADE_IN.speed * moment.transition)
+  return messages.map(({ flight, rank, labels, isRoutine }) => {
+    const { box, label, isShape, trail } = options.isAtRest
+      ? traffic.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
       : traffic.add(flight, labels)
-  })
-  // A shape gives way to the labels that it does not pass over, and to the more important shapes.
-  const listCovering = (index: number, isRaised: boolean) =>
-    placed
-      .filter(({ label, isShape }, i) => label !== null && (isShape ? i < index : !isRaised))
-      .map(({ box }) => box)
-      .concat(options.space.listTaken())
-  return ranked.map(({ flight, isRoutine }, i) => {
-    const { box, label, isShape, trail } = placed[i] as Placement
-    const opacity = flight.cause === frame.eventCount - 1 ? Math.min(1, 0.2 + 1.5 * transition) : 1
     const isRaised = isShape && label !== null && VOTE_KINDS.has(flight.message.kind)
-    const prominence = isShape && label !== null ? getProminence(box, listCovering(i, isRaised)) : 1
-    return { flight, box, label, isShape, isRaised, isRoutine, opacity, prominence, trail }
+    const opacity = wasJustSent(flight, moment.frame) ? newOpacity : 1
+    return { flight, box, label, isShape, isRaised, isRoutine, opacity, prominence: 1, trail }
   })
 }
 
-/** Whether the subject is this very message, or the exchange in which it has just been sent as the reply. */
-const isNamedBy = (
-  { messages, exchange }: Subject,
-  { name, cause }: InFlightMessage,
-  frame: Frame,
-): boolean =>
-  messages.some((id) => isSameMessageId(id, name)) ||
-  (name.from === exchange?.server && name.to === exchange.sender && cause === frame.eventCount - 1)
-
-/** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
-function isPartOf(subject: Subject, flight: InFlightMessage): boolean {
-  const { servers, entries, links, messages, exchange } = subject
-  if (messages.length > 0 || exchange !== null) return false
-  const { message } = flight
-  const isEnd = (server: number) => server === message.from || server === message.to
-  const carries = (index: number) =>
-    message.kind === 'AppendEntries' &&
-    index > message.prevLogIndex &&
-    index <= message.prevLogIndex + message.entries.length
-  return (
-    servers.some(isEnd) ||
-    links.some(({ from, to }) => isEnd(from) && isEnd(to)) ||
-    entries.some(({ index }) => carries(index) || message.kind === 'ClientReply')
-  )
+/** A plain shape gives way to the labels that it does not pass over, and to the more important shapes. */
+function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
+  return messages.map((message, index) => {
+    if (!message.isShape || message.label === null) return message
+    const covering = messages
+      .filter(({ label, isShape }, i) => label !== null && (isShape ? i < index : !message.isRaised))
+      .map(({ box }) => box)
+      .concat(space.listTaken())
+    return { ...message, prominence: getProminence(message.box, covering) }
+  })
 }
-
-type Placement = Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'>
 
 /** Fades a plain shape by how deep it is inside any of the `covering` boxes. */
 function getProminence(box: Box, covering: readonly Box[]): number {
@@ -177,14 +182,10 @@ function getProminence(box: Box, covering: readonly Box[]): number {
     const down = Math.min(box.y + box.height - other.y, other.y + other.height - box.y)
     depth = Math.max(depth, Math.min(across, down))
   }
-  return lerp(1, MIN_PROMINENCE, smoothstep((depth - LABEL_GAP_PX) / (0.4 * box.height)))
+  return lerp(1, MIN_PROMINENCE, smoothstep((depth - LABEL_GAP_PX) / (FULL_FADE_DEPTH * box.height)))
 }
 
-const getLabels = memoizeByObject<
-  InFlightMessage,
-  Label[],
-  MessageContext & { eventCount: number; factCount: number }
->(listMessageLabels)
+type Placement = Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'>
 
 /** A message with the label that it is drawn with, or `null` for a dot. */
 interface Mover {
@@ -233,7 +234,7 @@ class Traffic {
   }
 
   private isFull(): boolean {
-    return this.labeled.length >= (isRoomy(this.options.space.layout) ? 6 : 4)
+    return this.labeled.length >= (isRoomy(this.options.space.layout) ? MAX_LABELS.roomy : MAX_LABELS.cramped)
   }
 
   private placeLabel(mover: Mover): Placement {
@@ -260,7 +261,9 @@ class Traffic {
     const { crowned, space } = this.options
     const { fontSize } = space.layout
     const { width, height } =
-      label === null ? { width: 0.6 * fontSize, height: 0.6 * fontSize } : layOutLabel(label, fontSize)
+      label === null
+        ? { width: DOT_SIZE_EM * fontSize, height: DOT_SIZE_EM * fontSize }
+        : layOutLabel(label, fontSize)
     const { from, to } = flight.name
     const size = { width, height }
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
@@ -302,33 +305,6 @@ function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[]
   if (now >= at) return [lerp(legAt, at, 1 - 1 / STRETCHES)]
   const stretch = Math.floor((STRETCHES * Math.max(0, now - legAt)) / (at - legAt))
   return [0, 0.5, 1].map((part) => lerp(legAt, at, (stretch + part) / STRETCHES))
-}
-
-const SUBJECT_RANK = 0
-const ELECTION_RANK = 2
-const CLIENT_RANK = 3
-const ROUTINE_RANK = 7
-
-/** Orders the messages by their claim to a label. A lower rank comes first. */
-function rankMessage({ message, lost }: InFlightMessage, { frame }: PlaybackMoment): number {
-  if (message.kind === 'AppendEntries' && message.entries.length === 0) return ROUTINE_RANK
-  if (lost === 'Cut' || frame.servers[message.to - 1]?.state === 'down') return 6
-  switch (message.kind) {
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-    case 'TimeoutNow':
-      return 1
-    case 'RequestVote':
-    case 'PreVote':
-      return ELECTION_RANK
-    case 'ClientRequest':
-    case 'ClientReply':
-      return CLIENT_RANK
-    case 'AppendEntriesReply':
-      return message.success && message.lastNewEntryIndex === message.prevLogIndex ? ROUTINE_RANK : 5
-    default:
-      return 4
-  }
 }
 
 /** Lists the messages that are drawn over the labels that stand still, the topmost first. */
