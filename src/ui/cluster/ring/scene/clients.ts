@@ -6,9 +6,10 @@ import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import type { ClientPlace } from '#core/simulation/model/topology.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ClientViewModel, Frame } from '#engine/protocol/protocol.ts'
-import { type Box, boxAround, smoothstep } from '../../scene/geometry.ts'
+import { type Box, boxAround, type Size, smoothstep } from '../../scene/geometry.ts'
 import { isStaleRead, wasSessionExpired } from '../../selectors/messages.ts'
 import { getTrack, type MessagePath, slicePath } from '../layout/message-paths.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
@@ -42,64 +43,41 @@ export function listClients(
   showsFirst = false,
 ): SceneClient[] {
   return frame.clients.flatMap((client, i) => {
-    const { id } = client
-    const open = client.open.filter(isOwnCommand)
-    const done = client.done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
-    const [at, place = null] = [layout.clients[i], layout.clientPlaces[i]]
-    const last = done.at(-1)
-    const isIdle = place === null && open.length === 0 && last === undefined
-    if (at === undefined || (isIdle && !(showsFirst && i === 0))) return []
-    const name = formatNodeName(id)
-    const isStale = last !== undefined && isStaleRead(facts, id, last)
-    const title = t('Client {client}', { client: name })
-    const { shown, others } = pickShownOperation(open, done)
-    const status =
-      shown && describeOperation(markIfStranded(shown, frame), open.length, isStale && shown === last)
-    const inside = listBoxLabels({ name, title, status, others, frame }).find((label) =>
-      fitsIn(label, at, layout),
-    )
-    const { texts = [], color } = status ?? {}
-    const more = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
-    const style = color === undefined ? {} : { color }
-    // A status beside the box would be in the way of the client's messages, which say the same.
-    const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
-    const awaited =
-      shown !== undefined && open.includes(shown) && !isLost(shown) && !isStranded(shown, frame)
-        ? shown.server
-        : null
-    const server =
-      awaited ?? (place?.kind === 'server' ? place.server : frame.servers.length === 1 ? 1 : null)
-    const track = server === null ? null : getTrack(layout, { from: id, to: server, crowned: [] }, POINT)
+    const spot = layout.clients[i]
+    const place = layout.clientPlaces[i] ?? null
+    const activity = chooseActivity(client, facts)
+    const isShown = place !== null || activity.shown !== undefined || (showsFirst && i === 0)
+    if (spot === undefined || !isShown) return []
+    const wording = describeActivity(activity, frame)
     return {
-      id,
-      box: boxAround(at, at),
-      accessibleName: joinPhrases(
-        place === null
-          ? title
-          : t('Client {client} {place}', { client: name, place: describeClientPlace(place) }),
-        t('{count, plural, one {# command} other {# commands}} pending', { count: open.length }),
-        isStale && t('its last reply was stale'),
-      ),
-      label: inside ?? { rows: [[words(name)]] },
-      overflow:
-        inside === undefined && !isTalking
-          ? texts.map((text) => ({ ...style, rows: [[pill(text)], ...more] }))
-          : [],
-      isStale,
-      tether: track === null ? null : slicePath(track.path, track.first, track.last),
+      id: client.id,
+      box: boxAround(spot, spot),
+      accessibleName: describeForScreenReader(activity, place),
+      ...fitWording(wording, spot, layout),
+      isStale: activity.staleRead !== null,
+      tether: placeTether(client.id, findTetheredServer(activity, place, frame), layout),
     }
   })
 }
 
-/** Fades a client in during the event that gives it its first command. A client with a place is always there. */
-export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
-  if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
-  const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
-  const startsNow = (fact: Fact) =>
-    (fact.kind === 'ClientNeedsSession' || (fact.kind === 'ClientSent' && fact.attempt === 1)) &&
-    fact.client === id
-  const started = frame.lastEvent?.facts.filter(startsNow).length ?? 0
-  return done.length === 0 && started >= open.length ? smoothstep(1.5 * transition) : 1
+/** What there is to show of a client's commands. */
+interface ClientActivity {
+  readonly id: ClientId
+  readonly pending: readonly ClientOperation[]
+  /** The command to spell out, unless it has sent none. */
+  readonly shown: ClientOperation | undefined
+  /** The earlier commands that have had no reply, such as a write to a minority. */
+  readonly others: readonly ClientOperation[]
+  /** Its last finished command, if that was a stale read. */
+  readonly staleRead: ClientOperation | null
+}
+
+function chooseActivity({ id, open, done }: ClientViewModel, facts: readonly FactRecord[]): ClientActivity {
+  const pending = open.filter(isOwnCommand)
+  const finished = done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
+  const last = finished.at(-1)
+  const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
+  return { id, pending, staleRead, ...pickShownOperation(pending, finished) }
 }
 
 /** A client opens a session only on behalf of another command, which is the one to show. */
@@ -127,21 +105,40 @@ interface StatusLine {
   readonly color?: Label['color']
 }
 
-interface BoxContents {
+/** What a client could say. Each list goes from the longest form to the shortest. */
+interface ClientWording {
   readonly name: string
-  readonly title: string
-  readonly status: StatusLine | undefined
-  /** The earlier commands that have had no reply, such as a write to a minority. */
-  readonly others: readonly ClientOperation[]
-  readonly frame: Frame
+  readonly inside: readonly Label[]
+  /** For a box that has room for only the name. */
+  readonly beside: readonly Label[]
 }
 
+function describeActivity(activity: ClientActivity, frame: Frame): ClientWording {
+  const { id, pending, shown, others, staleRead } = activity
+  const name = formatNodeName(id)
+  if (shown === undefined) return { name, inside: [{ rows: [[words(formatTitle(name))]] }], beside: [] }
+  const status = describeOperation(markIfStranded(shown, frame), pending.length, shown === staleRead)
+  // A status beside the box would be in the way of the client's messages, which say the same.
+  const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
+  return {
+    name,
+    inside: listBoxLabels(name, status, others, frame),
+    beside: isTalking ? [] : listOverflowLabels(status, others, frame),
+  }
+}
+
+const formatTitle = (client: string): string => t('Client {client}', { client })
+
 /** Returns what a client's box could say, from the longest form to the shortest. Each form accounts for `others`. */
-function listBoxLabels({ name, title, status, others, frame }: BoxContents): Label[] {
-  if (status === undefined) return [{ rows: [[words(title)]] }]
+function listBoxLabels(
+  name: string,
+  status: StatusLine,
+  others: readonly ClientOperation[],
+  frame: Frame,
+): Label[] {
   const latest = toParts(status)
   const [other] = others
-  if (other === undefined) return latest.map((part) => ({ rows: [[words(title)], [part]] }))
+  if (other === undefined) return latest.map((part) => ({ rows: [[words(formatTitle(name))], [part]] }))
   const gap = words('')
   const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
     firsts.flatMap((first) =>
@@ -154,6 +151,17 @@ function listBoxLabels({ name, title, status, others, frame }: BoxContents): Lab
     ...pair(earlier, latest.slice(0, 1)),
     ...pair(latest.slice(0, 2), toParts(countOthers(others, frame))),
   ]
+}
+
+/** Returns the status as a pill, above the shortest count of `others`. */
+function listOverflowLabels(
+  { texts, color }: StatusLine,
+  others: readonly ClientOperation[],
+  frame: Frame,
+): Label[] {
+  const more = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
+  const style = color === undefined ? {} : { color }
+  return texts.map((text) => ({ ...style, rows: [[pill(text)], ...more] }))
 }
 
 const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
@@ -187,14 +195,7 @@ function isStranded({ state, server, serial, command }: ClientOperation, frame: 
 export const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
   isStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
 
-const POINT = { width: 0, height: 0 }
-
 const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
-
-function fitsIn(label: Label, { width, height }: Box, { fontSize }: RingLayout): boolean {
-  const size = layOutLabel(label, fontSize)
-  return size.width <= width && size.height <= height
-}
 
 /** Says what became of a command, in a long form and a short one. */
 export function describeOperation(operation: ClientOperation, pending: number, isStale: boolean): StatusLine {
@@ -224,4 +225,63 @@ export function describeOperation(operation: ClientOperation, pending: number, i
   return {
     texts: pending > MAX_LISTED_COMMANDS ? [several] : [waiting, command, several],
   }
+}
+
+function describeForScreenReader(
+  { id, pending, staleRead }: ClientActivity,
+  place: ClientPlace | null,
+): string {
+  const client = formatNodeName(id)
+  return joinPhrases(
+    place === null
+      ? formatTitle(client)
+      : t('Client {client} {place}', { client, place: describeClientPlace(place) }),
+    t('{count, plural, one {# command} other {# commands}} pending', { count: pending.length }),
+    staleRead !== null && t('its last reply was stale'),
+  )
+}
+
+/** Picks the longest form that fits in the box. If none does, the status goes beside it. */
+function fitWording(
+  { name, inside, beside }: ClientWording,
+  box: Size,
+  { fontSize }: RingLayout,
+): Pick<SceneClient, 'label' | 'overflow'> {
+  const label = inside.find((form) => {
+    const { width, height } = layOutLabel(form, fontSize)
+    return width <= box.width && height <= box.height
+  })
+  return label === undefined
+    ? { label: { rows: [[words(name)]] }, overflow: beside }
+    : { label, overflow: [] }
+}
+
+function findTetheredServer(
+  { shown, pending }: ClientActivity,
+  place: ClientPlace | null,
+  frame: Frame,
+): number | null {
+  const expectsReply =
+    shown !== undefined && pending.includes(shown) && !isLost(shown) && !isStranded(shown, frame)
+  if (expectsReply) return shown.server
+  if (place?.kind === 'server') return place.server
+  return frame.servers.length === 1 ? 1 : null
+}
+
+/** A tether runs where a message of no size would. */
+function placeTether(client: ClientId, server: number | null, layout: RingLayout): MessagePath | null {
+  if (server === null) return null
+  const track = getTrack(layout, { from: client, to: server, crowned: [] }, { width: 0, height: 0 })
+  return slicePath(track.path, track.first, track.last)
+}
+
+/** Fades a client in during the event that gives it its first command. A client with a place is always there. */
+export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
+  if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
+  const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
+  const startsNow = (fact: Fact) =>
+    (fact.kind === 'ClientNeedsSession' || (fact.kind === 'ClientSent' && fact.attempt === 1)) &&
+    fact.client === id
+  const started = frame.lastEvent?.facts.filter(startsNow).length ?? 0
+  return done.length === 0 && started >= open.length ? smoothstep(1.5 * transition) : 1
 }
