@@ -48,21 +48,8 @@ function describeDecision(fact: Fact): Decision | null {
     return { comparison: [strong(t('forced to time out'))], results: [], tone: 'warning' }
   switch (fact.kind) {
     case 'VoteGranted':
-    case 'PreVoteGranted': {
-      if (fact.logs === undefined) return null
-      const candidate = formatServerName(fact.candidate)
-      // Two empty logs decide nothing, so the reason is that the vote was still free.
-      const compared =
-        fact.logs.theirs.index === 0 && fact.logs.mine.index === 0
-          ? describeFreeVote(fact.term, candidate)
-          : compareLogs(fact.logs, candidate)
-      const isHypothetical = fact.kind === 'PreVoteGranted'
-      if (fact.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
-      const reason = isBehind(fact.logs)
-        ? { ...compared, results: [t('votes anyway')] }
-        : { comparison: [words(t('voted for {candidate}', { candidate }))], results: [t('breaks a rule')] }
-      return { ...reason, tone: 'warning', isHypothetical }
-    }
+    case 'PreVoteGranted':
+      return describeGrant(fact)
     case 'VoteRefused':
     case 'PreVoteRefused':
       return { ...describeRefusal(fact), tone: 'refused', isHypothetical: fact.kind === 'PreVoteRefused' }
@@ -82,13 +69,38 @@ function describeDecision(fact: Fact): Decision | null {
         isHypothetical: true,
       }
     case 'ReadAnswered':
-      if (fact.way.kind === 'lease')
-        return { comparison: [words(t('lease is valid'))], results: [t('reads at once')], tone: 'granted' }
-      if (fact.way.kind !== 'local') return null
-      return { comparison: [words(t('asks no one'))], results: [t('reads at once')], tone: 'warning' }
+      return describeRead(fact)
     case 'AppendRefused':
       if (fact.why.kind !== 'StaleTerm') return null
       return { ...describeStaleTerm(fact.leader, fact.why.theirs, fact.why.mine), tone: 'refused' }
+    default:
+      return null
+  }
+}
+
+/** Returns `null` if the fact does not say which logs were compared. */
+function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGranted' }>): Decision | null {
+  const { logs } = grant
+  if (logs === undefined) return null
+  const candidate = formatServerName(grant.candidate)
+  // Two empty logs decide nothing, so the reason is that the vote was still free.
+  const areEmpty = logs.theirs.index === 0 && logs.mine.index === 0
+  const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
+  const isHypothetical = grant.kind === 'PreVoteGranted'
+  if (grant.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
+  const reason = isBehind(logs)
+    ? { ...compared, results: [t('votes anyway')] }
+    : { comparison: [words(t('voted for {candidate}', { candidate }))], results: [t('breaks a rule')] }
+  return { ...reason, tone: 'warning', isHypothetical }
+}
+
+/** A read gets a card only if the server answered it without asking another. */
+function describeRead({ way }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
+  switch (way.kind) {
+    case 'lease':
+      return { comparison: [words(t('lease is valid'))], results: [t('reads at once')], tone: 'granted' }
+    case 'local':
+      return { comparison: [words(t('asks no one'))], results: [t('reads at once')], tone: 'warning' }
     default:
       return null
   }

@@ -25,6 +25,8 @@ export interface SceneDecision extends PlacedLabel {
 const AFTER_VICTORY_MS = 1500
 /** A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it. */
 const MIN_OPACITY = 0.3
+/** How much opacity a new card would gain in a whole transition. */
+const FADE_IN_SPEED = 2
 
 interface Focus {
   readonly subject: Subject
@@ -105,26 +107,39 @@ export const findEvidence = ({ facts, factCount }: PlaybackMoment, { evidence }:
 function listLatestDecisions(frame: Frame, recent: readonly RecentFact[], subject: Subject): ShownDecision[] {
   const decided = new Set<ServerId>()
   const decisions: ShownDecision[] = []
+  for (const { item, opacity } of listCurrentFacts(recent, subject)) {
+    const { fact } = item
+    if (!hasCard(fact) || decided.has(fact.server)) continue
+    if (isAnsweredTimeout(fact, decisions) || isLeftOut(item, recent, frame)) continue
+    // Even if it gets no card, this decision hides the server's earlier ones.
+    decided.add(fact.server)
+    const mayRepeat = subject.servers.includes(fact.server) || isRemarkable(fact)
+    if (!isOver(fact, frame) && (mayRepeat || !isRepeat(item, recent))) decisions.push({ fact, opacity })
+  }
+  return decisions
+}
+
+/** Lists the newest facts with the opacity of their cards, back to one that has faded or starts a new story. */
+function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Subject) {
+  const current: { item: RecentFact; opacity: number }[] = []
   let sinceVictoryMs = 0
   for (const item of recent) {
     const { fact, ageMs, transition } = item
     const opacity = Math.min(
-      subject.isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
+      MIN_OPACITY + FADE_IN_SPEED * transition,
+      isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
       fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
     )
     if (opacity < MIN_OPACITY || startsNewStory(fact)) break
     if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
-    if (!hasCard(fact) || decided.has(fact.server)) continue
-    // Once the votes come in, it no longer matters how the election began.
-    if (isForcedTimeout(fact) && decisions.some((later) => getRequester(later.fact) === fact.server)) continue
-    if (isLeftOut(item, recent, frame)) continue
-    decided.add(fact.server)
-    const mayRepeat = subject.servers.includes(fact.server) || isRemarkable(fact)
-    if (isOver(fact, frame) || (!mayRepeat && isRepeat(item, recent))) continue
-    decisions.push({ fact, opacity: Math.min(MIN_OPACITY + 2 * transition, opacity) })
+    current.push({ item, opacity })
   }
-  return decisions
+  return current
 }
+
+/** Once the votes come in, it no longer matters that a forced timeout began the election. */
+const isAnsweredTimeout = (fact: Fact & ServerFact, later: readonly ShownDecision[]): boolean =>
+  isForcedTimeout(fact) && later.some((decision) => getRequester(decision.fact) === fact.server)
 
 const hasCard = (fact: Fact): fact is Fact & ServerFact => 'rule' in fact && listCards(fact).length > 0
 

@@ -12,8 +12,11 @@ import type {
   AppendEntriesReply,
   ClientReply,
   InstallSnapshot,
+  InstallSnapshotReply,
   PreVote,
+  PreVoteReply,
   RequestVote,
+  RequestVoteReply,
 } from '#core/raft/model/messages.ts'
 import { isInFirstReadRound } from '#core/raft/model/read-round.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -23,7 +26,7 @@ import { formatServerName } from '../../../components/format.ts'
 import { formatEntryLabel } from '../../logs/scene/shapes.ts'
 import { formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
-import { findVoteRefusal } from './recent-facts.ts'
+import { findVoteRefusal, type VoteRefusal } from './recent-facts.ts'
 
 /** The state against which a message is news or routine. */
 export interface MessageContext {
@@ -42,14 +45,8 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'PreVote':
       return describeVoteRequest(message, context)
     case 'RequestVoteReply':
-    case 'PreVoteReply': {
-      const isHypothetical = message.kind === 'PreVoteReply'
-      const refusal = findVoteRefusal(context.facts, flight)
-      const labels = message.voteGranted
-        ? reply('granted', isHypothetical ? t('would vote') : t('vote'))
-        : reply('refused', refusal === null ? t('refused') : formatRefusalReason(refusal))
-      return labels.map((label) => ({ ...label, isHypothetical }))
-    }
+    case 'PreVoteReply':
+      return describeVoteReply(message, findVoteRefusal(context.facts, flight))
     case 'AppendEntries':
       if (message.entries.length > 0) return describeEntries(message.entries)
       return flight.lost === 'Cut' && !opensReadRound(message, context)
@@ -60,10 +57,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'InstallSnapshot':
       return describeSnapshot(message)
     case 'InstallSnapshotReply':
-      if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
-      return message.done
-        ? notice(t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }), message.term)
-        : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
+      return describeSnapshotReply(message)
     case 'TimeoutNow':
       return [
         card(message.term, [{ kind: 'crown' }, strong(t('Take over'))]),
@@ -125,6 +119,17 @@ function describeVoteRequest(request: RequestVote | PreVote, { servers }: Messag
     { ...style, rows: [[strong(isHypothetical ? t('PreVote?') : t('Vote?'))]] },
     dot(request.term),
   ]
+}
+
+function describeVoteReply(
+  { kind, voteGranted }: RequestVoteReply | PreVoteReply,
+  refusal: VoteRefusal | null,
+): Label[] {
+  const isHypothetical = kind === 'PreVoteReply'
+  const labels = voteGranted
+    ? reply('granted', isHypothetical ? t('would vote') : t('vote'))
+    : reply('refused', refusal === null ? t('refused') : formatRefusalReason(refusal))
+  return labels.map((label) => ({ ...label, isHypothetical }))
 }
 
 /** The longest command that is written out. */
@@ -237,6 +242,13 @@ function describeSnapshot(message: InstallSnapshot): Label[] {
     card(color, [icon, range]),
     { ...row(icon), color },
   ]
+}
+
+function describeSnapshotReply(message: InstallSnapshotReply): Label[] {
+  if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
+  return message.done
+    ? notice(t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }), message.term)
+    : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
 }
 
 /** Says in a word or two what a server replies to a client. */

@@ -2,6 +2,7 @@ import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -115,27 +116,48 @@ export function findCrown(
   frame: Frame,
   recent: readonly RecentFact[],
 ): SceneCrown | null {
-  const { id, role, state, currentTerm } = server
-  if (role === 'leader' && state !== 'down') {
-    const won = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === id)
-    const progress = smoothstep(won?.transition ?? 1)
-    return { kind: 'worn', term: currentTerm, progress, opacity: Math.min(1, 0.2 + 2 * progress) }
-  }
-  const giver = frame.servers.find(({ leaderState }) => leaderState?.transfer?.to === id)
-  if (giver !== undefined) return { kind: 'offered', term: giver.currentTerm, progress: 1, opacity: 1 }
+  return findWornCrown(server, recent) ?? findOfferedCrown(server, frame) ?? findFallenCrown(server, recent)
+}
+
+/** The opacity at which a new crown starts, and how much it would gain on its whole way. */
+const CROWN_FADE_IN = { from: 0.2, speed: 2 } as const
+
+function findWornCrown(server: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
+  if (server.role !== 'leader' || server.state === 'down') return null
+  const won = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === server.id)
+  const progress = smoothstep(won?.transition ?? 1)
+  const opacity = Math.min(1, CROWN_FADE_IN.from + CROWN_FADE_IN.speed * progress)
+  return { kind: 'worn', term: server.currentTerm, progress, opacity }
+}
+
+function findOfferedCrown({ id }: ServerViewModel, { servers }: Frame): SceneCrown | null {
+  const giver = servers.find(({ leaderState }) => leaderState?.transfer?.to === id)
+  return giver === undefined ? null : { kind: 'offered', term: giver.currentTerm, progress: 1, opacity: 1 }
+}
+
+function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
   for (const { fact, ageMs, transition } of recent) {
-    if (!('server' in fact) || fact.server !== id) continue
-    const term =
-      fact.kind === 'TermAdopted' && fact.role === 'leader'
-        ? fact.was
-        : fact.kind === 'SteppedDown'
-          ? fact.term
-          : fact.kind === 'VariableEdited' && fact.wasLeader
-            ? fact.before
-            : null
-    if (term === null && !(fact.kind === 'ServerCrashed' && fact.wasLeader)) continue
+    const term = 'server' in fact && fact.server === id ? getFallenCrownTerm(fact) : null
+    if (term === null) continue
     const opacity = fadeOut(ageMs, MARK_DURATION_MS.crown)
-    return { kind: 'fallen', term: term ?? 0, progress: smoothstep(transition), opacity }
+    return { kind: 'fallen', term, progress: smoothstep(transition), opacity }
   }
   return null
+}
+
+/** Returns the term whose color the crown keeps if a fact ends a leadership, or else `null`. */
+function getFallenCrownTerm(fact: Fact): number | null {
+  switch (fact.kind) {
+    case 'TermAdopted':
+      return fact.role === 'leader' ? fact.was : null
+    case 'SteppedDown':
+      return fact.term
+    case 'VariableEdited':
+      return fact.wasLeader ? fact.before : null
+    case 'ServerCrashed':
+      // Term 0 is gray, like the crashed server.
+      return fact.wasLeader ? 0 : null
+    default:
+      return null
+  }
 }
