@@ -290,28 +290,49 @@ export function buildPointers(
   { grid, lines }: { grid: LogGrid; lines: RowContents['pointerLines'] },
   edge: { y: number; away: 1 | -1 },
 ): CloseUpScene {
-  const { fontSize } = grid
   const filled = lines.filter((line) => line.some((name) => readPointer(options, server, name) !== undefined))
-  const parts = filled.flatMap((line, lineIndex) =>
-    line.map((name, i) => {
-      const value = readPointer(options, server, name) ?? 0
-      const isHidden = isBlank(options, name)
-      const owner = isLeaderVariable(name) ? `[${formatServerName(server.id)}]` : ''
-      const text = `${name}${owner} = ${isHidden ? BLANK_TEXT : value}`
+  const parts = filled.flatMap((line, lineIndex) => {
+    const y = edge.y + edge.away * (lineIndex * POINTER_LINE_EM + POINTER_EM.gap) * grid.fontSize
+    return line.map((name, i) => {
+      // The labels of a pair extend away from each other.
       const side = i < line.length - 1 ? -1 : 1
-      // A blank's label must not give its position away.
-      const index = !isHidden ? value : side < 0 ? 0 : grid.last
-      const { x } = centerOf(indexBox(grid, { y: 0, height: 0 }, index))
-      const y = edge.y + edge.away * (lineIndex * POINTER_LINE_EM + 0.3) * fontSize
-      const anchor = { x: x + side * 0.7 * fontSize, y: y + edge.away * 0.45 * fontSize }
-      const label = textShape(
-        text,
-        { ...anchor, align: side < 0 ? 'right' : 'left' },
-        { fontSize, style: 'focus' },
-      )
-      const tip = pathShape('pointer', trianglePath(x, y, edge.away * 0.62 * fontSize))
-      return { shapes: [...(isHidden ? [] : [tip]), keepInside(label, options)], description: [text] }
-    }),
-  )
+      return placePointer(options, describePointer(options, server, name), { grid, y, away: edge.away, side })
+    })
+  })
   return combineScenes(...parts)
+}
+
+/** The gap before a pointer's tip, the height of its triangle, and its label's offset from the tip. */
+const POINTER_EM = { gap: 0.3, height: 0.62, labelX: 0.7, labelY: 0.45 } as const
+
+interface Pointer {
+  readonly text: string
+  /** The log index that it points at, or `null` for a blank. */
+  readonly index: number | null
+}
+
+function describePointer(options: CloseUpOptions, server: ServerViewModel, name: PointerName): Pointer {
+  const index = isBlank(options, name) ? null : (readPointer(options, server, name) ?? 0)
+  const owner = isLeaderVariable(name) ? `[${formatServerName(server.id)}]` : ''
+  return { text: `${name}${owner} = ${index ?? BLANK_TEXT}`, index }
+}
+
+/** Puts a pointer's tip at `y`, and its label to the left (−1) or right (1) `side`. */
+function placePointer(
+  options: CloseUpOptions,
+  { text, index }: Pointer,
+  { grid, y, away, side }: { grid: LogGrid; y: number; away: 1 | -1; side: 1 | -1 },
+): CloseUpScene {
+  const { fontSize } = grid
+  // A blank must not give its position away, so it has no tip, and its label is at an end of the log.
+  const column = index ?? (side < 0 ? 0 : grid.last)
+  const { x } = centerOf(indexBox(grid, { y: 0, height: 0 }, column))
+  const anchor = {
+    x: x + side * POINTER_EM.labelX * fontSize,
+    y: y + away * POINTER_EM.labelY * fontSize,
+    align: side < 0 ? 'right' : 'left',
+  } as const
+  const label = keepInside(textShape(text, anchor, { fontSize, style: 'focus' }), options)
+  const tip = pathShape('pointer', trianglePath(x, y, away * POINTER_EM.height * fontSize))
+  return { shapes: index === null ? [label] : [tip, label], description: [text] }
 }
