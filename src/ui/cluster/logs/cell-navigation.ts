@@ -33,29 +33,30 @@ export function useLogInteractions(
     if (index === undefined) selectAndOpenSidePanel(run, { kind: 'server', server: serverId(Number(server)) })
     else activateLogCell(run, servers, { server: Number(server), index: Number(index) })
   }
-  /** Returns whether the key did anything. */
-  const handleKey = (event: KeyboardEvent): boolean => {
-    const { key, target, currentTarget } = event
-    if (target !== currentTarget) {
-      if (key !== 'Enter' && key !== ' ') return false
-      onClick(event)
-    } else if (key === 'Enter' && activeCell !== null) activateLogCell(run, servers, activeCell)
-    else {
-      const cell = findLogCellForKeyPress(
-        key,
-        activeCell ?? { server: 1, index: first },
-        activeCell === null,
-        servers,
-      )
-      if (cell === null) return false
-      setActiveCell(cell)
-      if (cell.index < first) scrollTo(cell.index - 1)
-      else if (cell.index > last) scrollTo(key === 'End' ? cell.index - visible + 2 : cell.index - visible)
-    }
+  /** Returns whether the key activated something: a button that has the focus, or else the active cell. */
+  const activateByKey = (event: KeyboardEvent): boolean => {
+    const { key } = event
+    if (isOnButton(event) && (key === 'Enter' || key === ' ')) onClick(event)
+    else if (key === 'Enter' && activeCell !== null) activateLogCell(run, servers, activeCell)
+    else return false
+    return true
+  }
+  /** Returns whether the key moved to a cell, which is then scrolled into view. */
+  const moveByKey = (event: KeyboardEvent): boolean => {
+    if (isOnButton(event)) return false
+    const start = activeCell ?? { server: 1, index: first }
+    const cell = findLogCellForKeyPress(event.key, start, activeCell === null, servers)
+    if (cell === null) return false
+    setActiveCell(cell)
+    const margin = event.key === 'End' ? COLUMNS_AFTER_END : 0
+    if (cell.index < first) scrollTo(cell.index - 1)
+    else if (cell.index > last) scrollTo(cell.index - visible + margin)
     return true
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.altKey || event.ctrlKey || event.metaKey || !handleKey(event)) return
+    if (event.altKey || event.ctrlKey || event.metaKey) return
+    const isHandled = activateByKey(event) || moveByKey(event)
+    if (!isHandled) return
     event.preventDefault()
     event.stopPropagation()
   }
@@ -63,6 +64,12 @@ export function useLogInteractions(
     activeCell !== null && isDrawn(scene, activeCell) ? idPrefix + logCellElementId(activeCell) : undefined
   return { tabIndex: 0, 'aria-activedescendant': activeId, activeCell, onClick, onKeyDown }
 }
+
+/** How many columns the End key brings into view after the last entry. */
+const COLUMNS_AFTER_END = 2
+
+/** Whether a button in the grid has the focus, such as a server's name. For a cell, the grid itself has it. */
+const isOnButton = ({ target, currentTarget }: KeyboardEvent): boolean => target !== currentTarget
 
 function isDrawn({ rows }: LogsScene, { server, index }: LogCellPosition): boolean {
   const { snapshot, cells = [] } = rows[server - 1] ?? {}

@@ -78,6 +78,22 @@ export function useRingPointer(
     return findLink(at)
   }
 
+  const findPickableSite = (at: Pointer): string | null => {
+    // While something is selected, a click on a site only deselects it.
+    if (!canCutLinks || hasActiveRingToolOrSelection(run)) return null
+    return scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
+  }
+
+  const pickMessage = ({ name }: InFlightMessage) => {
+    if (!isPickingHighlights(run)) {
+      if (pausesOnMessage) pauseUntilNextEdit(run)
+      // An active tool would hide the message's actions.
+      resetRingTool(run)
+    }
+    selectAndOpenSidePanel(run, { kind: 'message', message: name })
+  }
+
+  // The topmost thing takes the press: a message, a link, or else a site or the background.
   const onPointerDown = (event: PointerEvent) => {
     pressedLink.current = null
     pressedSite.current = null
@@ -85,21 +101,12 @@ export function useRingPointer(
     if (at === null || event.button !== 0) return
     // A message is picked on the press, because it may have moved on by the release.
     const flight = findMessageUnder(scene.current, at)
-    const isPicking = isPickingHighlights(run)
-    if (flight !== null) {
-      if (pausesOnMessage && !isPicking) pauseUntilNextEdit(run)
-      // An active tool would hide the message's actions.
-      if (!isPicking) resetRingTool(run)
-      return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
-    }
-    const picked = isPicking ? findLink(at) : null
+    if (flight !== null) return pickMessage(flight)
+    const picked = isPickingHighlights(run) ? findLink(at) : null
     if (picked !== null) return void pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
     pressedLink.current = findCuttableLink(at)
     if (pressedLink.current !== null) return
-    // While something is selected, a click on a site only deselects it.
-    if (canCutLinks && !hasActiveRingToolOrSelection(run))
-      pressedSite.current =
-        scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
+    pressedSite.current = findPickableSite(at)
     setSelection(run, null)
   }
 
