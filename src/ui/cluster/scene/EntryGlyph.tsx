@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
 import type { Size } from './geometry.ts'
-import { estimateLabelWidth, truncateLabel } from './geometry.ts'
+import { centeredBaseline, clamp, estimateLabelWidth, truncateLabel } from './geometry.ts'
 import './scene.css'
 
 /**
@@ -40,19 +40,24 @@ interface Props extends Size {
   readonly minFontSize: number
 }
 
+const CORNER_RADIUS = { ofHeight: 0.2, maxPx: 7 } as const
+/** The size of a `possible` entry's solid corner, as a share of its shorter side. */
+const SOLID_CORNER_SHARE = 0.45
+const STRIKE_INSET_PX = 3
+
 /** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
   if (width < 0 || height < 0) return null
-  const rx = Math.min(7, 0.2 * height)
+  const rx = Math.min(CORNER_RADIUS.maxPx, CORNER_RADIUS.ofHeight * height)
   return (
     <g className={`scene-entry ${look}`} style={look === 'command' ? undefined : { color: termColor(term) }}>
       {look !== 'committed' && <rect className="entry-base" width={width} height={height} rx={rx} />}
       <rect className="entry-face" width={width} height={height} rx={rx} />
       {look === 'possible' && (
-        <path className="entry-corner" d={cornerPath(0.45 * Math.min(width, height), rx)} />
+        <path className="entry-corner" d={cornerPath(SOLID_CORNER_SHARE * Math.min(width, height), rx)} />
       )}
-      {look === 'erased' && <path className="entry-strike" d={`M3 ${height - 3}L${width - 3} 3`} />}
+      {look === 'erased' && <path className="entry-strike" d={strikePath(props, STRIKE_INSET_PX)} />}
       <EntryText {...props} />
     </g>
   )
@@ -61,51 +66,92 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
 const cornerPath = (size: number, radius: number) =>
   `M0 ${size}V${radius}A${radius} ${radius} 0 0 1 ${radius} 0H${size}z`
 
+const strikePath = ({ width, height }: Size, inset: number) =>
+  `M${inset} ${height - inset}L${width - inset} ${inset}`
+
+/** Font sizes, as shares of the entry's height. */
+const FONT_SHARE = {
+  term: 0.25,
+  labelBelow: 0.35,
+  labelBeside: 0.5,
+  centered: 0.42,
+  termAlone: 0.56,
+} as const
+/** The least space to the left and right of a text. */
+const MARGIN_PX = { centered: 2, label: 2.5, probeLabel: 4 } as const
+/** The height that an entry needs besides that of its text. */
+const VERTICAL_PADDING_PX = { oneLine: 3, twoLines: 5 } as const
+/** The term is indented by a share of the entry's height, and has this much space around it. */
+const TERM_SPACING = { indentShare: 0.1, leftPx: 1, rightPx: 3, topPx: 1.5 } as const
+/** The baseline of a command below the term, as a share of the entry's height. */
+const LOWER_BASELINE_SHARE = 0.84
 /** A command is not shortened to less than this width, in ems, below or beside the term. */
 const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
+/** A command grows until it fills this share of the width that it has. */
+const MAX_LABEL_FILL = 0.92
+/** A term on its own stops growing once the entry is this many times as high as it is wide. */
+const MAX_TERM_ASPECT = 1.3
+/** An entry that is lower than this, in ems, has no text. */
+const MIN_HEIGHT_EM = 0.9
 
+/** Draws an entry's command, its term or both, depending on its look and its size. */
 function EntryText(props: Props) {
-  const { look, term, label, width, height, minFontSize } = props
-  const termText = look === 'probe' && term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)
-  if (look === 'command' || look === 'expected' || (props.hasTerm === false && label !== ''))
-    return label === '' ? null : (
-      <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 5)} />
-    )
-  if (look === 'probe') {
-    const fits = label !== '' && estimateLabelWidth(label, minFontSize) <= width - 8
-    return <CenteredText {...props} text={fits ? label : termText} margin={fits ? 4 : 2} />
-  }
-  const termSize = Math.max(minFontSize, 0.25 * height)
-  const isStacked = height - termSize - 5 >= minFontSize
-  const left = isStacked ? 2.5 : estimateLabelWidth(termText, termSize) + 0.1 * height + 4
-  const room = width - left - 2.5
-  const needed = Math.min(
-    estimateLabelWidth(label, 1),
-    isStacked ? MIN_LABEL_WIDTH_EM.below : MIN_LABEL_WIDTH_EM.beside,
-  )
-  const hasRoom = room >= needed * minFontSize && height >= minFontSize + 3
-  if (label === '' || !hasRoom)
-    return <CenteredText {...props} text={termText} share={0.56 * Math.min(1, (1.3 * width) / height)} />
+  const { look, label, hasTerm = true } = props
+  if (look === 'command' || look === 'expected' || (!hasTerm && label !== '')) return drawLabelAlone(props)
+  if (look === 'probe') return drawProbe(props)
+  return drawTermAndLabel(props) ?? drawTermAlone(props)
+}
+
+function drawLabelAlone(props: Props) {
+  const { label, width, minFontSize } = props
+  if (label === '') return null
+  return <CenteredText {...props} text={truncateLabel(label, minFontSize, width - 2 * MARGIN_PX.label)} />
+}
+
+function drawProbe(props: Props) {
+  const { term, label, width, minFontSize } = props
+  const margin = MARGIN_PX.probeLabel
+  if (label !== '' && estimateLabelWidth(label, minFontSize) <= width - 2 * margin)
+    return <CenteredText {...props} text={label} margin={margin} />
+  return <CenteredText {...props} text={term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)} />
+}
+
+function drawTermAlone(props: Props) {
+  const { term, width, height } = props
+  const share = FONT_SHARE.termAlone * Math.min(1, (MAX_TERM_ASPECT * width) / height)
+  return <CenteredText {...props} text={formatEntryTerm(term)} share={share} />
+}
+
+/** Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or room for it. */
+function drawTermAndLabel({ term, label, width, height, minFontSize }: Props) {
+  if (label === '' || height < minFontSize + VERTICAL_PADDING_PX.oneLine) return null
+  const termText = formatEntryTerm(term)
+  const termSize = Math.max(minFontSize, FONT_SHARE.term * height)
+  const { indentShare, leftPx, rightPx, topPx } = TERM_SPACING
+  const termWidth = estimateLabelWidth(termText, termSize) + indentShare * height + (leftPx + rightPx)
+
+  const heightBelow = height - termSize - VERTICAL_PADDING_PX.twoLines
+  const isStacked = heightBelow >= minFontSize
+  const { left, minWidthEm, maxSize } = isStacked
+    ? {
+        left: MARGIN_PX.label,
+        minWidthEm: MIN_LABEL_WIDTH_EM.below,
+        maxSize: Math.min(FONT_SHARE.labelBelow * height, heightBelow),
+      }
+    : { left: termWidth, minWidthEm: MIN_LABEL_WIDTH_EM.beside, maxSize: FONT_SHARE.labelBeside * height }
+  const room = width - left - MARGIN_PX.label
+  if (room < Math.min(estimateLabelWidth(label, 1), minWidthEm) * minFontSize) return null
+
   const fitted = truncateLabel(label, minFontSize, room)
-  const largest = isStacked ? Math.min(0.35 * height, height - termSize - 5) : 0.5 * height
-  const size = Math.max(minFontSize, Math.min(largest, (0.92 * room) / estimateLabelWidth(fitted, 1)))
-  const middle = (fontSize: number) => height / 2 + 0.36 * fontSize
+  const size = clamp((MAX_LABEL_FILL * room) / estimateLabelWidth(fitted, 1), minFontSize, maxSize)
+  const termY = isStacked ? termSize + topPx : centeredBaseline(height / 2, termSize)
+  const labelY = isStacked ? LOWER_BASELINE_SHARE * height : centeredBaseline(height / 2, size)
   return (
     <>
-      <text
-        className="entry-term"
-        x={0.1 * height + 1}
-        y={isStacked ? termSize + 1.5 : middle(termSize)}
-        fontSize={termSize}
-      >
+      <text className="entry-term" x={indentShare * height + leftPx} y={termY} fontSize={termSize}>
         {termText}
       </text>
-      <text
-        className="entry-label"
-        x={left + room / 2}
-        y={isStacked ? 0.84 * height : middle(size)}
-        fontSize={size}
-      >
+      <text className="entry-label" x={left + room / 2} y={labelY} fontSize={size}>
         {fitted}
       </text>
     </>
@@ -116,13 +162,13 @@ function EntryText(props: Props) {
 function CenteredText(
   props: Props & { readonly text: string; readonly margin?: number; readonly share?: number },
 ) {
-  const { width, height, minFontSize, margin = 2, share = 0.42 } = props
+  const { width, height, minFontSize, margin = MARGIN_PX.centered, share = FONT_SHARE.centered } = props
   const fittingSize = (text: string) => (width - 2 * margin) / estimateLabelWidth(text, 1)
   const text = fittingSize(props.text) >= minFontSize ? props.text : '…'
   const size = Math.min(Math.max(minFontSize, share * height), fittingSize(text))
-  if (size < minFontSize || 0.9 * size > height) return null
+  if (size < minFontSize || height < MIN_HEIGHT_EM * size) return null
   return (
-    <text className="entry-only" x={width / 2} y={height / 2 + 0.36 * size} fontSize={size}>
+    <text className="entry-only" x={width / 2} y={centeredBaseline(height / 2, size)} fontSize={size}>
       {text}
     </text>
   )

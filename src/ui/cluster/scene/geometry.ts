@@ -111,6 +111,12 @@ export function smoothstep(fraction: number): number {
   return x * x * (3 - 2 * x)
 }
 
+/** How far a baseline lies below the middle of its capitals and digits, in ems. */
+const BASELINE_OFFSET_EM = 0.36
+
+/** Returns the baseline that centers a line of text on `y`. */
+export const centeredBaseline = (y: number, fontSize: number): number => y + BASELINE_OFFSET_EM * fontSize
+
 /** How much the width of some letters differs from the average, in ems. */
 const LETTER_CORRECTIONS_EM = new Map(
   Object.entries({ ' ijl.,:’': -0.28, 'frt-': -0.16, mwMW: 0.28 }).flatMap(([letters, correction]) =>
