@@ -10,7 +10,7 @@ import {
   type SceneCrown,
 } from '../../cluster/ring/scene/servers.ts'
 import type { Box, Point } from '../../cluster/scene/geometry.ts'
-import { boxAround, centerOf } from '../../cluster/scene/geometry.ts'
+import { boxAround, centeredBaseline, centerOf } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
 import { colorTermOf, type FigureOptions, progressOf } from './figure.ts'
 import type { ServerShape } from './figure-shapes.ts'
@@ -67,7 +67,7 @@ export function serverShape(
       ...disc,
       term: colorTermOf(options, disc.term),
       role: hasRole ? disc.role : 'follower',
-      lines: hasTerm ? disc.lines : [{ text: name, y: 0.36 * fontSize, fontSize }],
+      lines: hasTerm ? disc.lines : [{ text: name, y: centeredBaseline(0, fontSize), fontSize }],
     },
     timers: timers.filter(({ kind }) => kind === 'election'),
     crown: hasRole ? findCrown(options, server) : null,

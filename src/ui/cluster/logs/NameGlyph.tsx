@@ -1,5 +1,5 @@
 import { termColor } from '../../components/format.ts'
-import { CROWN_SVG_PATH } from '../scene/geometry.ts'
+import { CROWN_SVG_PATH, centeredBaseline, type Point } from '../scene/geometry.ts'
 import type { NameShape } from './scene/shapes.ts'
 
 type Props = Omit<NameShape, 'kind' | 'opacity'>
@@ -11,14 +11,14 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
   const middle = (height - (disc ? 0 : notes.length * lineHeight)) / 2
   const radius = width / 2
   const crown = disc
-    ? { x: 0.58 * radius, y: middle - 1.6 * radius, scale: radius / 31 }
-    : { x: width + 0.3 * fontSize, y: middle - 0.39 * fontSize, scale: fontSize / 22 }
+    ? placeCrown(CROWN_ON_DISC, { x: 0, y: middle }, radius)
+    : placeCrown(CROWN_AFTER_NAME, { x: width, y: middle }, fontSize)
   const firstNote = disc
     ? {
         x: width + DISC_GAP_EM * noteFontSize,
-        y: middle + 0.36 * noteFontSize - ((notes.length - 1) * lineHeight) / 2,
+        y: centeredBaseline(middle, noteFontSize) - ((notes.length - 1) * lineHeight) / 2,
       }
-    : { x: 0, y: middle + 0.36 * fontSize + lineHeight }
+    : { x: 0, y: centeredBaseline(middle, fontSize) + lineHeight }
   const term = disc?.term ?? leaderTerm
   return (
     <g
@@ -27,7 +27,7 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
       style={term === null ? undefined : { color: termColor(term) }}
     >
       {disc && <circle cx={radius} cy={middle} r={0.95 * radius} strokeWidth={0.1 * radius} />}
-      <text x={disc && radius} y={middle + 0.36 * fontSize} fontSize={fontSize}>
+      <text x={disc && radius} y={centeredBaseline(middle, fontSize)} fontSize={fontSize}>
         {text}
       </text>
       {leaderTerm !== null && (
@@ -47,6 +47,16 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
     </g>
   )
 }
+
+/** Where a crown's top left corner is, in radii of the disc or ems of the name, and how many units of its path make one. */
+const CROWN_ON_DISC = { right: 0.58, up: 1.6, pathUnits: 31 }
+const CROWN_AFTER_NAME = { right: 0.3, up: 0.39, pathUnits: 22 }
+
+const placeCrown = ({ right, up, pathUnits }: typeof CROWN_ON_DISC, from: Point, unitPx: number) => ({
+  x: from.x + right * unitPx,
+  y: from.y - up * unitPx,
+  scale: unitPx / pathUnits,
+})
 
 /** The distance between the baselines of notes. */
 export const NOTE_LINE_HEIGHT_EM = 1.15

@@ -14,11 +14,15 @@ interface Props {
   readonly color?: string | undefined
 }
 
+const HEIGHT_EM = 1.7
+/** The width of a label besides its words, including the tone's mark. */
+const PADDING_EM = { plain: 1.1, granted: 2.6, refused: 2.6 } as const
+
 /** Returns the size of a label in CSS pixels. */
 export function measureLabel({ text, tone, fontSize }: Props) {
-  const height = 1.7 * fontSize
+  const height = HEIGHT_EM * fontSize
   if (text === '') return { width: height, height }
-  return { width: estimateLabelWidth(text, fontSize) + fontSize * (tone === 'plain' ? 1.1 : 2.6), height }
+  return { width: estimateLabelWidth(text, fontSize) + fontSize * PADDING_EM[tone], height }
 }
 
 /** Draws a few words in a pill with its top left corner at the origin, such as a reply and its reason. */

@@ -2,7 +2,7 @@ import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { CROWN_SVG_PATH } from '../../scene/geometry.ts'
+import { CROWN_SVG_PATH, lerp } from '../../scene/geometry.ts'
 import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../scene/servers.ts'
@@ -136,16 +136,25 @@ const Timer = memo(function Timer({ kind, remaining, scale }: SceneTimer & { sca
   )
 })
 
+/** A crown's scale, and the height of its center above the disc's in glyph units. */
+const CROWN = { scale: 1.2, elevation: 58 } as const
+/** The share of its size from which a new crown grows. */
+const NEW_CROWN_SIZE = 0.4
+/** How far a lost crown slides in glyph units, how far it tilts, and the share of its size that it loses. */
+const CROWN_FALL = { slide: 4, degrees: 40, shrink: 0.12 } as const
+
 /** Draws a crown. A new one grows onto its server, and a lost one tips over. */
 const Crown = memo(function Crown({ kind, term, progress, opacity, scale }: SceneCrown & { scale: number }) {
   const fall = kind === 'fallen' ? progress : 0
-  const size = 1.2 * (kind === 'worn' ? 0.4 + 0.6 * progress : 1 - 0.12 * fall)
+  const size =
+    CROWN.scale * (kind === 'worn' ? lerp(NEW_CROWN_SIZE, 1, progress) : 1 - CROWN_FALL.shrink * fall)
+  const pose = `translate(${CROWN_FALL.slide * fall} ${-CROWN.elevation}) rotate(${CROWN_FALL.degrees * fall})`
   return (
     <g
       className={`server-crown ${kind}`}
       style={{ color: termColor(term) }}
       opacity={opacity}
-      transform={`scale(${scale}) translate(${4 * fall} -58) rotate(${40 * fall}) scale(${size}) translate(-13 -8)`}
+      transform={`scale(${scale}) ${pose} scale(${size}) translate(-13 -8)`}
     >
       <path d={CROWN_SVG_PATH} />
     </g>

@@ -9,7 +9,14 @@ import {
   lerp,
   lerpPoint,
 } from '../../scene/geometry.ts'
-import { type CenteredBox, getCrownBox, MIN_FONT_SIZE_PX, SERVER_DISC_RADIUS } from './glyph-metrics.ts'
+import {
+  type CenteredBox,
+  CROWN_RADII,
+  getCrownBox,
+  getOuterRadius,
+  MIN_FONT_SIZE_PX,
+  SERVER_DISC_RADIUS,
+} from './glyph-metrics.ts'
 import { cornerAt } from './polygon.ts'
 
 /** The pane that the ring is drawn in, in CSS pixels. */
@@ -90,6 +97,14 @@ function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSi
   return Math.max(minFontSize, Math.min(filling, SLIDE.maxFactor * minFontSize))
 }
 
+/** Radii of a disc, in ems of the smallest text. Large text raises the limit from `MAX_RADIUS_PX` to `max`. */
+const RADIUS_EM = { min: 1.3, withWord: 1.9, wanted: 2.2, max: 3 } as const
+/** The distance between the centers of neighbors, in radii. */
+const LINK_RADII = { min: 3, wanted: 3.9 } as const
+/** The ratio of width to height above which a pane counts as wide. */
+const WIDE_ASPECT = { usual: 1.3, nineServers: 1.5 } as const
+const SHRINK_FACTOR = 0.96
+
 /** Lays out `count` servers on an ellipse, without sites. See also `layOutRing`. */
 export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   const { width, height } = pane
@@ -99,20 +114,24 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   const fontSize = Math.max(minFontSize, Math.min(MAX_FONT_SIZE_PX, Math.round(shares.fontSize * extent)))
   // Shrink the servers until the links between neighbors have room for a message.
   let radius = Math.min(
-    Math.max(shares.radius * extent, 2.2 * minFontSize),
-    Math.max(MAX_RADIUS_PX, 3 * minFontSize),
+    Math.max(shares.radius * extent, RADIUS_EM.wanted * minFontSize),
+    Math.max(MAX_RADIUS_PX, RADIUS_EM.max * minFontSize),
   )
   let servers = placeServers(count, pane, radius, fontSize)
   // On a wide pane, shorter links will do if that leaves a disc room for the word "term". Nine need more width,
   // or their tallies would lie across the links.
-  const wordRadius = 1.9 * minFontSize
+  const wordRadius = RADIUS_EM.withWord * minFontSize
   const keepsWord = () =>
-    width > (count < 9 ? 1.3 : 1.5) * height &&
+    width > (count < 9 ? WIDE_ASPECT.usual : WIDE_ASPECT.nineServers) * height &&
     radius >= wordRadius &&
-    0.96 * radius < wordRadius &&
-    getShortestLink(servers) > 3 * radius
-  while (radius > 1.3 * minFontSize && getShortestLink(servers) < 3.9 * radius && !keepsWord()) {
-    radius *= 0.96
+    SHRINK_FACTOR * radius < wordRadius &&
+    getShortestLink(servers) > LINK_RADII.min * radius
+  while (
+    radius > RADIUS_EM.min * minFontSize &&
+    getShortestLink(servers) < LINK_RADII.wanted * radius &&
+    !keepsWord()
+  ) {
+    radius *= SHRINK_FACTOR
     servers = placeServers(count, pane, radius, fontSize)
   }
   return {
@@ -131,16 +150,27 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   }
 }
 
+const EDGE_MARGIN_PX = { top: 6, bottom: 4 } as const
+/** The room for labels below and beside the ring. */
+const LABEL_ROOM_EM = { below: 2, belowIfTall: 3.5, beside: 2.6, besideIfCrowded: 1.6 } as const
+const TALL_PANE_EM = 30
+/** How many times as high as wide the ellipse may be, and how many times as wide as high it would like to be. */
+const ELLIPSE_STRETCH = { maxVertical: 1.2, horizontal: 1.15 } as const
+/** The horizontal radius that the ring takes if there is room, however low the pane is. */
+const RADIUS_X_EM = { pair: 16, upToFive: 15, perServer: 2.6 } as const
+
 /** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
 function placeServers(count: number, { width, height }: Size, radius: number, em: number): Point[] {
-  const top = 1.56 * radius + 6
-  const bottom = 1.1 * radius + (height > 30 * em ? 3.5 : 2) * em + 4
+  const belowEm = height > TALL_PANE_EM * em ? LABEL_ROOM_EM.belowIfTall : LABEL_ROOM_EM.below
+  const besideEm = count > 6 ? LABEL_ROOM_EM.besideIfCrowded : LABEL_ROOM_EM.beside
+  const top = CROWN_RADII.top * radius + EDGE_MARGIN_PX.top
+  const bottom = getOuterRadius(radius) + belowEm * em + EDGE_MARGIN_PX.bottom
   const freeHeight = Math.max(0, height - top - bottom)
-  const freeRadiusX = Math.max(0, width / 2 - 1.1 * radius - (count > 6 ? 1.6 : 2.6) * em)
+  const freeRadiusX = Math.max(0, width / 2 - getOuterRadius(radius) - besideEm * em)
   if (count === 1) return [placeOnLongAxis({ width, height }, LONE_SERVER_PLACE)]
   if (count === 2)
     return [-1, 1].map((side) => ({
-      x: width / 2 + side * Math.min(freeRadiusX, 16 * em),
+      x: width / 2 + side * Math.min(freeRadiusX, RADIUS_X_EM.pair * em),
       y: top + freeHeight / 2,
     }))
   const ring = Array.from({ length: count }, (_, i) => {
@@ -150,11 +180,10 @@ function placeServers(count: number, { width, height }: Size, radius: number, em
   // An odd-sized ring has no server at the very bottom or sides, so it can use a larger radius.
   const span = 1 + Math.max(...ring.map(({ y }) => y))
   const maxRadiusX = freeRadiusX / Math.max(...ring.map(({ x }) => x))
-  const ry = Math.min(freeHeight / span, 1.2 * maxRadiusX)
-  const rx = Math.min(
-    maxRadiusX,
-    Math.max((count === 3 ? 1 : 1.15) * ry, (count > 5 ? 2.6 * count : 15) * em),
-  )
+  const ry = Math.min(freeHeight / span, ELLIPSE_STRETCH.maxVertical * maxRadiusX)
+  const stretch = count === 3 ? 1 : ELLIPSE_STRETCH.horizontal
+  const wantedEm = count > 5 ? RADIUS_X_EM.perServer * count : RADIUS_X_EM.upToFive
+  const rx = Math.min(maxRadiusX, Math.max(stretch * ry, wantedEm * em))
   const cy = top + (freeHeight - span * ry) / 2 + ry
   return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
 }

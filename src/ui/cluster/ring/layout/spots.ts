@@ -115,6 +115,9 @@ const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map(
   y: Math.cos(angle),
 }))
 const GAPS_EM = [0.3, 1.7]
+const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
+/** How far a message reaches to each side of its link. */
+const MESSAGE_REACH_EM = 1.2
 
 /** Tries boxes all around a node. They cost more the farther away they are, and the more links they are near. */
 function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
@@ -132,8 +135,13 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
       // A label that is nearer to another server would be misread as that server's.
       const isAmbiguous = others.some((at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + 4)
       // A link that only passes close enough for its messages to touch the box counts half.
-      const crossings = countCrossings(links, box) + countCrossings(links, inflate(box, 1.2 * fontSize))
-      spots.push({ box, gap, cost: (0.5 * gap) / fontSize + (isAmbiguous ? 3 : 0) + 0.8 * crossings })
+      const crossings =
+        countCrossings(links, box) + countCrossings(links, inflate(box, MESSAGE_REACH_EM * fontSize))
+      const cost =
+        (SPOT_COST.perEmOfGap * gap) / fontSize +
+        (isAmbiguous ? SPOT_COST.ifAmbiguous : 0) +
+        SPOT_COST.perCrossing * crossings
+      spots.push({ box, gap, cost })
     }
   return spots
 }

@@ -8,6 +8,7 @@ import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../../scene/geometry.ts'
+import { measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { Subject } from '../../scene/subject.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
@@ -198,7 +199,8 @@ const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   const to = getRequester(fact)
   if (to === null) return space
-  const size = { width: 1.7 * space.layout.fontSize, height: 1.7 * space.layout.fontSize }
+  // The shortest form of a reply is its mark alone.
+  const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
   const track = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
   const copy = space.copy()
   copy.take(boxAround(pointOnPath(track.path, track.first), size))

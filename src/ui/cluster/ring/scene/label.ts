@@ -52,32 +52,52 @@ export const termChip = (term: number): LabelPart => ({ kind: 'entry', term, lab
 
 /** The width of a cell in a `log` part, in ems. */
 export const LOG_CELL_EM = 1.15
+const LINE_HEIGHT_EM = 1.35
+const DOT_SIZE_EM = 0.9
+const ICON_SIZE_EM = 1.3
+/** How much wider bold words are than plain ones. */
+const STRONG_WIDTH_FACTOR = 1.05
 
 /** Returns the size of a part at a font size of `em` CSS pixels. */
 function measurePart(part: LabelPart, em: number): Size {
   switch (part.kind) {
     case 'text':
-      return { width: estimateLabelWidth(part.text, part.isStrong ? 1.05 * em : em), height: 1.35 * em }
+      return {
+        width: estimateLabelWidth(part.text, part.isStrong ? STRONG_WIDTH_FACTOR * em : em),
+        height: LINE_HEIGHT_EM * em,
+      }
     case 'pill':
       return measureLabel({ ...part, fontSize: em })
-    case 'entry': {
-      const text = part.label === '' ? String(displayTerm(part.term)) : part.label
-      const width = estimateLabelWidth(text, em) + 0.5 * em + 6
-      if (part.label === '') return { width: Math.max(1.6 * em, width), height: 1.55 * em }
-      return { width: Math.max(3.4 * em, width), height: part.look === 'command' ? 2.2 * em : 2.2 * em + 6 }
-    }
+    case 'entry':
+      return measureEntry(part, em)
     case 'tally': {
       const { width, height } = measureTally(part.tally, part.pitchEm * em)
       return part.isUpright ? { width: height, height: width } : { width, height }
     }
     case 'log':
-      return { width: part.terms.length * LOG_CELL_EM * em, height: 1.35 * em }
+      return { width: part.terms.length * LOG_CELL_EM * em, height: LINE_HEIGHT_EM * em }
     case 'stretch':
       return { width: 0, height: 0 }
     case 'dot':
-      return { width: 0.9 * em, height: 0.9 * em }
+      return { width: DOT_SIZE_EM * em, height: DOT_SIZE_EM * em }
     default:
-      return { width: 1.3 * em, height: 1.3 * em }
+      return { width: ICON_SIZE_EM * em, height: ICON_SIZE_EM * em }
+  }
+}
+
+const ENTRY_EM = { minWidth: 3.4, height: 2.2, padding: 0.5 } as const
+const TERM_CHIP_EM = { minWidth: 1.6, height: 1.55 } as const
+/** Room for the margins of `EntryGlyph`, which do not grow with the font. */
+const ENTRY_MARGINS_PX = 6
+
+function measureEntry({ term, label, look }: Extract<LabelPart, { kind: 'entry' }>, em: number): Size {
+  const isChip = label === ''
+  const { minWidth, height } = isChip ? TERM_CHIP_EM : ENTRY_EM
+  const textWidth = estimateLabelWidth(isChip ? String(displayTerm(term)) : label, em)
+  const hasTwoLines = !isChip && look !== 'command'
+  return {
+    width: Math.max(minWidth * em, textWidth + ENTRY_EM.padding * em + ENTRY_MARGINS_PX),
+    height: height * em + (hasTwoLines ? ENTRY_MARGINS_PX : 0),
   }
 }
 
@@ -86,9 +106,13 @@ export interface MeasuredLabel extends Size {
   readonly parts: readonly (Size & { readonly part: LabelPart; readonly x: number; readonly y: number })[]
 }
 
+const GAP_EM = { parts: 0.3, rows: 0.1 } as const
+const FRAME_PADDING_EM = { x: 0.45, y: 0.3 } as const
+
 /** Lays out a label at a font size of `em` CSS pixels, with every row centered. */
 export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: number): MeasuredLabel => {
-  const [gap, padX, padY] = [0.3 * em, isFramed ? 0.45 * em : 0, isFramed ? 0.3 * em : 0]
+  const gap = GAP_EM.parts * em
+  const [padX, padY] = isFramed ? [FRAME_PADDING_EM.x * em, FRAME_PADDING_EM.y * em] : [0, 0]
   const sizes = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
   const widths = sizes.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
   const width = Math.ceil(Math.max(...widths) + 2 * padX)
@@ -99,12 +123,12 @@ export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: numbe
     const slack = width - 2 * padX - (widths[i] ?? 0)
     const stretches = row.some(({ part }) => part.kind === 'stretch')
     let x = padX + (stretches ? 0 : slack / 2)
-    y += rowHeight + 0.1 * em
+    y += rowHeight + GAP_EM.rows * em
     return row.map(({ part, width, height }) => {
       const placed = { part, width, height, x, y: middle - height / 2 }
       x += (part.kind === 'stretch' ? slack : width) + gap
       return placed
     })
   })
-  return { width, height: Math.ceil(y - 0.1 * em + padY), parts }
+  return { width, height: Math.ceil(y - GAP_EM.rows * em + padY), parts }
 })

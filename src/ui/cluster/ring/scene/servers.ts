@@ -6,7 +6,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { centeredBaseline, clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
 import { serversInViolation } from '../../selectors/violations.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
@@ -47,34 +47,46 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   return isOpen ? voter.votedFor : null
 }
 
+type DiscSize = Pick<RingLayout, 'radius' | 'minFontSize'>
+
 /** Describes a server's disc. */
-export function describeDisc(
-  source: ServerLabelSource,
-  { violation }: Frame,
-  { radius, minFontSize }: Pick<RingLayout, 'radius' | 'minFontSize'>,
-): ServerDisc {
+export function describeDisc(source: ServerLabelSource, { violation }: Frame, layout: DiscSize): ServerDisc {
   const { id, state, role, currentTerm: term, unknown } = source.server
   const name = formatServerName(id)
   const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
-  const small = Math.max(minFontSize, 0.29 * radius)
-  const large = Math.max(minFontSize, Math.min(0.56 * radius, (1.5 * radius) / estimateLabelWidth(name, 1)))
   // A number alone could be read as an index.
   const texts =
     state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), `T${termText}`]
-  const height = 0.75 * (large + small) + 0.3 * small
-  // The disc is narrower at the baseline of the second line than in its middle.
-  const chord = Math.sqrt(4 * radius ** 2 - height ** 2)
-  const detail = texts.find((text) => estimateLabelWidth(text, small) < chord)
-  const lines =
-    detail === undefined || height > 1.4 * radius
-      ? [{ text: name, y: 0.36 * large, fontSize: large }]
-      : [
-          { text: name, y: 0.75 * large - height / 2, fontSize: large },
-          { text: detail, y: height / 2 - 0.05 * small, fontSize: small },
-        ]
+  const lines = layOutDiscText(name, texts, layout)
   const accessibleName = describeServerForScreenReader(source)
   const isViolating = violation !== null && serversInViolation(violation).includes(id)
   return { id, state, role, term, membership: source.membership, isViolating, accessibleName, lines }
+}
+
+/** The font sizes in a disc and the limits of its text, in radii. */
+const DISC_TEXT = { nameSize: 0.56, detailSize: 0.29, maxNameWidth: 1.5, maxHeight: 1.4 } as const
+/** The height of a line, the gap above the second one, and how far that is raised from the bottom. */
+const DISC_LINE_EM = { height: 0.75, gap: 0.3, raise: 0.05 } as const
+
+/** Centers a name in a disc, above the first of `details` that fits, if any does. */
+function layOutDiscText(
+  name: string,
+  details: readonly string[],
+  { radius, minFontSize }: DiscSize,
+): ServerDisc['lines'] {
+  const fittingSize = (DISC_TEXT.maxNameWidth * radius) / estimateLabelWidth(name, 1)
+  const nameSize = clamp(DISC_TEXT.nameSize * radius, minFontSize, fittingSize)
+  const detailSize = Math.max(minFontSize, DISC_TEXT.detailSize * radius)
+  const height = DISC_LINE_EM.height * (nameSize + detailSize) + DISC_LINE_EM.gap * detailSize
+  // The disc is narrower at the baseline of the second line than in its middle.
+  const chord = Math.sqrt(4 * radius ** 2 - height ** 2)
+  const detail = details.find((text) => estimateLabelWidth(text, detailSize) < chord)
+  if (detail === undefined || height > DISC_TEXT.maxHeight * radius)
+    return [{ text: name, y: centeredBaseline(0, nameSize), fontSize: nameSize }]
+  return [
+    { text: name, y: DISC_LINE_EM.height * nameSize - height / 2, fontSize: nameSize },
+    { text: detail, y: height / 2 - DISC_LINE_EM.raise * detailSize, fontSize: detailSize },
+  ]
 }
 
 /** A running timer. `remaining` goes from 1 to 0. */
