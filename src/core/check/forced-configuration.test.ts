@@ -109,8 +109,8 @@ class CommitOracle implements SimulationObserver {
       for (const entry of entriesBetween(log, fact.first, fact.last)) this.committed.set(entry.index, entry)
   }
 
-  ended: NonNullable<SimulationObserver['ended']> = ({ message }, outcome) => {
-    if (outcome !== 'arrived' || message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
+  ended: NonNullable<SimulationObserver['ended']> = ({ message }, lost) => {
+    if (lost !== null || message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const command = this.world
       .client(message.to)
       .open.find(({ serial }) => serial === message.serial)?.command

@@ -300,7 +300,7 @@ export class World {
   arrive(flight: InFlightMessage): void {
     const { message } = flight
     if (message.kind === 'ClientReply') {
-      this.observer?.ended?.(flight, 'arrived')
+      this.observer?.ended?.(flight, null)
       onClientReply(this.client(message.to), message, this.forClient())
       return
     }
@@ -312,13 +312,13 @@ export class World {
       this.fact({ kind: 'MessageHeld', from, to, message: kind })
       return
     }
-    this.observer?.ended?.(flight, 'arrived')
+    this.observer?.ended?.(flight, null)
     this.run(host, { kind: 'Message', message })
   }
 
   lose(flight: InFlightMessage, why: MessageLossReason): void {
     const { from, to, kind } = flight.message
-    this.observer?.ended?.(flight, 'lost')
+    this.observer?.ended?.(flight, why)
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
   }
 

@@ -258,10 +258,10 @@ describe('regressions found by random testing', () => {
   test('an edit preserves record changes that have not been sent yet', () => {
     const { ui, message } = withMessageToS2()
     ui.intervene({ kind: 'Crash', server: S2 })
-    expect(ui.records.messages[message.serial]?.lost).toBe(false)
+    expect(ui.records.messages[message.serial]?.lost).toBeNull()
     ui.hash({ kind: 'time', at: millis(6000), skip: null })
     ui.rename()
-    expect(ui.records.messages[message.serial]?.lost).toBe(true)
+    expect(ui.records.messages[message.serial]?.lost).toBe('ServerDown')
     ui.check()
   })
 

@@ -37,7 +37,7 @@ export function buildCloseUp(
       if (!flight || !isServer(flight.message.from) || !isServer(flight.message.to))
         return buildVariablesScene(options)
       const record = moment.messages.find(({ serial }) => serial === flight.serial)
-      const isLost = record?.lost === true && record.endsAt <= moment.now
+      const isLost = record !== undefined && record.lost !== null && record.endsAt <= moment.now
       const status = flight.cause >= moment.frame.eventCount ? 'unsent' : isLost ? 'lost' : 'sent'
       return buildMessageScene(options, flight.message as PeerMessage, status)
     }

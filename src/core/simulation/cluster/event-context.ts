@@ -59,8 +59,8 @@ export interface SimulationObserver {
   /** Called before a server handles an input. Returns the reporter for the rules that it evaluates. */
   step?(server: ServerId, input: ServerInput): RuleReporter
   sent?(flight: InFlightMessage): void
-  /** Called when a message is delivered or lost. */
-  ended?(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void
+  /** Called when a message is delivered or lost. `lost` is the reason, or `null` if it was delivered. */
+  ended?(flight: InFlightMessage, lost: MessageLossReason | null): void
   /** Called when an intervention may have changed the arrival time or outcome of in-flight messages. */
   redirected?(): void
 }

@@ -10,6 +10,7 @@ import type { SimulationEventTrigger, SimulationObserver } from '../cluster/even
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { DEFAULT_RUN_LIMITS } from '../cluster/world-state.ts'
+import type { MessageLossReason } from '../model/facts.ts'
 import { type Fact, isNewCommit } from '../model/facts.ts'
 import type { ScriptItem, SimulationConfig } from '../model/script.ts'
 import { type RaftImplementation, World } from '../world.ts'
@@ -315,8 +316,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (this.isRecording) this.recording.sent(flight, this.world)
   }
 
-  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {
-    if (this.isRecording) this.recording.ended(flight, outcome, this.world)
+  ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
+    if (this.isRecording) this.recording.ended(flight, lost, this.world)
   }
 
   redirected(): void {

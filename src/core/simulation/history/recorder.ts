@@ -1,5 +1,6 @@
 import { NEVER } from '../../base/ids.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
+import type { MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { recordMessage } from './message-news.ts'
 import {
@@ -39,8 +40,8 @@ export class RunRecorder extends RunRecords {
     this.messages.push(recordMessage(flight, world))
   }
 
-  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost', { now }: World): void {
-    this.change(flight, buildMessageOutcome(flight, now, outcome === 'lost'))
+  ended(flight: InFlightMessage, lost: MessageLossReason | null, { now }: World): void {
+    this.change(flight, buildMessageOutcome(flight, now, lost))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */

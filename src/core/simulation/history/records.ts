@@ -4,7 +4,7 @@ import type { Message, MessageKind } from '../../raft/model/messages.ts'
 import type { Role } from '../../raft/model/server.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
-import type { Fact } from '../model/facts.ts'
+import type { Fact, MessageLossReason } from '../model/facts.ts'
 
 /**
  * The minimum number of message records, and of fact records, that a recording keeps. A list is trimmed to
@@ -127,7 +127,8 @@ export interface MessageRecord extends MessageOutcome {
 export interface MessageOutcome {
   /** When the message arrives or is lost. */
   readonly endsAt: Micros
-  readonly lost: boolean
+  /** Why the message is lost, or `null` if it arrives. */
+  readonly lost: MessageLossReason | null
   /** How far the message travels, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
   readonly place: number
 }
@@ -185,11 +186,16 @@ export function toMessageRecord(flight: InFlightMessage, isNews?: boolean): Mess
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */
 export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
-  buildMessageOutcome(flight, flight.at, flight.lost !== null)
+  buildMessageOutcome(flight, flight.at, flight.lost)
 
 /** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
-export function buildMessageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
-  return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : MESSAGE_PROGRESS_AT_ARRIVAL }
+export function buildMessageOutcome(
+  flight: InFlightMessage,
+  endsAt: Micros,
+  lost: MessageLossReason | null,
+): MessageOutcome {
+  const place = lost === null ? MESSAGE_PROGRESS_AT_ARRIVAL : messageProgressAt(flight, endsAt)
+  return { endsAt, lost, place }
 }
 
 function toneOf(message: Message): MessageRecord['tone'] {

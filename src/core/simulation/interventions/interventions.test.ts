@@ -287,12 +287,12 @@ describe('a message delivered early to a paused server is queued immediately', (
     }))
     history.goTo({ kind: 'time', at: millis(2.5), skip: null })
     const sent = { from: 1, to: 2, kind: 'RequestVote', sentAt: 1000 }
-    expect(history.recording.messages[0]).toMatchObject({ ...sent, lost: loss > 0 })
+    expect(history.recording.messages[0]).toMatchObject({ ...sent, lost: loss > 0 ? 'Loss' : null })
     history.goTo({ kind: 'time', at: millis(3), skip: null })
     expect(history.recording.messages[0]).toMatchObject({
       ...sent,
       endsAt: 3000,
-      lost: false,
+      lost: null,
       place: 1_000_000,
     })
     expect(history.recording.changed).toContain(0)

@@ -2,7 +2,7 @@ import { type Micros, micros, millis, type ServerId, serverId, type Term } from 
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
 import type { SimulationEventTrigger, SimulationObserver } from '../cluster/event-context.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
-import type { Fact } from '../model/facts.ts'
+import type { Fact, MessageLossReason } from '../model/facts.ts'
 import {
   type Edit,
   INTERVENTION_SCHEMAS,
@@ -172,8 +172,8 @@ export class RecordingTestSimulation implements SimulationObserver {
     this.flights.push(flight)
   }
 
-  ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void {
-    this.ends.push({ at: micros(this.world.now), flight, how })
+  ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
+    this.ends.push({ at: micros(this.world.now), flight, how: lost === null ? 'arrived' : 'lost' })
   }
 }
 

@@ -180,6 +180,6 @@ function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord
   if (inFlight === null) return null
   const { sent, arrived } = replay.messages[serial] as ReplayMessage
   const record = toMessageRecord(inFlight)
-  if (arrived < 0) return { ...record, lost: false, unseen: 'arrival' }
+  if (arrived < 0) return { ...record, lost: null, unseen: 'arrival' }
   return sent < 0 ? { ...record, unseen: 'sending' } : record
 }

@@ -7,7 +7,7 @@ import type { Snapshot } from '#core/raft/model/state-machine.ts'
 import type { SimulationEventTrigger, SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import { serializeLogEntry, serializeMessageFields } from './message-fields.ts'
 
@@ -60,8 +60,8 @@ export class TraceWriter implements SimulationObserver {
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
-  ended({ message }: InFlightMessage, how: 'arrived' | 'lost'): void {
-    if (how === 'lost') return
+  ended({ message }: InFlightMessage, lost: MessageLossReason | null): void {
+    if (lost !== null) return
     // A resumed server receives several messages in one event.
     this.end()
     if (isServer(message.to)) this.received = message

@@ -17,7 +17,7 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { Fact, FactKind, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
@@ -229,9 +229,9 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
     this.flights.push(flight)
   }
 
-  override ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {
-    super.ended(flight, outcome)
-    if (outcome === 'lost') this.lost.push(flight)
+  override ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
+    super.ended(flight, lost)
+    if (lost !== null) this.lost.push(flight)
   }
 
   /** Runs one event at a time. Stops once a committed entry is lost, because the oracles assume that none is. */

@@ -1,6 +1,8 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { distanceBetween } from '../../scene/geometry.ts'
 import {
@@ -27,40 +29,74 @@ export interface SceneLoss {
 const MAX_SEARCHED_MESSAGES = 400
 const MAX_LOSSES = 12
 
-/**
- * Marks the latest lost message of each link. A routine heartbeat leaves no mark at a cut link or a crashed server,
- * where all of them end. The marks at a cut go when it is healed, and those at a server when it restarts, or they would still seem to lose messages.
- */
+/** Marks the latest lost message of each link, the last one sent first. */
 export function listLosses(moment: PlaybackMoment, layout: RingLayout, wall: Wall | null): SceneLoss[] {
-  const { frame, messages, facts, now } = moment
+  const lost = listLostMessages(moment).filter((record) => deservesMark(record, moment.frame))
+  return chooseLatestPerLink(lost, moment).map((loss) => placeLoss(loss, layout, wall))
+}
+
+/** Lists the recent messages that have been lost by now, the last one sent first. */
+function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageRecord[] {
   const end = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
-  const losses: SceneLoss[] = []
-  let fadedUpTo = -1
-  for (let i = end - 1; i >= Math.max(0, end - MAX_SEARCHED_MESSAGES) && losses.length < MAX_LOSSES; i--) {
-    const record = messages[i] as MessageRecord
-    const { from, to, endsAt, serial } = record
-    if (!record.lost || endsAt > now || endsAt < fadedUpTo || record.unseen !== undefined) continue
-    const progress = record.place / 1e6
-    const isAtCut = Math.abs(progress - 0.5) < 0.001
-    if (record.routine && (isAtCut || progress === 1)) continue
-    if (isAtCut && !frame.cuts.some(([a, b]) => a === from && b === to)) continue
-    if (progress === 1 && frame.servers[to - 1]?.state === 'up') continue
-    if (losses.some((loss) => loss.record.from === from && loss.record.to === to)) continue
-    // A loss may have no fact of its own, so it is dated by the last fact up to its time.
-    const count = countLeadingMatches(facts, ({ at }) => at <= endsAt)
-    const before = facts[Math.min(moment.factCount, count) - 1]
-    const event = before?.at === endsAt ? before.event : Math.max(record.event, before?.event ?? 0) + 1
-    const opacity = fadeOut(moment.ageOf({ event, at: endsAt }), MARK_DURATION_MS.loss)
-    if (opacity === 0) fadedUpTo = endsAt
-    if (opacity === 0 || frame.inFlightMessages.some((flight) => flight.serial === serial)) continue
-    const em = layout.fontSize
-    const track = getTrack(layout, { from, to, crowned: [] }, { width: em, height: em })
-    // The cross stays on the sender's side of the wall or bar that marks a cut.
-    const setback = isAtCut ? em / distanceBetween(track.path.start, track.path.end) : 0
-    const fraction =
-      ((isAtCut ? findWallCrossing(wall, track.path) : null) ?? fractionOnTrack(track, progress)) - setback
-    const trail = slicePath(track.path, track.first, fraction)
-    losses.push({ record, at: pointOnPath(track.path, fraction), trail, opacity })
+  // Several events can share a time, so a loss that is due may not have happened yet.
+  const isStillInFlight = ({ endsAt, serial }: MessageRecord) =>
+    endsAt >= frame.at && frame.inFlightMessages.some((flight) => flight.serial === serial)
+  return messages
+    .slice(Math.max(0, end - MAX_SEARCHED_MESSAGES), end)
+    .filter((record) => record.lost !== null && record.endsAt <= now && !isStillInFlight(record))
+    .reverse()
+}
+
+/**
+ * A routine heartbeat leaves no mark at a cut link or a crashed server, where all of them end. The marks at a cut go
+ * when it is healed, and those at a server when it restarts, or they would still seem to lose messages.
+ */
+function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, servers }: Frame): boolean {
+  switch (lost) {
+    case 'Cut':
+      return !routine && cuts.some(([a, b]) => a === from && b === to)
+    case 'ServerDown':
+    case 'ServerCrashed':
+      return !routine && servers[to - 1]?.state !== 'up'
+    default:
+      return true
   }
-  return losses
+}
+
+type ShownLoss = Pick<SceneLoss, 'record' | 'opacity'>
+
+/** Keeps the first of each link's losses whose mark has not faded. */
+function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
+  const shown: ShownLoss[] = []
+  // A loss before one that has faded need not be dated.
+  let fadedUpTo = -1
+  for (const record of lost) {
+    if (record.endsAt < fadedUpTo || shown.some((loss) => isSameLink(loss.record, record))) continue
+    const opacity = fadeOut(getLossAgeMs(record, moment), MARK_DURATION_MS.loss)
+    if (opacity > 0) shown.push({ record, opacity })
+    else fadedUpTo = record.endsAt
+    if (shown.length === MAX_LOSSES) break
+  }
+  return shown
+}
+
+const isSameLink = (a: MessageRecord, b: MessageRecord): boolean => a.from === b.from && a.to === b.to
+
+/** Returns the viewing time since a loss. It may have no fact of its own, so it is dated by the last fact up to its time. */
+function getLossAgeMs({ event: sentIn, endsAt }: MessageRecord, moment: PlaybackMoment): number {
+  const count = countLeadingMatches(moment.facts, ({ at }) => at <= endsAt)
+  const before = moment.facts[Math.min(moment.factCount, count) - 1]
+  const event = before?.at === endsAt ? before.event : Math.max(sentIn, before?.event ?? 0) + 1
+  return moment.ageOf({ event, at: endsAt })
+}
+
+function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout, wall: Wall | null): SceneLoss {
+  const em = layout.fontSize
+  const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
+  const { path } = track
+  const reached = fractionOnTrack(track, record.place / MESSAGE_PROGRESS_AT_ARRIVAL)
+  // The cross stays on the sender's side of the wall or bar that marks a cut.
+  const setback = em / distanceBetween(path.start, path.end)
+  const fraction = record.lost === 'Cut' ? (findWallCrossing(wall, path) ?? reached) - setback : reached
+  return { record, at: pointOnPath(path, fraction), trail: slicePath(path, track.first, fraction), opacity }
 }

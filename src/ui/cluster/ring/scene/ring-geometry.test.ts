@@ -315,3 +315,15 @@ test('a message that is lost at a one-way cut leaves a cross', () => {
   const losses = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).losses).flat()
   expect(new Set(losses.map(({ record }) => `${record.from}→${record.to}`))).toEqual(new Set(['1→2']))
 })
+
+test('a message that is dropped halfway leaves a cross, although its link is not cut', () => {
+  const settings = { ...DEFAULT_SCENARIO.settings, latencyMin: millis(10), latencyMax: millis(10) }
+  const script = [
+    scriptItemAtMs(1, { kind: 'TimeOut', server: serverId(1) }),
+    scriptItemAtMs(6, { kind: 'Drop', message: { from: serverId(1), to: serverId(2), n: 1, copy: 0 } }),
+  ]
+  const moment = [...stepThrough({ ...DEFAULT_SCENARIO, settings, script }, 2)].at(-1) ?? expect.unreachable()
+  expect(buildRingScene(moment, LAPTOP).losses).toMatchObject([
+    { record: { lost: 'Dropped', place: 500_000 } },
+  ])
+})
