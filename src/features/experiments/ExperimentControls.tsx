@@ -1,4 +1,4 @@
-import { minIndex, range } from 'd3'
+import { minIndex, range } from 'd3-array'
 import { SlidersHorizontal } from 'lucide-react'
 import { micros, millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

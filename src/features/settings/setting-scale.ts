@@ -1,4 +1,4 @@
-import { minIndex } from 'd3'
+import { minIndex } from 'd3-array'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
 

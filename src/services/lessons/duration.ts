@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { UNSPACED_CHARACTER } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -24,7 +25,7 @@ const MINUTES_PER_EXPERIMENT = 3
  * and its notes, and let the audience answer its question. Questions from the audience are not included.
  */
 export const estimatePresentationMinutes = ({ steps }: Pick<Lesson, 'steps'>): number =>
-  Math.ceil(steps.reduce((sum, step, i) => sum + estimateStepSeconds(step, steps[i - 1]), 0) / 60)
+  Math.ceil(sum(steps, (step, i) => estimateStepSeconds(step, steps[i - 1])) / 60)
 
 /** Summarizes a lesson's length, as in "34 steps, about 40 minutes". */
 export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>

@@ -1,7 +1,9 @@
 // Measurements in Chromium. They use only links and accessible names, so that they also work on builds of older commits.
+
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
+import { sum } from 'd3-array'
 
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
@@ -119,9 +121,7 @@ export async function measureCpuPercent(browser: Browser): Promise<number> {
   const before = new Map((await listProcesses(browser)).map(({ id, cpuTime }) => [id, cpuTime]))
   const start = performance.now()
   await sleep(SAMPLE_MS)
-  const cpuSeconds = sum(
-    (await listProcesses(browser)).map(({ id, cpuTime }) => cpuTime - (before.get(id) ?? 0)),
-  )
+  const cpuSeconds = sum(await listProcesses(browser), ({ id, cpuTime }) => cpuTime - (before.get(id) ?? 0))
   return (100 * cpuSeconds) / ((performance.now() - start) / 1000)
 }
 
@@ -158,5 +158,3 @@ async function listProcesses(browser: Browser) {
   await session.detach()
   return processInfo
 }
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)

@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib'
+import { sum } from 'd3-array'
 import type { Plugin, Rolldown } from 'vite'
 import { listStartupChunks, listStyleSheets } from './chunks.ts'
 
@@ -9,7 +10,7 @@ const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
 const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
-  /\/node_modules\/(d3|pptxgenjs|react-resizable-panels)\//,
+  /\/node_modules\/(pptxgenjs|react-resizable-panels)\//,
   /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
   /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
@@ -37,7 +38,7 @@ export const startupBudgetPlugin = (): Plugin => ({
       ...listStyleSheets(chunks),
       ...Object.keys(bundle).filter((name) => STARTUP_ASSETS.test(name)),
     ]
-    const bytes = names.reduce((sum, name) => sum + gzipSize(bundle[name]), 0)
+    const bytes = sum(names, (name) => gzipSize(bundle[name]))
     if (bytes > MAX_STARTUP_GZIP_BYTES)
       this.error(
         `startup takes ${bytes} gzipped bytes, and the limit is ${MAX_STARTUP_GZIP_BYTES}: see docs/performance.md`,

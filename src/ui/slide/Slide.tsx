@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
 import { type CSSProperties, type ReactNode, Suspense, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -165,10 +166,7 @@ function Caption({ text, options }: SlideText) {
   const sources = useLessonState((state) =>
     (getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1) === 1 ? getStepSources(state) : undefined,
   )
-  const width = options.reduce(
-    (sum, option) => sum + estimateWidth(option.text) + OPTION_PADDING,
-    estimateWidth(text),
-  )
+  const width = estimateWidth(text) + sum(options, (option) => estimateWidth(option.text) + OPTION_PADDING)
   return (
     <div className="slide-caption" data-long={width > MAX_SHORT_TEXT_WIDTH || undefined}>
       {text !== '' && (

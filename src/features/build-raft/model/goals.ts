@@ -1,6 +1,6 @@
 // What a working cluster has to achieve. A program chooses its own messages, so these wait for states instead.
 
-import { greatest } from 'd3'
+import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
 import { listFaultRepairs } from '#analysis/search/recovery-conditions.ts'
 import { serverId } from '#core/base/ids.ts'

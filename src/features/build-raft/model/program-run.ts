@@ -1,4 +1,4 @@
-import { mode } from 'd3'
+import { mode } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS } from '#core/simulation/cluster/world-state.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'

@@ -1,4 +1,4 @@
-import { least } from 'd3'
+import { least } from 'd3-array'
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'

@@ -1,5 +1,6 @@
 // The shapes that the figures add to those of the logs.
 
+import { sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { TextShape, TextStyle } from '../../cluster/logs/scene/shapes.ts'
 import { type Anchor, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
@@ -132,7 +133,7 @@ export function pointAlong(points: readonly Point[], fraction: number): Point {
     const from = points[i] as Point
     return { from, to, length: distanceBetween(from, to) }
   })
-  let remaining = fraction * legs.reduce((sum, { length }) => sum + length, 0)
+  let remaining = fraction * sum(legs, ({ length }) => length)
   for (const { from, to, length } of legs) {
     if (remaining < length) return lerpPoint(from, to, remaining / length)
     remaining -= length

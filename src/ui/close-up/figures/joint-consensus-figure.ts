@@ -1,5 +1,6 @@
 // Figure 11: the configurations of a membership change over time, and the majorities that a decision needs (§6).
 
+import { sum } from 'd3-array'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -139,7 +140,7 @@ function layOutChart(options: FigureOptions, { stages }: Change, area: Box, font
   const { minFontSize } = options
   const appearanceOf = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
   const sumWidths = (some: readonly Stage[]) =>
-    some.reduce((sum, stage) => sum + appearanceOf(stage) * STAGE_WIDTHS[stage], 0)
+    sum(some, (stage) => appearanceOf(stage) * STAGE_WIDTHS[stage])
   const shareBefore = (stage: Stage) => sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES)
   const pitch = (area.height - BAND_EM.title * fontSize) / 3
   return {

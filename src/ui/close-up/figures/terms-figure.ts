@@ -1,6 +1,6 @@
 // Figure 5: time is divided into terms, each of which begins with an election and may go on with a leader.
 
-import { sum } from 'd3'
+import { sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -193,7 +193,7 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   const terms = listShownTerms(phases)
   const names = terms.flatMap((term) => {
     const own = phases.filter((phase) => phase.term === term)
-    const maxWidth = own.reduce((sum, phase) => sum + phase.width, 0)
+    const maxWidth = sum(own, (phase) => phase.width)
     const anchor = { x: (own[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize }
     const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
     return fitText([nameTerm(term), `T${displayTerm(term.term)}`], anchor, style)

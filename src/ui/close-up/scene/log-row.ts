@@ -1,5 +1,6 @@
 // One server's name and log, drawn with the glyphs of the log view.
 
+import { range } from 'd3-array'
 import { logIndex } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -75,7 +76,7 @@ export function spanBox(grid: LogGrid, band: Band, from: number, to: number): Bo
 /** Builds the numbers of the columns, centered on `y`. Those in `named` stand out. */
 export function buildIndexLabels(grid: LogGrid, y: number, named: readonly number[] = []): Shape[] {
   const { first, last, fontSize } = grid
-  const indexes = Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  const indexes = range(first, last + 1)
   return [...(named.includes(0) && first === 1 ? [0] : []), ...indexes].map((index) => {
     const { x } = centerOf(indexBox(grid, { y, height: 0 }, index))
     const style = named.includes(index) ? 'focus' : 'note'

@@ -1,5 +1,6 @@
 // The logs at several stages of a story, side by side as in Figure 8 of the Raft paper.
 
+import { sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
@@ -31,7 +32,7 @@ export function buildStagesScene(
     clamp(Math.max(...logs.map(({ lastIndex }) => lastIndex)), 2, 8)
   // A stage starts with the logs of the one before. It keeps their columns, so that an erasure moves nothing.
   const columns = countColumns([...servers, ...serversAtStep, ...(earlier.at(-1)?.servers ?? [])])
-  const earlierColumns = earlier.reduce((total, stage) => total + countColumns(stage.servers), 0)
+  const earlierColumns = sum(earlier, (stage) => countColumns(stage.servers))
   const fixed = WIDTH_EM.names + (earlier.length + 1) * (WIDTH_EM.gutter + WIDTH_EM.gap)
   const wanted = earlierColumns * WIDTH_EM.earlierCell + columns * WIDTH_EM.cell
   const chrome = HEIGHT_EM.indexes + HEIGHT_EM.caption

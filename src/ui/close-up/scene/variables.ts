@@ -151,11 +151,14 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
     return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
   }
   const [before, after] = [contents.before.map(measure), contents.after.map(measure)]
-  const sum = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
+  const withGaps = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
   const hasPair = contents.pointerLines.some((line) => line.length > 1)
-  const left = Math.max(NAME_WIDTH_EM + sum(before) + INDEX_ZERO_WIDTH_EM, hasPair ? POINTER_LABEL_EM : 0)
+  const left = Math.max(
+    NAME_WIDTH_EM + withGaps(before) + INDEX_ZERO_WIDTH_EM,
+    hasPair ? POINTER_LABEL_EM : 0,
+  )
   const right = Math.max(
-    after.length > 0 ? Math.max(MIN_AFTER_EM, sum(after) + BOX_GAP_EM) : 0,
+    after.length > 0 ? Math.max(MIN_AFTER_EM, withGaps(after) + BOX_GAP_EM) : 0,
     contents.pointerLines.length > 0 ? POINTER_OVERHANG_EM : 0,
   )
   const hasNext = contents.pointerLines.some((line) => line.includes('nextIndex'))

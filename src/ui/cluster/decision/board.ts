@@ -1,4 +1,4 @@
-import { range } from 'd3'
+import { range } from 'd3-array'
 import {
   APPEND_ANSWERS,
   acceptAndErase,

@@ -1,5 +1,6 @@
 // Lays out logs that are given as plain data and belong to no run. All sizes are in CSS pixels.
 
+import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
 import type { Size } from '../scene/geometry.ts'
@@ -202,7 +203,7 @@ function listIndexes(entries: readonly StaticEntry[]): number[] {
     ),
   )
   const last = Math.max(...entries.map(({ index }) => index))
-  return Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  return range(first, last + 1)
 }
 
 /** Returns the distance between columns. If they do not all fit, the edge cuts one in half to show that there are more. */

@@ -1,4 +1,4 @@
-import { groups, least, sort } from 'd3'
+import { groups, least, sort } from 'd3-array'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'

@@ -1,7 +1,7 @@
 // A run of a learner's program that can be played, edited and rewound like any other. No rule is checked here, so that
 // the learner can play on after a violation and see the harm. Only an error ends the run.
 
-import { range } from 'd3'
+import { range } from 'd3-array'
 import { logIndex } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { copyServer } from '#core/raft/model/server.ts'

@@ -2,7 +2,7 @@
 // that every legal way of handling the situation passes. No test needs what a later stage teaches, and each stage's
 // tests reach all that its task asks for, whatever the program chooses where Raft leaves a choice.
 
-import { range } from 'd3'
+import { range } from 'd3-array'
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Message, MessageKind } from '#core/raft/model/messages.ts'

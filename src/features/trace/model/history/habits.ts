@@ -1,6 +1,6 @@
 // Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
 
-import { max, median, min } from 'd3'
+import { max, median, min } from 'd3-array'
 import { isLessUpToDate, lastEntryOf, outcomeOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 

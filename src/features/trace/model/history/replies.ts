@@ -1,6 +1,6 @@
 // Links each request that a server receives with the reply that it sends, which may be on a later line.
 
-import { group } from 'd3'
+import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceStep } from './step.ts'
 

@@ -1,6 +1,6 @@
 // Infers what a program's names for message types, message fields and roles mean.
 
-import { group } from 'd3'
+import { group } from 'd3-array'
 import type { Role } from '#core/raft/model/server.ts'
 import type {
   NumberedTraceLine,

@@ -1,7 +1,7 @@
 // Infers how a program numbers its entries and terms and lays out its log. Each convention is decided by a
 // vote over the whole trace, so that a few odd or buggy lines do not shift all the others.
 
-import { greatest } from 'd3'
+import { greatest } from 'd3-array'
 import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../events/parsed-line.ts'
 import {
   DEFAULT_TRACE_CONVENTIONS,

@@ -1,4 +1,4 @@
-import { group, min } from 'd3'
+import { group, min } from 'd3-array'
 import type { NumberedTraceLine } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 

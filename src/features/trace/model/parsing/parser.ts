@@ -1,4 +1,4 @@
-import { range } from 'd3'
+import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {

@@ -1,4 +1,4 @@
-import { range } from 'd3'
+import { range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { checkTrace } from '../checks/checker.ts'
 import { parseTraceLines } from '../testing/helpers.ts'

@@ -1,7 +1,7 @@
 // A run can hang without breaking any rule. This file looks only at how a run ends: whether a leader is in contact
 // with a majority, whether its entries get committed and applied, and which servers are left out.
 
-import { greatest } from 'd3'
+import { greatest } from 'd3-array'
 import type { TraceEvent } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'

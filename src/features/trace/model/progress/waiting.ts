@@ -1,6 +1,6 @@
 // Programs differ in speed by orders of magnitude, so a wait is measured in the run's own election timeouts.
 
-import { max, quantile, sum } from 'd3'
+import { max, quantile, sum } from 'd3-array'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'

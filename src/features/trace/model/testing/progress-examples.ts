@@ -1,4 +1,4 @@
-import { range } from 'd3'
+import { range } from 'd3-array'
 import type { TraceRuleId } from '../checks/finding.ts'
 import {
   acceptLine,

@@ -1,4 +1,4 @@
-import { range } from 'd3'
+import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {

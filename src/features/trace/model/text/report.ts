@@ -1,4 +1,4 @@
-import { group, groups } from 'd3'
+import { group, groups } from 'd3-array'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { findRootCauses } from '../checks/causes.ts'

@@ -1,5 +1,6 @@
 // Decides which entry's copies to count for each leader (§5.3, §5.4.2).
 
+import { sum } from 'd3-array'
 import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -146,7 +147,7 @@ export const findCommittedEntry = ({ servers }: Frame, index: number): LogEntry 
     ?.entries.find((entry) => entry.index === index)
 
 const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
-const countGranted = ({ tallies }: CopyCount) => tallies.reduce((total, { granted }) => total + granted, 0)
+const countGranted = ({ tallies }: CopyCount) => sum(tallies, ({ granted }) => granted)
 
 function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: number): CopyCount {
   const { id, members, peers, writing, lastIndex, entries, currentTerm } = leader

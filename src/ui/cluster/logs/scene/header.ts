@@ -1,5 +1,6 @@
 // What is drawn above the rows: the title, the legend and the headings of the columns.
 
+import { range } from 'd3-array'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Point } from '../../scene/geometry.ts'
@@ -32,8 +33,7 @@ export function buildIndexes(layout: LogsLayout): IndexHeading[] {
   const fontSize = clamp(pitch / widthEm, minFontSize, layout.fontSize)
   // Long indexes label only every other column.
   const step = Math.ceil((widthEm * minFontSize) / pitch)
-  return Array.from({ length: last - first + 1 }, (_, i) => {
-    const index = first + i
+  return range(first, last + 1).map((index) => {
     const anchor = { x: columnX(columns, index) + cellWidth / 2, y }
     const opacity = hasNumbers(layout.options) && index % step === 0 ? columnOpacity(columns, index) : 0
     return {

@@ -7,6 +7,7 @@
 //   S2     [ ]  [ ]
 //          ● ● | ○                         the tally line
 
+import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band, Box } from '../../scene/geometry.ts'
@@ -90,7 +91,7 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     ...gutters,
     scale: measureRowScale(timing, i + 1),
   }))
-  const count = sum(requests.map(({ scale }) => scale))
+  const count = sum(requests, ({ scale }) => scale)
   const { fontSize, minFontSize } = chooseFontSizes(options, count)
   const [gaps, maxRowEm] = isSlide(options)
     ? [SLIDE.gap * count, SLIDE.maxRowEm]
@@ -150,8 +151,6 @@ export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'ser
   return { y: space.y + (space.height - height) / 2, height }
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
-
 /** Text grows with the pane. If the logs will stay short, it grows further, until the picture fills the pane. */
 function chooseFontSizes(options: LogsSceneOptions, rowCount: number) {
   const { width, height, plannedLength } = options
@@ -206,8 +205,8 @@ function stackRows(
   rowHeights: { readonly min: number; readonly readable: number },
   gaps: number,
 ): RowLayout[] {
-  const count = sum(requests.map(({ scale }) => scale))
-  const gutters = sum(requests.map(({ scale, above, below }) => scale * (above + below)))
+  const count = sum(requests, ({ scale }) => scale)
+  const gutters = sum(requests, ({ scale, above, below }) => scale * (above + below))
   const preferred = Math.max(rowHeights.readable, area.height / (count + gaps))
   const smallest = Math.min(rowHeights.min, area.height / count)
   const rowHeight = clamp(area.height / (count + gutters), smallest, preferred)

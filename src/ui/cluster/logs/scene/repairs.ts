@@ -1,5 +1,6 @@
 // Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one to follow.
 
+import { sum } from 'd3-array'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
@@ -113,8 +114,7 @@ export function listDroppedRepairs(
 }
 
 /** How much of the focus the repairs have together, from 0 to 1. */
-export const sumFocus = (repairs: readonly Repair[]): number =>
-  repairs.reduce((total, { focus }) => total + focus, 0)
+export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
 
 /** Whether a request would have failed the consistency check, or have erased entries. */
 function wasRepairRequest({ servers }: Frame, { kind, tone, from, to, repairSize }: MessageRecord): boolean {

@@ -1,3 +1,4 @@
+import { greatest, range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -184,10 +185,9 @@ function placeValues({ fontSize: ordinary, minFontSize }: LogsLayout, box: Box, 
     })
   const abbreviations = listStoreAbbreviations(store)
   for (const items of abbreviations) {
-    const best = Array.from({ length: Math.min(maxLines, items.length) }, (_, i) =>
-      wrap(items, i + 1),
-    ).reduce((a, b) => (measureSize(b) > measureSize(a) ? b : a))
-    if (measureSize(best) >= minFontSize) return place(best, measureSize(best))
+    const wrappings = range(Math.min(maxLines, items.length)).map((i) => wrap(items, i + 1))
+    const best = greatest(wrappings, measureSize)
+    if (best !== undefined && measureSize(best) >= minFontSize) return place(best, measureSize(best))
   }
   const shortest = abbreviations.at(-1)
   return shortest === undefined
@@ -198,7 +198,5 @@ function placeValues({ fontSize: ordinary, minFontSize }: LogsLayout, box: Box, 
 /** Distributes items evenly over at most `lineCount` lines. */
 function wrap(items: readonly string[], lineCount: number): string[] {
   const perLine = Math.ceil(items.length / lineCount)
-  return Array.from({ length: Math.ceil(items.length / perLine) }, (_, i) =>
-    items.slice(i * perLine, (i + 1) * perLine).join(', '),
-  )
+  return range(0, items.length, perLine).map((start) => items.slice(start, start + perLine).join(', '))
 }

@@ -1,6 +1,7 @@
 // Lays out a cluster with sites or placed clients. The servers stay on a ring, so that no two links overlap. Each
 // site takes one arc of the ring, and its outline is the sector of the ring's pane around that arc.
 
+import { range, sum } from 'd3-array'
 import { formatSiteLatency } from '#content/narration/sites.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -63,7 +64,7 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
  */
 function layOutServers({ servers: count, topology, order }: RingContents, pane: PaneSize) {
   const hasSites = topology.sites.length > 0
-  const ids = Array.from({ length: count }, (_, i) => i + 1)
+  const ids = range(1, count + 1)
   const ring = hasSites
     ? topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
     : (order ?? ids)
@@ -120,7 +121,7 @@ function layOutSites(
   })
   const center = centroidOf(slots)
   const sizes = sites.map(({ servers }) => Math.max(1, servers.length))
-  const firstSlots = sizes.map((_, i) => sizes.slice(0, i).reduce((sum, size) => sum + size, 0))
+  const firstSlots = sizes.map((_, i) => sum(sizes.slice(0, i)))
   // Each site's border with the site before it.
   const borders = firstSlots.map((first) =>
     findBorder(cornerAt(slots, first - 1), cornerAt(slots, first), bounds),
@@ -211,6 +212,6 @@ const listPointsAlong = (from: Point, to: Point): Point[] =>
   )
 
 const centroidOf = (points: readonly Point[]): Point => ({
-  x: points.reduce((sum, { x }) => sum + x, 0) / points.length,
-  y: points.reduce((sum, { y }) => sum + y, 0) / points.length,
+  x: sum(points, ({ x }) => x) / points.length,
+  y: sum(points, ({ y }) => y) / points.length,
 })

@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array'
 import { describeClientPlace } from '#content/narration/sites.ts'
 import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -90,10 +91,7 @@ const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[])
 /** Picks the command to show, normally the latest, and lists the others that have had no reply. */
 export function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
   if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
-  const shown = [...open, ...done].reduce<ClientOperation | undefined>(
-    (best, operation) => (operation.serial > (best?.serial ?? 0) ? operation : best),
-    undefined,
-  )
+  const shown = greatest([...open, ...done], ({ serial }) => serial)
   return { shown, others: open.filter((other) => other !== shown) }
 }
 

@@ -1,5 +1,6 @@
 // Where the messages in flight are drawn, and how much of its label each has room for.
 
+import { least } from 'd3-array'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -322,5 +323,5 @@ export function findMessageAtPoint(
   const covering = listFrontMessages(messages).find(({ box }) => distanceToBox(point, box) === 0)
   const distanceOf = ({ box }: SceneMessage) => distanceBetween(point, centerOf(box))
   const near = messages.filter((message) => distanceOf(message) < hitRadius)
-  return (covering ?? near.sort((a, b) => distanceOf(a) - distanceOf(b))[0])?.flight ?? null
+  return (covering ?? least(near, distanceOf))?.flight ?? null
 }

@@ -1,4 +1,4 @@
-import { range, tickStep } from 'd3'
+import { range, tickStep } from 'd3-array'
 import { formatMillisWithoutUnit } from '../../../components/format.ts'
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import { TIMELINE_FONT_SIZE_PX } from '../model/layout.ts'

@@ -1,4 +1,4 @@
-import { cross } from 'd3'
+import { cross } from 'd3-array'
 import { assert } from '#core/base/assert.ts'
 import { SOLUTION_PROGRAM } from '../programs.ts'
 

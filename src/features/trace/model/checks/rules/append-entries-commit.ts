@@ -1,6 +1,6 @@
 // Figure 2 of the Raft paper, "AppendEntries RPC", step 5: how a request changes a follower's commitIndex.
 
-import { max } from 'd3'
+import { max } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
 import { lastCoveredIndex } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'

@@ -1,7 +1,7 @@
 // Figure 2 of the Raft paper, "AppendEntries RPC", steps 3 and 4: how a request changes a follower's log.
 // A request "names" the entry at prevLogIndex and those that it carries, or the last entry of its snapshot.
 
-import { max } from 'd3'
+import { max } from 'd3-array'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import {

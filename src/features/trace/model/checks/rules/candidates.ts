@@ -1,6 +1,6 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Candidates".
 
-import { group } from 'd3'
+import { group } from 'd3-array'
 import { NO_VOTE } from '../../events/event.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'

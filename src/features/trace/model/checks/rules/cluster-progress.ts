@@ -1,6 +1,6 @@
 // Why a whole cluster is unavailable (§5.6). A partition or a lossy network can look the same, so these are warnings.
 
-import { median } from 'd3'
+import { median } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'

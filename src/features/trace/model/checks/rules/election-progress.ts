@@ -1,6 +1,6 @@
 // Why elections produce no leader (§5.2). A single failure can be chance, so the rule waits for a streak.
 
-import { greatest, group } from 'd3'
+import { greatest, group } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'

@@ -1,7 +1,7 @@
 // When election timers are reset (§5.2). A single occurrence can be chance, so each rule waits for a pattern.
 // Durations are measured against the trace's own heartbeats and timeouts.
 
-import { extent } from 'd3'
+import { extent } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'

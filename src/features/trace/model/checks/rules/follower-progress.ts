@@ -1,6 +1,6 @@
 // Why committed entries do not reach a server's state machine (§5.3). Each rule waits for a pattern that lasts.
 
-import { extent, minIndex } from 'd3'
+import { extent, minIndex } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'

@@ -1,6 +1,6 @@
 // Figure 13 of the Raft paper. `RejectsStaleTerm` and `DeletesOnlyConflicts` cover its steps 1 and 6.
 
-import { rollup } from 'd3'
+import { rollup } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, termsDiffer } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'

@@ -1,6 +1,6 @@
 // Figure 3 of the Raft paper: the properties that hold at all times.
 
-import { extent } from 'd3'
+import { extent } from 'd3-array'
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
