@@ -52,11 +52,16 @@ function drawLogs({ scenario, step, moment, subject }: RestingPicture) {
   return <LogsDrawing scene={scene} />
 }
 
+/** The outer element stands in for the pane, on whose class the styles of a close-up depend. */
 function drawCloseUp(id: CloseUpId, { step, moment, subject }: RestingPicture, steps: readonly LessonStep[]) {
   const pane = { ...PANE, minFontSize: MIN_FONT_SIZE_PX }
   if (isFigureId(id)) {
     const scene = buildFigure([id], { ...pane, moment, subject, omitted: step.omits ?? [], isStill: true })
-    return <FigureDrawing scene={scene} {...pane} />
+    return (
+      <svg className="close-up" {...PANE} role="presentation">
+        <FigureDrawing scene={scene} {...pane} />
+      </svg>
+    )
   }
   const loaded = loadCloseUpSubject(steps, steps.indexOf(step))
   if (!loaded?.replay) throw new Error(`step ${step.id} cannot be replayed`)
@@ -68,7 +73,7 @@ function drawCloseUp(id: CloseUpId, { step, moment, subject }: RestingPicture, s
     serversAtStep: loaded.replay.servers,
   })
   return (
-    <svg className="logs-drawing" {...PANE} role="img" aria-label={description.join('. ')}>
+    <svg className="close-up logs-drawing" {...PANE} role="img" aria-label={description.join('. ')}>
       <ShapeList shapes={shapes} minFontSize={pane.minFontSize} />
     </svg>
   )
