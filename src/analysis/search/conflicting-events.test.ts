@@ -267,7 +267,11 @@ const IMPOSSIBLE: readonly (readonly [
     [0, 1],
   ],
   [[learned(1, 2), led(3, 2)], { kind: 'ErasesCommitted', index: 2, commitIndex: 2, leader: 3 }, [0, 1]],
-  [[{ kind: 'BugTriggered', server: 1 }, led(1, 1)], { kind: 'Contradiction', assumed: 'order' }, [0]],
+  [
+    [{ kind: 'BugTriggered', server: 1, bug: 'voteTwice' }, led(1, 1)],
+    { kind: 'Contradiction', assumed: 'order' },
+    [0],
+  ],
 ]
 
 test.each(VIOLATIONS)('for a violation, finds %s', (_, facts, servers, details, events) => {
@@ -305,7 +309,7 @@ test('the cases above cover every kind of finding', () => {
 })
 
 test('includes the last bug, and no events after the finding', () => {
-  const bug = { kind: 'BugTriggered', server: 1 } as const
+  const bug = { kind: 'BugTriggered', server: 1, bug: 'voteTwice' } as const
   const facts = [bug, bug, committed(2, 2)]
   expect(relatedEvents(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])
   const early = { at: micros(1), event: 1, servers: [serverId(1)] }

@@ -397,7 +397,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
     statement:
       fact.by === undefined
         ? claim(
-            'messageWasHurried',
+            'messageWasDeliveredAtOnce',
             '<b>Delivered immediately</b>: {message} to {recipient}.',
             identifyMessage(fact),
           )

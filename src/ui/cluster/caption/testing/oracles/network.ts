@@ -51,7 +51,7 @@ export const NETWORK_ORACLES: Oracles = {
   messageAwaitsResume: ({ event: { before, after } }) =>
     after.hosts.flatMap(({ id, inbox }) => inbox.slice(hostIn(before, id).inbox.length).map(describeFlight)),
   messageWasDuplicated: (e) => e.event.flights.filter(({ name }) => name.copy > 0).map(describeFlight),
-  messageWasHurried(e) {
+  messageWasDeliveredAtOnce(e) {
     const flight = findTargetFlight(e, e.event.before)
     return e.act('Deliver') && flight && describeFlight(flight)
   },
