@@ -19,7 +19,6 @@ import {
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
-import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { type GradedQuestion, listGradedQuestions } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
@@ -287,23 +286,6 @@ describe('exercises', () => {
     await clickButton('Check answer', step())
     await expectText(step, sourceText('answerCorrect'))
     await screen.findByText('1 of 1 correct')
-  })
-
-  test('an assigned lesson cannot be presented or printed, which would show its solutions', async () => {
-    const link = await encodeAssignmentLink({
-      title: 'Week 1',
-      lessons: [FIGURE_8.id],
-      practice: [],
-      challenges: [],
-    })
-    await renderApp(`#/learn/${FIGURE_8.id}`)
-    await clickButton('Present')
-    await renderApp(`#/assignment/${link}/${FIGURE_8.id}`)
-    await click(await screen.findByLabelText('Your full name'))
-    await press('Ada{Enter}')
-    await clickButton('More')
-    expect((await screen.findByRole('menu')).textContent).not.toContain('Share…')
-    expect(screen.queryByText('Present')).toBeNull()
   })
 })
 

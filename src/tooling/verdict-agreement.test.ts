@@ -1,3 +1,4 @@
+// @module-tag slow
 // The command line and the page may not import each other, so they are compared here.
 
 import { expect, test } from 'vitest'

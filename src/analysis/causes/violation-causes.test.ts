@@ -187,7 +187,7 @@ test('does not blame a harmless data loss or edit that follows the bug', () => {
 })
 
 test('in random runs, every violation of a guarantee has a cause', { tags: 'slow' }, () => {
-  const numRuns = byTestSize({ quick: 15, full: 150 })
+  const numRuns = 150
   const found = fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns }).flatMap((plan) => {
     const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
     return listCauses(setup, { kind: 'events', eventCount: world.eventCount })

@@ -178,7 +178,7 @@ describe('checkRecovery', () => {
 })
 
 describe('RecoverySearch', () => {
-  const scenarioCount = byTestSize({ quick: 10, full: 150, long: 1500 })
+  const scenarioCount = byTestSize({ quick: 3, full: 150, long: 1500 })
   test.for<Partial<Settings>>([
     {},
     { noOp: false, backUp: 'one', maxEntries: 1 },

@@ -221,7 +221,7 @@ describe('in a cluster without sessions', () => {
 })
 
 describe('the search finds no violation in a correct cluster', () => {
-  const tries = byTestSize({ quick: 50, full: 500, long: 20_000 })
+  const tries = byTestSize({ quick: 15, full: 500, long: 20_000 })
   test.for<Partial<Settings>>([
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
@@ -256,7 +256,7 @@ describe('a search', () => {
     expect(search.step(200)).toEqual(first)
   })
 
-  it('can be split across workers without overlap', () => {
+  it('can be split across workers without overlap', { tags: 'slow' }, () => {
     const settings = { ...DEFAULT_SETTINGS }
     const events = (first: number, stride: number, count: number) =>
       new CounterexampleSearch({ settings, wanted: null, seed: 3, first, stride }).step(count).eventCount

@@ -87,7 +87,7 @@ test('every title and common question finds its lesson', () => {
   for (const { lesson, text } of RAFT_FAQ) expect(findLessons(text), text).toContain(lesson)
 })
 
-test('the text of a step leads to that step', () => {
+test('the text of a step leads to that step', { tags: 'slow' }, () => {
   for (const lesson of COURSE_LESSONS) {
     const { steps } = lesson
     const found = searchCourse(steps.at(-1)?.text ?? '').find((result) => result.lesson === lesson)

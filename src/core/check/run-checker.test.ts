@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, type Micros, millis, serverId, term } from '../base/ids.ts'
-import { byTestSize } from '../base/testing/test-size.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { Host } from '../simulation/cluster/host.ts'
 import type {
@@ -222,7 +221,7 @@ describe('RunChecker', () => {
   const script = [...lostAnswer(1), at(600, send(2, get)), at(700, send(1, put('3'))), at(800, send(1, get))]
   const settings = { clientRate: 15, loss: 60_000, reads: 'local' as const }
 
-  test('repeats the same notes after restoring a checkpoint', () => {
+  test('repeats the same notes after restoring a checkpoint', { tags: 'slow' }, () => {
     const world = new World(setupOf(script, settings, 5))
     const checker = new RunChecker(world)
     const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
@@ -249,7 +248,7 @@ describe('RunChecker', () => {
 
   test('restores checkpoints in runs with bugs and failing disks', { tags: 'slow' }, () => {
     const found = new Set<string>()
-    const seeds = byTestSize({ quick: [3, 4], full: [1, 2, 3, 4, 5, 6] })
+    const seeds = [1, 2, 3, 4, 5, 6]
     for (const seed of seeds) for (const kind of checkWithRestores(seed)) found.add(kind)
     for (const kind of ['OneVote', 'CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'])
       expect(found).toContain(kind)

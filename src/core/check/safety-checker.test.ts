@@ -366,7 +366,7 @@ describe('supporting invariants', () => {
 })
 
 describe('SafetyChecker checkpoints', () => {
-  it('a restored checker behaves like one that was never rolled back', () => {
+  it('a restored checker behaves like one that was never rolled back', { tags: 'slow' }, () => {
     const world = new World({ ...steady, settings: { ...settings, loss: 50_000 } })
     const checker = new SafetyChecker(world)
     const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot() }]

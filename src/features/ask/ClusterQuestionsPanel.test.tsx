@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { afterEach, expect, test, vi } from 'vitest'

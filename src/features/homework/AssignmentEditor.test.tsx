@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { estimatePresentationMinutes } from '#services/lessons/duration.ts'

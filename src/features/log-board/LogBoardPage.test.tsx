@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 import { cleanup, render, screen, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'

@@ -32,7 +32,7 @@ test('an empty search lists everything, and scattered letters match nothing', ()
   expect(findLabels('hrtbt')).toEqual([])
 })
 
-test('a bug is found by its description and by the text of its rules', () => {
+test('a bug is found by its description and by the text of its rules', { tags: 'slow' }, () => {
   const bugs = items.filter(({ category }) => category === 'Rule')
   for (const { requirement, about, rules } of BUGS)
     for (const query of [about, ...rules.map((rule) => RULE_TEXT[rule].text)])

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, expect, test, vi } from 'vitest'
 
 const messages = {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -87,7 +88,7 @@ test('a seek passes breakpoints, and replaying stops at them again', async () =>
   run.close()
 })
 
-test('jumping visits each time that a rule took effect, in both directions', { tags: 'slow' }, async () => {
+test('jumping visits each time that a rule took effect, in both directions', async () => {
   const { run, jump } = await openRun()
   const commits = listEventsWith(['Committed'], 40)
   for (const eventCount of commits)
@@ -100,9 +101,7 @@ test('jumping visits each time that a rule took effect, in both directions', { t
   run.close()
 })
 
-test('a search ahead that finds nothing stays in place and says how far it went', {
-  tags: 'slow',
-}, async () => {
+test('a search ahead that finds nothing stays in place and says how far it went', async () => {
   const { run, jump } = await openRun()
   expect((await jump('appendEntries.truncate', 1)).frame?.eventCount).toBe(0)
   expect(uiStore.getState().toast?.text).toMatch(/^The search stopped at \d+ ms without finding/)

@@ -110,7 +110,7 @@ describe('editing with a frame request in flight', () => {
     expectTrueRecords()
   })
 
-  test('message updates in the outdated frame are kept', async () => {
+  test('message updates in the outdated frame are kept', { tags: 'slow' }, async () => {
     await show(1000)
     await perform(crash(2))
     const isDoomed = () => frame().inFlightMessages.some(({ name, lost }) => name.to === 2 && lost === null)
@@ -343,7 +343,7 @@ describe('undo and redo', () => {
     return { before, after }
   }
 
-  test('reproduce every frame in both directions', async () => {
+  test('reproduce every frame in both directions', { tags: 'slow' }, async () => {
     const { before, after } = await addFourInterventions()
     const { scenario } = run.state.getState()
     for (let round = 0; round < 2; round++) {

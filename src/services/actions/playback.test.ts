@@ -352,7 +352,7 @@ describe('a violation during playback', () => {
     }
   }
 
-  test('pauses at its event, even if a slow worker returns partial frames', async () => {
+  test('pauses at its event, even if a slow worker returns partial frames', { tags: 'slow' }, async () => {
     void run.open(stale)
     await respondToAll()
     port.clockStepMs = 20
@@ -363,7 +363,7 @@ describe('a violation during playback', () => {
     expect([run.player.now, run.player.seekTarget]).toEqual([violation?.at, null])
   })
 
-  test('pauses at its event, and playback can resume', async () => {
+  test('pauses at its event, and playback can resume', { tags: 'slow' }, async () => {
     void run.open(stale)
     await respondToAll()
     resumePlayback(run)

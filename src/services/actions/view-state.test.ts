@@ -49,7 +49,9 @@ test('drops the selection of a server that no longer exists', () => {
   expect(getScenarioViewStateAtTime(1200, { ...at, scenario }).selection).toEqual(six)
 })
 
-test('saves the opening position while loading, but never an unreached seek target', async () => {
+test('saves the opening position while loading, but never an unreached seek target', {
+  tags: 'slow',
+}, async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0)
   const view = { ...DEFAULT_SCENARIO.view, at: millis(60_000) }
   const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new InProcessSimulationWorker()]

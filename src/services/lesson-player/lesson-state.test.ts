@@ -207,7 +207,9 @@ describe('an intervention in present mode', () => {
     expect(stepPosition().isAtStep).toBe(true)
   })
 
-  test('leaves playback paused if the presenter has paused since the first one', async () => {
+  test('leaves playback paused if the presenter has paused since the first one', {
+    tags: 'slow',
+  }, async () => {
     addIntervention(run, crash)
     await settle()
     pausePlayback(run)
@@ -216,7 +218,7 @@ describe('an intervention in present mode', () => {
     expect(run.state.getState().playing).toBe(false)
   })
 
-  test('suspends the lesson and starts playback', async () => {
+  test('suspends the lesson and starts playback', { tags: 'slow' }, async () => {
     addIntervention(run, crash)
     await settle()
     expect(run.state.getState().playing).toBe(true)
@@ -241,7 +243,7 @@ describe('an intervention in present mode', () => {
     expect([isSuspended(), isDown()]).toEqual([false, false])
   })
 
-  test('preserves the given answer, and can be redone', async () => {
+  test('preserves the given answer, and can be redone', { tags: 'slow' }, async () => {
     getLessonStore(run).setState({ isAnswerRevealed: true, chosenAnswers: [2] })
     addIntervention(run, crash)
     await settle()
@@ -252,7 +254,7 @@ describe('an intervention in present mode', () => {
     expect([isSuspended(), isDown()]).toEqual([true, true])
   })
 
-  test('during a transition returns to the previous step', async () => {
+  test('during a transition returns to the previous step', { tags: 'slow' }, async () => {
     goToAdjacentStep(run, 1)
     for (let i = 0; i < 4; i++) runStubbedAnimationFrames()
     addIntervention(run, crash)
@@ -262,7 +264,7 @@ describe('an intervention in present mode', () => {
     expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
   })
 
-  test('is reverted by jumping to a step', async () => {
+  test('is reverted by jumping to a step', { tags: 'slow' }, async () => {
     addIntervention(run, crash)
     await settle()
     await Promise.all([jumpToStep(run, 2), settle()])
@@ -270,7 +272,7 @@ describe('an intervention in present mode', () => {
     expect(isDown()).toBe(false)
   })
 
-  test('in a later scene returns to that scene', async () => {
+  test('in a later scene returns to that scene', { tags: 'slow' }, async () => {
     const other = {
       ...scenarioWithSteps,
       script: [{ at: millis(300), skip: 0, act: crash }],
@@ -288,7 +290,7 @@ describe('an intervention in present mode', () => {
     expect(isDown()).toBe(true)
   })
 
-  test('no longer suspends the lesson once another scenario is opened', async () => {
+  test('no longer suspends the lesson once another scenario is opened', { tags: 'slow' }, async () => {
     addIntervention(run, crash)
     await settle()
     void run.open(DEFAULT_SCENARIO)

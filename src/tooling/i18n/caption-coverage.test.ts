@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { SAMPLE_CLAIMS } from '#content/narration/facts/testing/claim-samples.ts'
 import { extractAllMessages } from './extract.ts'

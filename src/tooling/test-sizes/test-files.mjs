@@ -41,7 +41,7 @@ const SHARED_STATE_MARKS = [
   // Replaced globals: `vi.stubGlobal`, and helpers such as `stubWorkers`.
   /\b(stub[A-Z]\w*|useFakeTimers)[(<]/,
   // The app's singletons.
-  /\b([a-z]\w+Store\.|safeLocalStorage|registerFeatureModules)/,
+  /\b([a-z]\w+Store\.|safeLocalStorage|registerFeatureModules|setSettledListener)/,
 ]
 
 const TEST_FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' })

@@ -29,8 +29,9 @@ test('the weekly workflow runs every part', () => {
 
 test('a file runs at a larger size only if it declares that size', () => {
   expect(listTestFilesWithSize('full')).toContain('src/core/check/properties.test.ts')
-  expect(listTestFilesWithSize('full')).not.toContain('src/features/trace/model/snippets.test.ts')
-  expect(listTestFilesWithSize('long')).toContain('src/features/trace/model/snippets.test.ts')
+  expect(listTestFilesWithSize('full')).not.toContain('src/core/base/heap.test.ts')
+  expect(listTestFilesWithSize('long')).toContain('src/core/check/properties.test.ts')
+  expect(listTestFilesWithSize('long')).not.toContain('src/core/check/determinism.test.ts')
 })
 
 test('a file with cases for the full size tags a test, or they would never run', () => {

@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 
 import { act, render } from '@testing-library/react'
 import { memo } from 'react'

@@ -59,7 +59,9 @@ test('a seek and calls that aim far apart all arrive', { tags: 'slow' }, async (
   expect(run.player.now).toBe(millis(40_000))
 })
 
-test('playback reaches its goal from a position whose records are still arriving', async () => {
+test('playback reaches its goal from a position whose records are still arriving', {
+  tags: 'slow',
+}, async () => {
   const { run, finish } = await open()
   const opened = run.open({ ...FRESH_SCENARIO, view: { ...FRESH_SCENARIO.view, at: millis(69_400) } })
   await finish(opened.then(() => run.player.playTo(at(70_000), { maxMs: 200 })))

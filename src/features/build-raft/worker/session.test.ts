@@ -114,7 +114,7 @@ test('playback pauses after exactly the events that run a breakpoint’s line', 
   ).toEqual([1, 1])
 })
 
-test('each call’s summary agrees with the states around it', async () => {
+test('each call’s summary agrees with the states around it', { tags: 'slow' }, async () => {
   const run = await open(SOLUTION_PROGRAM, scenarioOf(6))
   const seen = new Set<string>()
   for (let eventCount = 1; eventCount < 150; eventCount++) {
@@ -171,7 +171,7 @@ describe('a stage’s scenario shows what the stage adds', () => {
   test('logs converge', async () => {
     expect((await play(5, 800)).map((frame) => logs(frame) === '1334 1334 1334')).toEqual([false, true])
   })
-  test('the entry that Figure 8 overwrites was not committed', async () => {
+  test('the entry that Figure 8 overwrites was not committed', { tags: 'slow' }, async () => {
     expect((await play(6, 250)).map(({ committed }) => committed)).toEqual([2, 0])
     expect((await play(6, 800)).map(logs)).toEqual(Array(2).fill('12 135 135 135 135'))
   })

@@ -148,7 +148,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(await decodeScenarioLink(link ?? '')).toMatchObject({ ok: true, scenario: found?.scenario })
   })
 
-  test('injects optional faults only on request', () => {
+  test('injects optional faults only on request', { tags: 'slow' }, () => {
     const findsViolation = (optionalFaults: Task['optionalFaults']) => {
       reports = []
       const worker = createSearcher()

@@ -118,7 +118,7 @@ test('backing off by term saves a round trip for each further conflicting entry 
   expect(times).toEqual([10 * 20 + 10, 20 + 10])
 })
 
-test('PreVote keeps a flaky link from causing elections (Thesis §9.6)', () => {
+test('PreVote keeps a flaky link from causing elections (Thesis §9.6)', { tags: 'slow' }, () => {
   const [plain, preVote] = summarize(builtIn('pre-vote', 10))
   expect(plain?.median).toBeGreaterThan(5)
   expect(preVote?.max).toBe(0)
@@ -141,7 +141,9 @@ test('every cluster size commits in about two round trips of 30 ms', () => {
   for (const median of medians('cluster-size', 3)) expect(Math.abs(median - 60)).toBeLessThan(3)
 })
 
-test('each step of message loss lowers the share of commands that are answered in time', () => {
+test('each step of message loss lowers the share of commands that are answered in time', {
+  tags: 'slow',
+}, () => {
   const shares = medians('message-loss', 9)
   expect(shares[0]).toBe(100)
   expect(shares).toEqual([...new Set(shares)].sort((a, b) => b - a))

@@ -58,7 +58,7 @@ test.each([
   expect(loss && formatVerdict(describeWhetherEntryIsSafe('no', holders, board.length, loss))).toBe(sentence)
 })
 
-test('an entry that can be lost was never committed', () => {
+test('an entry that can be lost was never committed', { tags: 'slow' }, () => {
   const all = generateAllPossibleLogs(2, 3)
   let lost = 0
   for (const logs of enumerateLogCombinations([all, all, all])) {

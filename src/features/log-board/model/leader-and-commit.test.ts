@@ -194,7 +194,9 @@ test('playing on from Figure 7 repairs the logs in term 8, and survives a link a
   expect(validateScenario({ ...scenario, initial: twoLeaders }).ok).toBe(false)
 })
 
-test('a run starts with the board’s labels and crashed servers, before any event', async () => {
+test('a run starts with the board’s labels and crashed servers, before any event', {
+  tags: 'slow',
+}, async () => {
   const board = parse(FIGURE_7.replace('leader for term 8', 'down'))
   const { replay } = analyzeReachable(board)
   const scenario = buildScenarioStartingFromLogs(board, replay)

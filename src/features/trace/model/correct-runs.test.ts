@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { checkTrace } from './checks/checker.ts'
@@ -130,11 +130,15 @@ const ONCE_BLAMED = [
   ['terms that are lost in a longer run without messages', 'without restarts', 1, '682', crashFuzzPlans],
 ] as const
 
-test.each(ONCE_BLAMED)('no false positive for %s', (...[, name, seed, path, plans = safeFuzzPlans]) => {
-  const isWhole = name !== 'as it is'
-  const check = (plan: FuzzPlan) => {
-    const lines = traceOf(plan, isWhole)
-    expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
-  }
-  fc.assert(fc.property(plans, check), { seed, path, numRuns: 1, endOnFailure: true })
-})
+test.each(splitByTestSize(ONCE_BLAMED, 7))(
+  'no false positive for %s',
+  { tags: 'sized' },
+  (...[, name, seed, path, plans = safeFuzzPlans]) => {
+    const isWhole = name !== 'as it is'
+    const check = (plan: FuzzPlan) => {
+      const lines = traceOf(plan, isWhole)
+      expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
+    }
+    fc.assert(fc.property(plans, check), { seed, path, numRuns: 1, endOnFailure: true })
+  },
+)

@@ -378,7 +378,7 @@ test.each([1, 2])(
   },
 )
 
-test('a commit that one run never reaches is a different outcome', async () => {
+test('a commit that one run never reaches is a different outcome', { tags: 'slow' }, async () => {
   const shown = await outcomesWith(DEFAULT_SCENARIO.seed, scriptItemAt(42, { kind: 'Isolate', server: 1 }))
   expect(shown.at(-1)).toMatch(
     inOrder(sourceText('committedCount', { count: 1 }), sourceText('committedCount', { count: 0 })),

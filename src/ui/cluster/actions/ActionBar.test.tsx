@@ -59,7 +59,9 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
   expect(enabledLabels()).toEqual([...expected, 'More'])
 })
 
-test('with two leaders, only the write to the one that is cut off is sent once', async () => {
+test('with two leaders, only the write to the one that is cut off is sent once', {
+  tags: 'slow',
+}, async () => {
   const { run, click, lastAct } = await renderAt(1000, { script: isolateS3 })
   const other = labels()[1] ?? ''
   expect(other).toMatch(/^Send to S[1245]$/)
@@ -77,7 +79,9 @@ test('a button says at once that its action is waiting', async () => {
   expect(lastAct()).toBeUndefined()
 })
 
-test('another click cancels only that button’s action, but a double click does not', async () => {
+test('another click cancels only that button’s action, but a double click does not', {
+  tags: 'slow',
+}, async () => {
   const { run, click } = await renderAt(300, { script: isolateS3 })
   await userEvent.dblClick(screen.getByRole('button', { name: 'Send to majority' }))
   await click('Heal the network')

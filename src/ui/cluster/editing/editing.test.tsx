@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { dequal } from 'dequal'
@@ -76,9 +77,7 @@ const truncateButton = (index: number) =>
 const ARRIVAL = sourceText('arrivalOfMessage')
 const APPEND = sourceText('entriesToAppend')
 
-test('several edits in the table take effect at one paused moment, and are undone one by one', {
-  tags: 'slow',
-}, async () => {
+test('several edits in the table take effect at one paused moment, and are undone one by one', async () => {
   const { run, type, settle, server } = await renderAt(300, <VariablesTable />)
   await type(variable('currentTerm', 2), '7')
   await type(variable('votedFor', 2), 's4')
@@ -130,9 +129,7 @@ test.each(['soon', '99'])('a commitIndex of %s is refused, and stays in its fiel
   expect(run.state.getState().undoable).toEqual([])
 })
 
-test('the table is one tab stop, in which the arrow keys skip the cells without a value', {
-  tags: 'slow',
-}, async () => {
+test('the table is one tab stop, in which the arrow keys skip the cells without a value', async () => {
   await renderAt(300, <VariablesTable />)
   const focusedTitle = () => document.activeElement?.getAttribute('title')
   await userEvent.keyboard('{Tab}{ArrowDown}{ArrowRight>4/}{ArrowDown}')
@@ -156,9 +153,7 @@ test('nothing can be edited during playback, or in the table of a lesson', async
   expect([screen.getAllByRole('row').length, screen.queryAllByTitle(/^Edit/)]).toEqual([7, []])
 })
 
-test('the inspector appends, changes and truncates entries, and sets the timer', {
-  tags: 'slow',
-}, async () => {
+test('the inspector appends, changes and truncates entries, and sets the timer', async () => {
   const { run, type, settle, server } = await renderAt(300, <ServerPanel />)
   act(() => selectServer(run, serverId(2)))
   await type(variable('currentTerm', 2), '3')

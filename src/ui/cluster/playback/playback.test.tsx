@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+// @module-tag slow
 
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import type { ReactNode } from 'react'

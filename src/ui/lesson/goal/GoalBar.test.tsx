@@ -111,7 +111,9 @@ test('moves that belong together but were made apart lead to a reset', async () 
   expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
 })
 
-test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', async () => {
+test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', {
+  tags: 'slow',
+}, async () => {
   const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await clickServer(4)
   expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalFrozen')])
@@ -128,7 +130,9 @@ test('time waits between the moves, any solution counts, and the next step shows
   expect(Math.min(...times), 'nothing is replayed').toBeGreaterThan(millis(310))
 })
 
-test('Next plays the solution first, which does not count as reaching the goal', async () => {
+test('Next plays the solution first, which does not count as reaching the goal', {
+  tags: 'slow',
+}, async () => {
   const { onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await clickServer(4)
   await perform(() => revealAnswerOrAdvance(run))
@@ -174,7 +178,9 @@ test('Play does not run the solution, a failed attempt says so, and Reset starts
   expect(TWO_LEADERS.hints.map((hint) => screen.queryByText(hint) !== null)).toEqual([true, false])
 })
 
-test('a named attempt continues after a reload, until it is reset or reaches the goal', async () => {
+test('a named attempt continues after a reload, until it is reset or reaches the goal', {
+  tags: 'slow',
+}, async () => {
   const reload = (attemptName = 'ada') => {
     cleanup()
     run?.close()
@@ -197,7 +203,7 @@ test('a named attempt continues after a reload, until it is reset or reaches the
   expect(readAttempt()).toEqual(['ready', 0])
 })
 
-test('only the allowed actions are offered, and the cluster reacts to each', async () => {
+test('only the allowed actions are offered, and the cluster reacts to each', { tags: 'slow' }, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { click, clickServer } = await renderGoal(
     buildGoal({
@@ -214,7 +220,9 @@ test('only the allowed actions are offered, and the cluster reacts to each', asy
   expect(getStatus()).toBe(sourceText('goalReached'))
 })
 
-test('a move out of order reminds the user of Reset, and a click on a server sends its only command', async () => {
+test('a move out of order reminds the user of Reset, and a click on a server sends its only command', {
+  tags: 'slow',
+}, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { clickServer } = await renderGoal(
     buildGoal({
@@ -228,7 +236,7 @@ test('a move out of order reminds the user of Reset, and a click on a server sen
   expect([run.state.getState().frame?.committed, getStatus()]).toEqual([1, sourceText('goalNotYet')])
 })
 
-test('a run that a violation has stopped asks for a reset', async () => {
+test('a run that a violation has stopped asks for a reset', { tags: 'slow' }, async () => {
   const { click, clickServer } = await renderGoal(
     { ...TWO_LEADERS, goal: { terms: { atLeast: 9 } } },
     { voteTwice: true },
@@ -248,7 +256,9 @@ test('the first move counts, although it is made at the time of the step', async
   expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalReached')])
 })
 
-test('when every button needs a server that is down, the attempt is called a dead end', async () => {
+test('when every button needs a server that is down, the attempt is called a dead end', {
+  tags: 'slow',
+}, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { click } = await renderGoal(
     buildGoal({

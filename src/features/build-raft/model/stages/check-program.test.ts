@@ -109,7 +109,7 @@ test.for(byTestSize({ quick: EARLY_BUGS, full: PLANTED_BUGS }))(
   },
 )
 
-test('a stall names the handler that is misspelled', async () => {
+test('a stall names the handler that is misspelled', { tags: 'slow' }, async () => {
   const source = SOLUTION.replaceAll('onHeartbeatTimeout', 'onHeartBeatTimeout')
   expect((await check(source)).finding).toMatchObject({
     rule: 'leaderDeposed',
@@ -118,7 +118,7 @@ test('a stall names the handler that is misspelled', async () => {
   })
 })
 
-test('a violation is reported instead of the exception that follows it', async () => {
+test('a violation is reported instead of the exception that follows it', { tags: 'slow' }, async () => {
   const throwsLater = edit('this.votes.add(peer)', 'this.votes.add(this.peers.length === 4 ? null.x : peer)')
   expect((await check(throwsLater)).finding?.rule).toBe('exception')
   expect((await check(edit('&& isFree', '', throwsLater))).finding?.rule).toBe('VotesOncePerTerm')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { PROGRESS_EXAMPLES } from '../testing/progress-examples.ts'
