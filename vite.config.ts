@@ -2,7 +2,6 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
 import { listIsolatedTestFiles } from './src/tooling/test-sizes/test-files.mjs'
-import { bindImportsPlugin } from './src/tooling/vite/bind-imports-plugin.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
@@ -28,7 +27,6 @@ export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
     react({ jsxImportSource: '#jsx' }),
-    bindImportsPlugin(),
     markdownPlugin(),
     compiledContentPlugin(process.cwd()),
     catalogPlugin(),

@@ -27,6 +27,7 @@ import { resetFocusHistory } from '#ui/keyboard/focus.ts'
 import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { App } from '../App.tsx'
 import { APP_FEATURE_MODULES } from '../features.ts'
+import { openInitialScenarioWithAutosave } from '../session.ts'
 import { runAnimationFrame, stubBrowserApis } from './browser-stubs.ts'
 import { WorkerStub } from './worker-stub.ts'
 
@@ -55,8 +56,6 @@ configure({ asyncUtilTimeout: TIMEOUT_MS, getElementError: (message) => new Erro
 registerFeatureModules(APP_FEATURE_MODULES)
 // A session never unsubscribes, because it lasts as long as the page.
 const onNavigation = vi.spyOn(navigation, 'onNavigation')
-// Imported after the spy is in place, because `bindImportsPlugin` reads a module's imports when it loads.
-const { openInitialScenarioWithAutosave } = await import('../session.ts')
 let openRun: Run | null = null
 let hasPendingWork = false
 setSettledListener((isSettled) => {
