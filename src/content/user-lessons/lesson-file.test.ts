@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { micros } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
@@ -252,10 +253,14 @@ describe('a copy', () => {
   const copySteps = (name: string, steps: readonly Step[]) =>
     parse(formatLesson(toLesson({ ...DEFAULT_SCENARIO, name, steps })))
 
-  test.for(COURSE_LESSONS)('of the lesson $id plays the same', (lesson) => {
-    const { title, steps, recap } = lesson
-    expect(parse(formatLesson(lesson))).toMatchObject({ title, steps, recap })
-  })
+  test.for(splitByTestSize(COURSE_LESSONS, 6))(
+    'of the lesson $id plays the same',
+    { tags: 'sized' },
+    (lesson) => {
+      const { title, steps, recap } = lesson
+      expect(parse(formatLesson(lesson))).toMatchObject({ title, steps, recap })
+    },
+  )
 
   test('of each library scenario plays the same', () => {
     for (const { scenario } of SCENARIO_LIBRARY.slice(1)) {

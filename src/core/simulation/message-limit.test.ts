@@ -43,7 +43,7 @@ describe('a run with too many in-flight messages', () => {
   it.each([
     ['storm', storm],
     ['flood', flood],
-  ])('%s: World and SimulationHistory halt at the same event', (_, setup) => {
+  ])('%s: World and SimulationHistory halt at the same event', { tags: 'slow' }, (_, setup) => {
     const world = new World(setup)
     while (world.advance());
     expect(world.network.inFlight.size).toBeGreaterThan(20_000)

@@ -64,7 +64,7 @@ function checkLeadership(headline: string, { servers, cuts }: Frame): void {
 }
 
 const SCENARIO_IDS = byTestSize({
-  quick: ['split-vote', 'figure-7', 'minority-leader'],
+  quick: ['minority-leader'],
   full: SCENARIO_LIBRARY.map(({ id }) => id),
   long: SCENARIO_LIBRARY.map(({ id }) => id),
 })

@@ -160,7 +160,7 @@ describe('a hostile or half-written handler', () => {
     ['malformed', 'this.role = "Leader"'],
     ['malformed', 'this.log = []'],
     ['malformed', 'this.commitIndex = 1n'],
-  ] as const)('gets the error %s at its line: %s', async ([rule, code]) => {
+  ] as const)('gets the error %s at its line: %s', { tags: 'slow' }, async ([rule, code]) => {
     expect(await check(inHandler(code))).toMatchObject({
       passed: false,
       stage: 1,

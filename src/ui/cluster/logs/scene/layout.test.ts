@@ -14,7 +14,6 @@ import {
   PAGE_LOG_WINDOW,
   playRun,
   randomRun,
-  TYPICAL_LIBRARY_IDS,
 } from '../testing/logs-runs.ts'
 import {
   findClipped,
@@ -34,7 +33,10 @@ const PANES = {
   timeline: { width: 551, height: 113, hasIndexMarkers: true },
   presentation: { width: 590, height: 520, minFontSize: 20 },
 }
-const LIBRARY_RUNS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }).map(libraryRun)
+const LIBRARY_RUNS = byTestSize({
+  quick: ['figure-7', 'minority-leader', 'long-absent-snapshot'],
+  full: ALL_LIBRARY_IDS,
+}).map(libraryRun)
 const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 1, full: 12, long: 60 }) }, (_, i) =>
   randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
 )
