@@ -114,13 +114,13 @@ class GoalPlayer {
     else if (frame !== null && run.isCurrentFrame(frame)) this.followPlayback(current, frame.eventCount)
   }
 
-  /** Stops the clock while the user chooses an action, and judges the attempt whenever playback is paused. */
+  /** Stops the clock while the user chooses an action, and checks the attempt whenever playback is paused. */
   private followPlayback(current: GoalStep, eventCount: number): void {
     const { playing, selection, tool } = this.run.state.getState()
     const isChoosing = selection !== null || tool !== 'select'
     if (playing && isChoosing) return this.pauseForChoice()
     if (this.isPausedForChoice && !isChoosing) return this.resumeAfterChoice()
-    if (!playing) return this.judgeAttempt(current, eventCount)
+    if (!playing) return this.updateOutcome(current, eventCount)
     // A presenter can also start playback with a key.
     if (this.playback === null) this.play()
   }
@@ -135,7 +135,7 @@ class GoalPlayer {
     setPlaying(this.run, true)
   }
 
-  private judgeAttempt(current: GoalStep, eventCount: number): void {
+  private updateOutcome(current: GoalStep, eventCount: number): void {
     if (isReachedWithin(this.outcome, eventCount)) this.onGoalReached(current)
     else this.checkDeadEnd(current, eventCount)
   }
