@@ -1,28 +1,20 @@
+import { dequal } from 'dequal'
 import { ChevronDown } from 'lucide-react'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import { addIntervention } from '#services/actions/edit.ts'
+import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
 import {
   cancelWaitingAction,
   canElectLeader,
   getWaitingActionsStore,
-  type QuickAction,
-  requestQuickAction,
-  sendCommand,
 } from '#services/actions/quick-actions.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
-import {
-  findCommandToOverwrite,
-  findCommandToRetry,
-  findRepairToReplay,
-  findServerToRestart,
-  listRivalRecipients,
-} from '#services/actions/suggestions.ts'
+import { findCommandToOverwrite, findRepairToReplay } from '#services/actions/suggestions.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
@@ -33,82 +25,60 @@ const REPLAY_OFFER_MS = 12_000
 
 /** Three things to try, each of which turns into its natural sequel in place, and a menu with the rest. */
 export function QuickActions() {
+  const buttons = useBarButtons()
+  const stranded = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToOverwrite(frame)))
+  const senders = buttons.slice(0, -2)
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
       <div className="quick-actions-send">
-        <SendButtons />
+        {senders.map((button, i) => (
+          // Keyed by position, so that the focus stays when a label changes.
+          <ActionButton key={String(i)} button={button}>
+            {stranded !== null && senders.length === 1
+              ? t('Send a command to overwrite {command}', { command: formatCommandAsInLog(stranded) })
+              : undefined}
+          </ActionButton>
+        ))}
       </div>
-      <CrashButton />
-      <NetworkButton />
+      <CrashButton restart={buttons.find(({ kind }) => kind === 'restart')} />
+      <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} />
       <MoreMenu />
     </div>
   )
 }
 
-/** Sends a new command. The button splits in two to offer a choice of leaders, or a retry of a lost write. */
-function SendButtons() {
-  const run = useRun()
-  const [older, newer] = useThrottledRunState(
-    useShallow(({ frame }) => (frame ? listRivalRecipients(frame) : [])),
-  )
-  const lost = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToRetry(frame)))
-  const stranded = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToOverwrite(frame)))
-  if (older !== undefined && newer !== undefined)
-    return [older, newer].map((recipient, i) => (
-      <ActionButton
-        // Keyed by position, so that the focus stays when a label changes.
-        key={String(i)}
-        variant="primary"
-        {...(recipient === 'majority'
-          ? { action: 'sendToMajority' }
-          : { onClick: () => sendCommand(run, recipient) })}
-      >
-        {recipient === 'majority'
-          ? t('Send to majority')
-          : t('Send to {server}', { server: formatNodeName(recipient) })}
-      </ActionButton>
-    ))
-  return [
-    <ActionButton key="0" variant="primary" action="send">
-      {stranded === null || lost !== null
-        ? t('Send a command')
-        : t('Send a command to overwrite {command}', { command: formatCommandAsInLog(stranded) })}
-    </ActionButton>,
-    lost !== null && (
-      <ActionButton key="1" singleClick onClick={() => sendCommand(run, null, lost)}>
-        {t('Retry {command}', { command: formatCommandAsInLog(lost) })}
-      </ActionButton>
-    ),
-  ]
+const BUTTONS_WHILE_LOADING: readonly BarButton[] = [
+  { kind: 'send' },
+  { kind: 'crashLeader' },
+  { kind: 'split' },
+]
+
+/** Returns the same list for as long as the buttons stay the same, so that a new frame does not render the bar. */
+function useBarButtons(): readonly BarButton[] {
+  const shown = useRef(BUTTONS_WHILE_LOADING)
+  return useThrottledRunState(({ frame, scenario }) => {
+    const buttons = frame === null ? BUTTONS_WHILE_LOADING : listBarButtons(frame, scenario)
+    if (!dequal(buttons, shown.current)) shown.current = buttons
+    return shown.current
+  })
 }
 
-function CrashButton() {
-  const run = useRun()
-  const down = useThrottledRunState(({ frame, scenario }) => frame && findServerToRestart(frame, scenario))
+function CrashButton({ restart }: { readonly restart: BarButton | undefined }) {
   const isLeaderless = useThrottledRunState(
     ({ frame }) => frame !== null && currentLeader(frame.servers) === null && !canElectLeader(frame),
   )
-  const isWaiting = useIsWaiting('crashLeader')
-  if (down !== null && !isWaiting)
-    return (
-      <ActionButton singleClick onClick={() => addIntervention(run, { kind: 'Restart', server: down })}>
-        {t('Restart {server}', { server: formatNodeName(down) })}
-      </ActionButton>
-    )
+  const isWaiting = useWaitingActions('crashLeader').length > 0
+  if (restart !== undefined && !isWaiting) return <ActionButton button={restart} />
   return (
     <ActionButton
-      singleClick
-      action="crashLeader"
+      button={{ kind: 'crashLeader' }}
       disabledReason={isLeaderless ? t('There is no leader.') : null}
-    >
-      {t('Crash the leader')}
-    </ActionButton>
+    />
   )
 }
 
-function NetworkButton() {
+function NetworkButton({ isCut }: { readonly isCut: boolean }) {
   const run = useRun()
-  const isCut = useThrottledRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   const isAlone = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
   const repair = useThrottledRunState(
     useShallow(({ frame, scenario }) => frame && findRepairToReplay(frame, scenario, listEpisodes(run))),
@@ -122,17 +92,12 @@ function NetworkButton() {
   // The offer does not expire under the pointer.
   const [isPointedAt, setPointedAt] = useState(false)
   const pointing = { onPointerMove: () => setPointedAt(true), onPointerLeave: () => setPointedAt(false) }
-  const isWaiting = useIsWaiting('split')
-  if (isCut && !isWaiting)
-    return (
-      <ActionButton singleClick action="heal" {...pointing}>
-        {t('Heal the network')}
-      </ActionButton>
-    )
+  const isWaiting = useWaitingActions('split').length > 0
+  if (isCut && !isWaiting) return <ActionButton button={{ kind: 'heal' }} {...pointing} />
   if (repair !== null && (!isRepairOld || isPointedAt) && !isWaiting)
     return (
       <ActionButton
-        singleClick
+        button={{ kind: 'split' }}
         disabledReason={repair === 'under way' ? t('The repair is still under way.') : null}
         {...pointing}
         onClick={() => repair !== 'under way' && replayEpisode(run, repair)}
@@ -142,50 +107,70 @@ function NetworkButton() {
     )
   return (
     <ActionButton
-      singleClick
-      action="split"
+      button={{ kind: 'split' }}
       onPointerLeave={pointing.onPointerLeave}
       disabledReason={isAlone ? t('There is no other server.') : null}
-    >
-      {t('Split the network')}
-    </ActionButton>
+    />
   )
 }
 
-function useIsWaiting(action: QuickAction | undefined): boolean {
-  return useStore(getWaitingActionsStore(useRun()), ({ actions }) =>
-    actions.some((other) => other === action),
-  )
+/** Returns the presses of one button that are still waiting. */
+function useWaitingActions(kind: BarButton['kind']) {
+  const { actions } = useStore(getWaitingActionsStore(useRun()))
+  return actions.filter((action) => action === kind)
 }
 
-interface ActionButtonProps extends ButtonProps {
-  /** The action to request, in place of `onClick`. While it waits, the label says what for, and a click cancels it. */
-  readonly action?: QuickAction
+interface ActionButtonProps extends Partial<ButtonProps> {
+  /** Supplies the label and the action, unless `children` and `onClick` replace them. */
+  readonly button: BarButton
 }
 
-function ActionButton({ action, disabledReason = null, children, ...props }: ActionButtonProps) {
+/** A button of the bar. While its action waits, the label says what for, and a click cancels it. */
+function ActionButton({ button, disabledReason = null, children, ...props }: ActionButtonProps) {
   const run = useRun()
-  const isWaiting = useIsWaiting(action)
+  const [waiting] = useWaitingActions(button.kind)
   const hasEnded = useThrottledRunState(({ frame }) => frame !== null && frame.end !== null)
-  const waitingLabel = action === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…')
+  const isSend = ['send', 'sendTo', 'sendToMajority'].includes(button.kind)
+  const waitingLabel = waiting === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…')
   return (
     <Button
-      {...props}
       // Beside an editor, the main action is to run the code.
-      {...(run.hasProgram && { variant: 'plain' })}
-      {...(action !== undefined && { onClick: () => requestQuickAction(run, action) })}
-      {...(action !== undefined &&
-        isWaiting && {
-          className: 'waiting',
-          title: t('Select it again to cancel'),
-          singleClick: true,
-          onClick: () => cancelWaitingAction(run, action),
-        })}
+      variant={isSend && !run.hasProgram ? 'primary' : 'plain'}
+      singleClick={!isSend}
+      onClick={() => pressBarButton(run, button)}
+      {...props}
+      {...(waiting !== undefined && {
+        className: 'waiting',
+        title: t('Select it again to cancel'),
+        singleClick: true,
+        onClick: () => cancelWaitingAction(run, waiting),
+      })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
     >
-      {isWaiting ? waitingLabel : children}
+      {waiting === undefined ? (children ?? formatLabel(button)) : waitingLabel}
     </Button>
   )
+}
+
+function formatLabel(button: BarButton): string {
+  switch (button.kind) {
+    case 'send':
+      return t('Send a command')
+    case 'sendTo':
+      return t('Send to {server}', { server: formatNodeName(button.server) })
+    case 'sendToMajority':
+      return t('Send to majority')
+    case 'retry':
+      return t('Retry {command}', { command: formatCommandAsInLog(button.command) })
+    case 'crashLeader':
+      return t('Crash the leader')
+    case 'restart':
+      return t('Restart {server}', { server: formatNodeName(button.server) })
+    case 'split':
+      return t('Split the network')
+    case 'heal':
+      return t('Heal the network')
+  }
 }
 
 function MoreMenu() {

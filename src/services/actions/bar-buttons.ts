@@ -1,0 +1,51 @@
+// Which one-click buttons the action bar shows, and what each of them does. The view adds their labels.
+
+import type { ServerId } from '#core/base/ids.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { addIntervention } from './edit.ts'
+import { requestQuickAction, sendCommand } from './quick-actions.ts'
+import { findCommandToRetry, findServerToRestart, listRivalRecipients } from './suggestions.ts'
+
+/** A one-click button of the action bar. */
+export type BarButton =
+  | { readonly kind: 'send' }
+  /** Sends a new command to one of two leaders, or to a leader that is cut off. */
+  | { readonly kind: 'sendTo'; readonly server: ServerId }
+  /** Sends a new command to the leader that the larger side of a partition has yet to elect. */
+  | { readonly kind: 'sendToMajority' }
+  | { readonly kind: 'retry'; readonly command: KeyValueCommand }
+  | { readonly kind: 'crashLeader' }
+  | { readonly kind: 'restart'; readonly server: ServerId }
+  | { readonly kind: 'split' }
+  | { readonly kind: 'heal' }
+
+/** Lists the bar's buttons from left to right. A button with nothing to act on is listed too, and does nothing. */
+export function listBarButtons(frame: Frame, scenario: Scenario): BarButton[] {
+  const down = findServerToRestart(frame, scenario)
+  return [
+    ...listSendButtons(frame),
+    down === null ? { kind: 'crashLeader' } : { kind: 'restart', server: down },
+    { kind: frame.cuts.length > 0 ? 'heal' : 'split' },
+  ]
+}
+
+function listSendButtons(frame: Frame): BarButton[] {
+  const rivals = listRivalRecipients(frame)
+  if (rivals.length > 0)
+    return rivals.map((server) =>
+      server === 'majority' ? { kind: 'sendToMajority' } : { kind: 'sendTo', server },
+    )
+  const command = findCommandToRetry(frame)
+  return command === null ? [{ kind: 'send' }] : [{ kind: 'send' }, { kind: 'retry', command }]
+}
+
+/** Does what a button says, as one undoable edit. It may first have to wait; see `requestQuickAction`. */
+export function pressBarButton(run: Run, button: BarButton): void {
+  if (button.kind === 'sendTo') sendCommand(run, button.server)
+  else if (button.kind === 'retry') sendCommand(run, null, button.command)
+  else if (button.kind === 'restart') addIntervention(run, { kind: 'Restart', server: button.server })
+  else requestQuickAction(run, button.kind)
+}
