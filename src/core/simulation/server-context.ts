@@ -3,16 +3,18 @@ import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import { isBugEffectActive, type ServerFact } from '../bugs/bugs.ts'
 import type { ContextWithBugs } from '../bugs/step-with-bugs.ts'
 import { CORRECT_STEPS } from '../raft/correct-steps.ts'
-import { isSamePayload } from '../raft/model/commands.ts'
-import { entryAt, type Log, lastIndex, termAt } from '../raft/model/log.ts'
+import { isKeyValueCommand, isSamePayload } from '../raft/model/commands.ts'
+import { entriesBetween, entryAt, type Log, lastIndex, termAt } from '../raft/model/log.ts'
 import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
+import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from './cluster/clients.ts'
 import type { SimulationEventContext } from './cluster/event-context.ts'
 import { type Host, persistServerState, simulationTimeToHostClock } from './cluster/host.ts'
 import { lastCommittedIndexIn } from './cluster/world-state.ts'
 import { hasUnsafeEdit } from './interventions/intervention-traits.ts'
 import type { Fact, FactAnnotations, FactOfKind } from './model/facts.ts'
 import type { Settings } from './model/settings.ts'
+import { noteCatchUp } from './observations/catch-ups.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
 export class SimulatedRaftContext implements ContextWithBugs {
@@ -76,11 +78,9 @@ function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)
-  const belief = correctBelief(fact, host, world)
+  const notes = compareWithCluster(fact, host, world)
   const annotations =
-    TRUSTS_LOGS.includes(fact.kind) && hasUnsafeEdit(world)
-      ? ({ ...belief, afterEdit: true } as const)
-      : belief
+    TRUSTS_LOGS.includes(fact.kind) && hasUnsafeEdit(world) ? ({ ...notes, afterEdit: true } as const) : notes
   if (heldFor.length > 0) return { ...fact, ...annotations, heldFor }
   return annotations === null ? fact : { ...fact, ...annotations }
 }
@@ -136,8 +136,12 @@ function heldRecipients(
   }
 }
 
-/** Returns how the cluster's true state differs from what a server assumes in a fact, or `null` if it does not. */
-function correctBelief(fact: ServerFact, host: Host, world: SimulationEventContext): FactAnnotations | null {
+/** Returns what the cluster's true state adds to a server's fact or corrects in it, or `null` if there is nothing. */
+function compareWithCluster(
+  fact: ServerFact,
+  host: Host,
+  world: SimulationEventContext,
+): FactAnnotations | null {
   const { server } = host
   switch (fact.kind) {
     case 'VoteGranted':
@@ -156,8 +160,10 @@ function correctBelief(fact: ServerFact, host: Host, world: SimulationEventConte
       return noteDifferingLogs(server, fact.leader, fact.first, fact.last, world)
     case 'MatchAdvanced':
       return noteLostCopies(server, [fact.follower], fact.to, world)
+    case 'EntriesAppended':
+      return noteCatchUp(fact, host, (world.hostOf(fact.leader) as Host).server)
     case 'Committed':
-      return correctCommit(fact, host, world)
+      return addUserCommands(correctCommit(fact, host, world), fact, server)
     case 'CommitHeld':
       return (
         noteAlreadyCommitted(server, fact.index, world) ??
@@ -212,6 +218,20 @@ function correctCommit(
     (diskFailureCount > 0 && termAt(server.log, committedBefore) === server.currentTerm) ||
     world.hosts.some((other) => hasOtherCommand(other.server.log, server.log, committedBefore))
   return { ...lost, committedBefore, ...(isAmbiguous && { logsDiffer: true }) }
+}
+
+function addUserCommands(
+  notes: FactAnnotations | null,
+  { first, last }: FactOfKind<'Committed'>,
+  { log }: Server,
+): FactAnnotations | null {
+  const firstNew = notes?.committedBefore === undefined ? first : logIndex(notes.committedBefore + 1)
+  const entries = entriesBetween(log, firstNew, last)
+  if (!entries.some(({ request }) => request?.client === MANUAL_CLIENT_ID)) return notes
+  const commands = entries.flatMap(({ command, request }) =>
+    request?.client !== WORKLOAD_CLIENT_ID && isKeyValueCommand(command) ? command : [],
+  )
+  return commands.length === 0 ? notes : { ...notes, commands }
 }
 
 const noteAlreadyCommitted = (

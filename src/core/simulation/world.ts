@@ -40,7 +40,6 @@ import {
   nextDiskEventTime,
   scheduleNextHostEvent,
 } from './cluster/host.ts'
-import { trackCommandsSentOnce } from './cluster/lost-commands.ts'
 import type { InFlightMessage } from './cluster/network.ts'
 import { Network } from './cluster/network.ts'
 import { StaleReadDetector } from './cluster/stale-reads.ts'
@@ -59,6 +58,10 @@ import { placeNewServer } from './interventions/site-interventions.ts'
 import type { Fact, MessageLossReason } from './model/facts.ts'
 import { getInitialSettingsChanges, type ScriptItem, type SimulationConfig } from './model/script.ts'
 import type { Settings } from './model/settings.ts'
+import { noteMissedEntries } from './observations/catch-ups.ts'
+import { listDuplicates } from './observations/duplicates.ts'
+import { trackCommandsSentOnce } from './observations/lost-commands.ts'
+import { findSplitVote } from './observations/split-votes.ts'
 import { SimulatedRaftContext } from './server-context.ts'
 
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
@@ -198,6 +201,7 @@ export class World {
     while (this.hosts.length < id) {
       const server = serverId(this.hosts.length + 1)
       const host = createHost(server, { index: logIndex(0), configuration: NO_CONFIGURATION }, null)
+      for (const other of this.hosts) noteMissedEntries(host, other.server)
       this.hosts.push(host)
       this.fact({ kind: 'ServerAdded', server })
       placeNewServer(this, server)
@@ -262,7 +266,7 @@ export class World {
    */
   run(host: Host, input: ServerInput): void {
     const { server } = host
-    const { electionDue, log, role } = server
+    const { electionDue, log, role, currentTerm, votedFor } = server
     const { length } = log
     try {
       this.step(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)), host)
@@ -272,10 +276,24 @@ export class World {
     }
     if (server.electionDue !== electionDue) host.electionCause = this.event
     if (role !== server.role && server.role === 'leader') this.forgetLostCommits(server)
-    if (server.commitIndex > this.committed) this.recordCommit(server)
+    if (server.votedFor !== votedFor || server.currentTerm !== currentTerm) this.reportSplitVote(server)
+    if (server.commitIndex > this.committed) {
+      this.reportDuplicates(server)
+      this.recordCommit(server)
+    }
     if (server.role === 'leader') this.entryCount += server.log.length - length
     this.termCount = Math.max(this.termCount, server.currentTerm - this.skippedTermCount)
     scheduleNextHostEvent(host, this.now)
+  }
+
+  private reportSplitVote(voter: Server): void {
+    const fact = this.observer?.fact && findSplitVote(voter, this)
+    // With a bug or a lost vote, a candidate may win all the same.
+    if (fact && !hasBrokenRaftAssumptions(this)) this.fact(fact)
+  }
+
+  private reportDuplicates(leader: Server): void {
+    if (this.observer?.fact) for (const fact of listDuplicates(leader, this)) this.fact(fact)
   }
 
   /** Stops counting entries as committed once a new leader lacks them because log tails were lost or edited. */
@@ -308,6 +326,7 @@ export class World {
     if (!host.up) return this.lose(flight, 'ServerDown')
     if (host.paused) {
       host.inbox.push(flight)
+      this.noteUndelivered(message)
       const { from, to, kind } = message
       this.fact({ kind: 'MessageHeld', from, to, message: kind })
       return
@@ -318,8 +337,14 @@ export class World {
 
   lose(flight: InFlightMessage, why: MessageLossReason): void {
     const { from, to, kind } = flight.message
+    this.noteUndelivered(flight.message)
     this.observer?.ended?.(flight, why)
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
+  }
+
+  private noteUndelivered({ kind, from, to }: Message): void {
+    if (kind === 'AppendEntries' || kind === 'InstallSnapshot')
+      noteMissedEntries(this.hosts[to - 1] as Host, (this.hosts[from - 1] as Host).server)
   }
 
   /** Stops the run at the current event. Does nothing if it has already halted. */

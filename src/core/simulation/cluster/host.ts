@@ -1,4 +1,4 @@
-import { type LogIndex, logIndex, type Micros, NEVER, type ServerId } from '../../base/ids.ts'
+import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import type { ConfigurationWithLogIndex } from '../../raft/model/configuration.ts'
 import { appendToLog, copyLog, emptyLog, type Log, truncateLogFrom } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
@@ -108,6 +108,8 @@ export interface Host {
   electionCause: number
   /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
+  /** The term and last log index of the latest leader when it last failed to reach this host. Only narration uses it. */
+  missed: { readonly term: Term; readonly upTo: LogIndex } | null
 }
 
 /** Creates a host with the given disk contents, or with an empty disk if they are `null`. */
@@ -143,6 +145,7 @@ export function createHost(
     wakeAt: NEVER,
     electionCause: -1,
     sendCauses: [],
+    missed: null,
   }
 }
 

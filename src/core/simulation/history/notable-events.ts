@@ -23,7 +23,6 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'PreVoteCounted',
   'PreVoteDenied',
   'ElectionNotStarted',
-  'EntriesAppended',
   'EntriesKnown',
   'MatchAdvanced',
   'BatchStarted',
@@ -84,6 +83,8 @@ export function factImportance(fact: Fact): FactImportance {
     case 'AppendReplyIgnored':
       // Without this line in the event log, a rejection would seem to have had no answer.
       return fact.why === 'AlreadyBackedUp' || fact.why === 'KnownToMatch' ? 'minor' : 'quiet'
+    case 'EntriesAppended':
+      return fact.catchUp === 'complete' ? 'notable' : 'minor'
     case 'EntriesSent':
       return fact.why === 'Unanswered' ? 'quiet' : 'minor'
     case 'SnapshotSent':

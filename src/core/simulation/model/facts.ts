@@ -58,6 +58,25 @@ export type SimulatorFact =
       readonly index: LogIndex
       readonly term: Term
     }
+  /**
+   * A write has been committed again at `index`, because its request was repeated (§8). `copyCount` includes this entry.
+   * A session keeps it from being applied again (Thesis §6.3).
+   */
+  | {
+      readonly kind: 'CommandDuplicated'
+      readonly client: ClientId
+      readonly command: ClientCommand
+      readonly index: LogIndex
+      readonly copyCount: number
+      readonly hasSession: boolean
+    }
+  /** The votes of a term are cast, and no candidate has the `needed` number (§5.2). `tallies` are in ID order. */
+  | {
+      readonly kind: 'VoteSplit'
+      readonly term: Term
+      readonly tallies: readonly { readonly candidate: ServerId; readonly votes: number }[]
+      readonly needed: number
+    }
   | CombinedFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
@@ -285,6 +304,10 @@ export interface FactAnnotations {
   readonly alreadyCommitted?: true
   /** The last of the entries in a `Committed` fact that had been committed before, which this leader only learns now. */
   readonly committedBefore?: LogIndex
+  /** If a `Committed` fact commits a command of the user's: all its new commands but the workload's. Never empty. */
+  readonly commands?: readonly KeyValueCommand[]
+  /** Set if a follower appends entries that it had missed: the last of them, or only some. */
+  readonly catchUp?: 'partial' | 'complete'
   /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true
   /** Set if a server's invariant failed after the run had broken this assumption. */

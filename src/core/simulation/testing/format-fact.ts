@@ -22,8 +22,10 @@ const INDEX_CHANGES = ['MatchAdvanced', 'NextBackedUp', 'CommitMovesBack']
 
 const formatFields = (fields: object, kind: unknown): string =>
   Object.entries(fields)
-    // The indexes already say which entries were removed.
-    .filter(([key, value]) => value !== undefined && value !== false && key !== 'removed')
+    // The indexes already say which entries were removed or committed.
+    .filter(
+      ([key, value]) => value !== undefined && value !== false && key !== 'removed' && key !== 'commands',
+    )
     .map(([key, value]) => (value === true ? key : `${key}=${formatValue(value, key, kind)}`))
     .join(' ')
 

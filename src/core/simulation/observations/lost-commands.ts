@@ -4,9 +4,9 @@
 import type { LogIndex } from '../../base/ids.ts'
 import { type EntryId, entriesBetween, type Log, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
-import { type ClientOperation, MANUAL_CLIENT_ID } from './clients.ts'
-import type { SimulationEventContext } from './event-context.ts'
-import { committedTermAt } from './world-state.ts'
+import { type ClientOperation, MANUAL_CLIENT_ID } from '../cluster/clients.ts'
+import type { SimulationEventContext } from '../cluster/event-context.ts'
+import { committedTermAt } from '../cluster/world-state.ts'
 
 /**
  * Updates `entry` and `lostIn` of the unanswered commands that were sent once, and emits a `CommandLost` fact for
