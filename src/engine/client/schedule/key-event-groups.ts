@@ -1,5 +1,12 @@
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { getKeyEventTraits, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
+import {
+  getKeyEventTraits,
+  isEssentialFact,
+  isFaultTopic,
+  isUserCommandMilestone,
+  type KeyEventSubject,
+  type KeyEventTopic,
+} from './key-event-topics.ts'
 
 /** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
 export interface KeyEventGroup extends KeyEventSubject {
@@ -24,18 +31,20 @@ interface OpenGroup {
 
 /** Sorts key events into groups as they happen, and tracks which topics have been repeated too often. */
 export class KeyEventGrouper {
-  /** The latest group of each kind and reason. */
+  /** The latest group of each kind and reason, oldest first. The caption is about the last. */
   private open: OpenGroup[] = []
   private readonly repetitions = new Map<KeyEventTopic, number>()
 
   /**
-   * Adds a key event to the group of its round, if there is one.
+   * Adds a key event to the group of its round, if there is one. An event that must be told joins only the group
+   * that has the caption.
    * @param travelMs The viewing time so far, not counting holds.
    */
   join(subject: KeyEventSubject, facts: readonly FactRecord[], travelMs: number): boolean {
-    const group = this.open.find((other) => isSimilar(other.subject, subject))
-    if (group === undefined || group.subject.term !== subject.term) return false
-    if (subject.term === undefined && travelMs - group.travelMs > ROUND_MS) return false
+    const mustBeTold = isFaultTopic(subject.topic) || facts.some(({ fact }) => isEssentialFact(fact))
+    const candidates = mustBeTold ? this.open.slice(-1) : this.open
+    const group = candidates.findLast((other) => belongsToRound(subject, other, travelMs))
+    if (group === undefined) return false
     // A second command is a repetition, unlike a second vote.
     if (subject.topic === 'request') this.countRepetition(subject.topic)
     group.facts.push(...facts)
@@ -46,11 +55,12 @@ export class KeyEventGrouper {
   start(subject: KeyEventSubject, facts: FactRecord[], travelMs: number): boolean {
     const { topic } = subject
     // A fault starts a new story, in which everything is worth watching again.
-    if (topic === 'serverFault' || topic === 'environment') {
+    if (isFaultTopic(topic)) {
       this.repetitions.clear()
       this.open = []
     }
-    if (this.countRepetition(topic) > getKeyEventTraits(topic).allowance) return false
+    const hasWornOff = this.countRepetition(topic) > getKeyEventTraits(topic).allowance
+    if (hasWornOff && !facts.some(({ fact }) => isUserCommandMilestone(fact))) return false
     this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
     this.open.push({ subject, facts, travelMs })
     return true
@@ -70,5 +80,14 @@ export class KeyEventGrouper {
   }
 }
 
+function belongsToRound(subject: KeyEventSubject, group: OpenGroup, travelMs: number): boolean {
+  if (subject.term !== group.subject.term) return false
+  // Once a vote is split, the remaining refusals are no news.
+  if (subject.topic === 'voteRefused' && group.subject.topic === 'splitVote') return true
+  return (
+    isSimilar(group.subject, subject) && (subject.term !== undefined || travelMs - group.travelMs <= ROUND_MS)
+  )
+}
+
 const isSimilar = (a: KeyEventSubject, b: KeyEventSubject): boolean =>
-  a.kind === b.kind && a.reason === b.reason
+  a.topic === b.topic && a.kind === b.kind && a.reason === b.reason

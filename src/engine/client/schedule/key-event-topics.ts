@@ -1,5 +1,6 @@
 // Key events are those that Auto speed slows down for and that get a caption. This file says which they are.
 
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** How playback treats the key events of one topic. */
@@ -14,6 +15,8 @@ interface KeyEventTraits {
   readonly isBrief?: true
   /** Whether it is passed over while another group is the subject, so that a busy moment still flows. */
   readonly isMinor?: true
+  /** Whether the story would be incomplete without it. See `isEssentialFact`. */
+  readonly isEssential?: true
 }
 
 /** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
@@ -26,16 +29,19 @@ const KEY_EVENT_TOPICS = {
   violation: ALWAYS,
   serverFault: { ...ALWAYS, showsEveryTransition: true },
   environment: ALWAYS,
-  lostWrite: { ...ALWAYS, showsEveryTransition: true },
-  erasure: { ...ALWAYS, showsEveryTransition: true },
-  stepDown: { ...ALWAYS, showsEveryTransition: true },
-  snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true },
-  newLeader: REPEATABLE,
-  timeout: { ...REPEATABLE, showsEveryTransition: true },
+  stepDown: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
+  erasure: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
+  lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
+  snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
+  newLeader: { ...REPEATABLE, isEssential: true },
+  splitVote: { ...REPEATABLE, isEssential: true },
+  timeout: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, allowance: 6 },
   transfer: REPEATABLE,
   gaveUp: REPEATABLE,
+  duplicate: { ...REPEATABLE, isEssential: true },
   commit: PER_COMMAND,
+  catchUp: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   commitHeld: REPEATABLE,
   append: PER_COMMAND,
   readAnswered: PER_COMMAND,
@@ -43,6 +49,7 @@ const KEY_EVENT_TOPICS = {
   voteRefused: REPEATABLE,
   voteGranted: REPEATABLE,
   appendRefused: { ...REPEATABLE, allowance: 8 },
+  concession: { ...REPEATABLE, isBrief: true, isEssential: true },
   snapshotSent: REPEATABLE,
   snapshotTaken: { ...REPEATABLE, allowance: 2 },
   reply: { ...PER_COMMAND, isBrief: true },
@@ -58,6 +65,10 @@ export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 
 /** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
+
+/** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
+export const isFaultTopic = (topic: KeyEventTopic): boolean =>
+  topic === 'serverFault' || topic === 'environment'
 
 /** What a key event is about. Events with equal subjects that happen in one round form a group. */
 export interface KeyEventSubject {
@@ -105,6 +116,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   SteppedDown: 'stepDown',
   SnapshotInstalled: 'snapshotInstalled',
   BecameLeader: 'newLeader',
+  YieldedToLeader: 'concession',
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
   CatchUpGivenUp: 'configuration',
@@ -113,6 +125,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   TransferRefused: 'transfer',
   TransferAbandoned: 'transfer',
   CommandLost: 'lostWrite',
+  CommandDuplicated: 'duplicate',
   ClientGaveUp: 'gaveUp',
   ClientLostSession: 'gaveUp',
   Committed: 'commit',
@@ -139,6 +152,8 @@ function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
     case 'BecameCandidate':
     case 'PreVoteStarted':
       return { topic: 'timeout', kind, term: fact.term }
+    case 'VoteSplit':
+      return { topic: 'splitVote', kind, term: fact.term }
     case 'VoteGranted':
     case 'PreVoteGranted':
       return { topic: 'voteGranted', kind, term: fact.term }
@@ -160,7 +175,10 @@ function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
 function findConditionalTopic(fact: Fact): KeyEventTopic | null {
   switch (fact.kind) {
     case 'TermAdopted':
+      if (fact.role === 'candidate') return 'concession'
       return fact.role === 'leader' ? 'stepDown' : null
+    case 'EntriesAppended':
+      return fact.catchUp === 'complete' ? 'catchUp' : null
     case 'EntriesKnown':
       return fact.erasedRest ? 'erasure' : null
     case 'SnapshotSent':
@@ -173,6 +191,31 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
       return fact.byHand ? 'messageFault' : null
     default:
       return null
+  }
+}
+
+/**
+ * Whether a caption must tell a fact even if something more important happens with it: a change of role, a split vote, a
+ * catch-up, an erasure, a duplicate, or a milestone of one of the user's commands.
+ */
+export function isEssentialFact(fact: Fact): boolean {
+  const subject = findSubjectOfFact(fact)
+  return subject !== null && (getKeyEventTraits(subject.topic).isEssential ?? isUserCommandMilestone(fact))
+}
+
+/** Whether a fact reports that one of the user's own commands was sent, appended or met its fate. These never wear off. */
+export function isUserCommandMilestone(fact: Fact): boolean {
+  switch (fact.kind) {
+    case 'Committed':
+      return fact.commands !== undefined
+    case 'ClientSent':
+      return fact.client === MANUAL_CLIENT_ID && fact.attempt === 1
+    case 'CommandAppended':
+    case 'ReadAnswered':
+    case 'ClientGaveUp':
+      return fact.client === MANUAL_CLIENT_ID
+    default:
+      return false
   }
 }
 

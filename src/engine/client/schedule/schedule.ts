@@ -1,7 +1,12 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
 import { type KeyEventGroup, KeyEventGrouper } from './key-event-groups.ts'
-import { findKeyEventSubject, getKeyEventTraits, type KeyEventSubject } from './key-event-topics.ts'
+import {
+  findKeyEventSubject,
+  getKeyEventTraits,
+  isEssentialFact,
+  type KeyEventSubject,
+} from './key-event-topics.ts'
 import { Pace, type PaceSettings, type Stretch } from './pace.ts'
 
 /** The viewing time in which the transition into a key event runs from 0 to 1, at the start of its hold. */
@@ -10,6 +15,8 @@ export const TRANSITION_MS = 600
 export const HOLD_MS = 1200
 /** The least viewing time from the start of one group of key events to the start of the next. */
 export const MIN_SUBJECT_MS = 2000
+/** The least viewing time that a caption stays for each sentence that an event adds to it or changes. */
+const SENTENCE_MS = 1400
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
 /** How far travel stays short of the segment that follows it, in µs, so that rounding cannot reach its events. */
@@ -55,6 +62,8 @@ export class PlaybackSchedule {
   private endMs = 0
   /** The viewing time for which simulated time has stood still. */
   private stillMs = 0
+  /** The viewing time until which the latest group keeps the caption. */
+  private subjectEndMs = 0
   /** The latest probe of the follower with the most to repair, and by when the next one will have left, in µs. */
   private mainProbe = { to: 0, repairSize: 0, dueAt: -1 }
 
@@ -159,6 +168,7 @@ export class PlaybackSchedule {
     if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
     if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
     if (!isJoining) this.startGroup(subject, facts)
+    this.allowReadingTime(facts)
     const holdMs = this.chooseHoldMs(subject, facts, isJoining)
     if (holdMs > 0) this.hold(event, holdMs)
   }
@@ -179,10 +189,18 @@ export class PlaybackSchedule {
     const waitMs = this.getRemainingSubjectMs()
     if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
+    this.subjectEndMs = this.endMs + MIN_SUBJECT_MS
+  }
+
+  private allowReadingTime(facts: readonly FactRecord[]): void {
+    // Facts of one kind share a sentence, and so do an erasure and the catch-up that it is part of.
+    const kinds = new Set(facts.flatMap(({ fact }) => (isEssentialFact(fact) ? fact.kind : [])))
+    if (kinds.has('EntriesErased')) kinds.delete('EntriesAppended')
+    this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + kinds.size * SENTENCE_MS)
   }
 
   private getRemainingSubjectMs(): number {
-    return (this.groups.at(-1)?.viewingMs ?? -Infinity) + MIN_SUBJECT_MS - this.endMs
+    return this.subjectEndMs - this.endMs
   }
 
   private hold(event: number, ms: number): void {
