@@ -10,9 +10,11 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'BugTriggered',
   'BecameLeader',
+  'VoteSplit',
   'EntriesErased',
   'SteppedDown',
   'TermAdopted',
+  'CommandDuplicated',
   'Committed',
   // Explains the crash and restart facts of the same event.
   'StorageLost',
@@ -63,9 +65,8 @@ const MAX_HIGHLIGHTED_ENTRIES = 12
 export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
   const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
-  const listed = 'servers' in fact && typeof fact.servers !== 'number' ? fact.servers : []
   const servers = new Set(
-    [...idFields.map((field) => fields[field]), ...listed].filter(
+    [...idFields.map((field) => fields[field]), ...listServers(fact)].filter(
       (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
     ),
   )
@@ -74,6 +75,11 @@ export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarge
     holders.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
   )
   return [...[...servers].map((server): HighlightTarget => ({ kind: 'server', server })), ...entries]
+}
+
+function listServers(fact: Fact): readonly ServerId[] {
+  if (fact.kind === 'VoteSplit') return fact.tallies.map(({ candidate }) => candidate)
+  return 'servers' in fact && typeof fact.servers !== 'number' ? fact.servers : []
 }
 
 function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {

@@ -25,7 +25,6 @@ export const CAPTION_UPDATES = {
     'guaranteeExcludesUnsafeSettings',
     'A bug or unsafe setting has voided Raft’s guarantees.',
   ),
-  entryIsCommitted: claim('entryIsCommitted', 'It is now committed.'),
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
   leaderLacksMajority: (server: ServerId) =>

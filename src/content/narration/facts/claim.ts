@@ -16,6 +16,7 @@ import { describeMessageKind } from '../messages.ts'
 import {
   describeDuration,
   formatCommandInSentence,
+  formatCommandList,
   formatEntryRange,
   formatNodeList,
   formatPartitionGroups,
@@ -114,6 +115,11 @@ const VALUE_FORMATS = {
   // An imported trace has only the text of a command.
   command: (command: ClientCommand | string) =>
     typeof command === 'string' ? command : formatCommandInSentence(command),
+  commands: formatCommandList,
+  tallies: (tallies: readonly { votes: number }[]) =>
+    tallies
+      .map(({ votes }) => String(votes))
+      .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes })),
   result: ({ command, result }: { command: ClientCommand; result: CommandResult }) =>
     formatCommandResult(command, result),
   writes: (writes: MissingCommittedEntries['writes']) => formatList(writes.map(describeLostWrite)),
@@ -136,6 +142,7 @@ type NumberName =
       | 'needed'
       | 'newVotes'
       | 'newNeeded'
+      | 'copyCount'
       | 'voterCount'
       | 'learnerCount'
       | 'total'

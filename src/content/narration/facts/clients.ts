@@ -123,7 +123,7 @@ const describeGivingUp = (values: ClaimValues): FactDescription => ({
   statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
 })
 
-const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
+const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'CommandDuplicated'> = {
   ClientSent: ({ command, server, attempt }, client) => {
     const values = { client, command, server, attempt }
     if (attempt > 1)
@@ -226,6 +226,29 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost'> = {
       }),
     ],
   }),
+  CommandDuplicated: ({ command, index, copyCount, hasSession }, client) => {
+    const values = { client, command, index, copyCount }
+    const remedy = hasSession
+      ? claim('duplicateHasSession', 'Its session skips the copy.')
+      : claim('duplicateLacksSession', 'Sessions detect such retries.')
+    return {
+      summary: [
+        claim(
+          'committedAgain',
+          /* id: isCommittedTwice */ 'The command {command} is committed {copyCount, plural, =2 {twice} other {# times}}.',
+          values,
+        ),
+        remedy,
+      ],
+      statement: claim(
+        'committedAgain',
+        '{client} <b>had {command} committed again</b>, as entry {index}.',
+        values,
+      ),
+      explanation: [remedy],
+      rule: '§8',
+    }
+  },
   ClientAnswered: (fact, client) => ({
     summary: summarizeReply(fact, client),
     statement: claim(

@@ -23,7 +23,7 @@ import {
 const PRE_VOTE_RULE = 'Thesis §9.6'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
-export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
+export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'VoteSplit'> = {
   BecameCandidate: (fact, server) => {
     const { term, again, heldFor } = fact
     const [summary, reason] = explainCandidacy(fact)
@@ -111,6 +111,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
       explanation,
     }
   },
+  VoteSplit: describeSplitVote,
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
   YieldedToLeader: ({ rule, leader, term }, server) => {
@@ -140,6 +141,21 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
       ],
     }
   },
+}
+
+function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): FactDescription {
+  const values = { term, tallies, needed, servers: tallies.map(({ candidate }) => candidate) }
+  const reason = claim('voteWasSplit', /* id: votesNeeded */ 'It takes {needed} votes to win.', values)
+  return {
+    summary: [claim('voteIsSplit', '{servers} split the vote, {tallies}.', values), reason],
+    statement: claim(
+      'voteWasSplit',
+      '<b>Split vote</b> in term {term} between {servers}: {tallies}.',
+      values,
+    ),
+    explanation: [reason],
+    rule: '§5.2',
+  }
 }
 
 function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): FactDescription {
@@ -400,7 +416,10 @@ function describeTermChange(
   switch (role) {
     case 'leader':
       return {
-        summary: [claim('stepsDown', '{server} steps down.', { server }), reason],
+        summary: [
+          claim('stepsDownForHigherTerm', '{server} sees term {term} and steps down.', { server, term }),
+          claim('stepsDown', 'It is a follower again.'),
+        ],
         statement: claim('steppedDown', '{server} <b>stepped down</b>.', { server }),
         explanation,
       }

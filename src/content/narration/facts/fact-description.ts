@@ -14,7 +14,7 @@ export interface FactDescription {
   readonly rule?: string
 }
 
-type ClientSubjectKind = ClientSideFact['kind'] | 'ClientPlaced'
+type ClientSubjectKind = ClientSideFact['kind'] | 'ClientPlaced' | 'CommandLost' | 'CommandDuplicated'
 
 /**
  * A table with one formatter for each of the given fact kinds. `subject` is the server or client that the fact is

@@ -1,37 +1,85 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
-import { type Claim, claim } from './claim.ts'
+import { type Claim, claim, remark } from './claim.ts'
 
-/** Several servers that did the same thing, or just one. */
+/** Like facts that share a sentence: several servers did the same thing, or it happened to several commands. */
 export interface FactGroup {
-  /** What one of them did. */
+  /** One of the facts. */
   readonly fact: Fact
   readonly servers: readonly ServerId[]
-  /** The command in the one entry that all the facts are about, if it is known. A trace has only its text. */
-  readonly command: ClientCommand | string | null
+  /** The commands that the facts are about, or none if they are unknown. A trace has only their text. */
+  readonly commands: readonly (ClientCommand | string)[]
+  /** Whether every server that erased entries also caught up with the same message. */
+  readonly hasCaughtUp: boolean
 }
 
 /**
- * Returns a headline that names all the servers and the command, and a second sentence unless the fact's own still
+ * Returns a headline that names all the servers and commands, and a second sentence unless the fact's own still
  * fits. Returns an empty list if the fact's own summary says as much.
  */
-export function summarizeFactGroup({ fact, servers, command }: FactGroup): readonly Claim[] {
-  const values = {
-    servers,
-    count: servers.length,
-    ...(command !== null && { command }),
-    ...('leader' in fact && fact.leader !== null && { leader: fact.leader }),
-  }
+export function summarizeFactGroup(group: FactGroup): readonly Claim[] {
+  const { fact, commands } = group
+  if (fact.kind === 'EntriesErased') return summarizeErasures(group, fact.leader)
+  const [command] = commands
+  if (commands.length > 1) return summarizeCommands(fact, commands)
+  if (command !== undefined && fact.kind === 'Committed')
+    return [claim('commandIsCommitted', '{command} is committed.', { command })]
+  return summarizeServers(group)
+}
 
-  // The command is worth naming even for a single server.
-  if (command !== null && fact.kind === 'EntriesErased')
+function summarizeErasures(
+  { servers, commands, hasCaughtUp }: FactGroup,
+  leader: ServerId,
+): readonly Claim[] {
+  const values = { servers, count: servers.length, commands, leader }
+  if (hasCaughtUp)
     return [
-      claim('groupDeleted', '{servers} {count, plural, one {deletes} other {delete}} {command}.', values),
+      commands.length > 0
+        ? claim(
+            'groupDeletedAndCaughtUp',
+            '{servers} {count, plural, one {deletes {commands}, then catches} other {delete {commands}, then catch}} up with {leader}.',
+            values,
+          )
+        : claim(
+            'groupDeletedAndCaughtUp',
+            '{servers} {count, plural, one {deletes conflicting entries, then catches} other {delete conflicting entries, then catch}} up with {leader}.',
+            values,
+          ),
     ]
-  if (command !== null && fact.kind === 'Committed')
-    return [claim('commandIsCommitted', '{command} is committed.', values)]
+  if (commands.length > 0)
+    return [
+      claim('groupDeleted', '{servers} {count, plural, one {deletes} other {delete}} {commands}.', values),
+    ]
+  return servers.length > 1 ? [claim('groupDeleted', '{servers} delete conflicting entries.', values)] : []
+}
 
+function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonly Claim[] {
+  const values = {
+    commands,
+    ...('server' in fact && { server: fact.server }),
+    ...('client' in fact && { client: fact.client }),
+  }
+  switch (fact.kind) {
+    case 'ClientSent':
+      return [claim('commandsWereSent', '{client} sends {commands} to {server}.', values)]
+    case 'CommandAppended':
+      return [claim('commandsWereAppended', '{server} appends {commands} to its log.', values)]
+    case 'Committed':
+      return [claim('commandsAreCommitted', '{commands} are committed.', values)]
+    case 'ClientAnswered':
+      return [claim('commandsSucceeded', '{client} learns that {commands} succeeded.', values)]
+    case 'ClientGaveUp':
+      return [claim('commandsWereGivenUp', '{client} gives up on {commands}.', values)]
+    case 'CommandLost':
+      return [claim('commandsWereLost', 'The commands {commands} are lost.', values)]
+    default:
+      return []
+  }
+}
+
+function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
+  const values = { servers, ...('leader' in fact && fact.leader !== null && { leader: fact.leader }) }
   if (servers.length === 1) return []
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -48,8 +96,20 @@ export function summarizeFactGroup({ fact, servers, command }: FactGroup): reado
         claim('groupFailedLogCheck', '{servers} reject {leader}’s message.', values),
         claim('groupFailedLogCheck', 'Their logs do not match {leader}’s.', values),
       ]
-    case 'EntriesErased':
-      return [claim('groupDeleted', '{servers} delete conflicting entries.', values)]
+    case 'EntriesAppended':
+      return [
+        claim(
+          'groupCaughtUp',
+          '{servers} receive the entries that they missed and catch up with {leader}.',
+          values,
+        ),
+      ]
+    case 'TermAdopted':
+    case 'YieldedToLeader':
+      return [
+        claim('groupBecameFollowers', '{servers} go back to being followers.', values),
+        remark('A candidate gives way to a leader or a higher term.'),
+      ]
     default:
       return []
   }

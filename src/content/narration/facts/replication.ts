@@ -91,13 +91,19 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       ],
     }
   },
-  EntriesAppended: ({ first, last, leader }, server) => ({
-    statement: claim('appendedEntries', '{server} <b>appended {entries}</b> from leader {leader}.', {
-      server,
-      entries: { first, last },
-      leader,
-    }),
-  }),
+  EntriesAppended: ({ first, last, leader, catchUp }, server) => {
+    const values = { server, leader, entries: { first, last } }
+    const statement = claim(
+      'appendedEntries',
+      '{server} <b>appended {entries}</b> from leader {leader}.',
+      values,
+    )
+    if (catchUp !== 'complete') return { statement }
+    return {
+      summary: [claim('catchesUp', '{server} receives {entries} from {leader} and catches up.', values)],
+      statement,
+    }
+  },
   EntriesKnown: ({ leader, first, last, erasedRest, appendedAgain, afterEdit }, server) => {
     const values = { server, leader, entries: { first, last } }
     if (appendedAgain)

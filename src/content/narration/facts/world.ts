@@ -17,8 +17,20 @@ import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 type ServersAndLinks = Exclude<
   SimulatorFact,
-  MessageFact | ClientSideFact | SiteFact | EditFact | CombinedFact | { kind: 'CommandLost' }
+  | MessageFact
+  | ClientSideFact
+  | SiteFact
+  | EditFact
+  | CombinedFact
+  | { kind: 'CommandLost' | 'CommandDuplicated' | 'VoteSplit' }
 >
+
+function describeSides(groups: readonly (readonly ServerId[])[]): Claim {
+  const [servers, ...others] = groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)
+  return servers !== undefined && others.length === 1
+    ? claim('sideIsCutOff', '{servers} cannot reach the others.', { servers })
+    : claim('isPartitioned', 'Messages cannot cross the partition.')
+}
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
@@ -65,7 +77,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
       groups.filter((group) => group.length > 0).length > 1
         ? [
             claim('isPartitioned', /* id: networkIsPartitioned */ 'The network is partitioned.'),
-            claim('isPartitioned', 'Messages cannot cross the partition.'),
+            describeSides(groups),
           ]
         : [claim('isConnected', 'All servers can reach each other.')],
     statement: claim('partition', '<b>Partition</b>: {groups}.', { groups }),

@@ -1,15 +1,18 @@
 import type { ReactNode } from 'react'
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
-import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import type { CaptionText } from './caption-text.ts'
 import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
+
+const SESSIONS_LESSON_ID = 'carried-out-twice'
 
 interface Props {
   /** Replaces the button that lists the causes in a popup. */
@@ -28,7 +31,7 @@ export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }
   const isDebuggerOpen = useIsDebuggerOpen()
   return (
     <>
-      <CaptionText isDetailed={isDetailed ?? isDebuggerOpen} {...props} />
+      <CaptionLines isDetailed={isDetailed ?? isDebuggerOpen} {...props} />
       <span className="caption-actions presenter-only" data-grouped={hasLostQuorum}>
         {hasLostQuorum && <FeatureSlot name="quorumLossActions" />}
         {whyButton}
@@ -40,9 +43,8 @@ export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }
 /** Returns the bold first sentence of `EventCaption`. It is empty while that is loading. */
 export const useEventHeadline = (): string => useCaptionOrOpening()?.headline ?? ''
 
-function CaptionText({ isDetailed, invitesAction = false, hasHeadline = true }: Props) {
+function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }: Props) {
   const text = useCaptionOrOpening()
-  const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
   if (text === null) return <div className="live-caption-text" aria-busy="true" />
   const { headline, event, rule } = text
   const detail =
@@ -52,7 +54,13 @@ function CaptionText({ isDetailed, invitesAction = false, hasHeadline = true }: 
   return (
     <div className="live-caption-text">
       <p>
-        {hasHeadline && <b>{headline}</b>} <span>{event === null ? detail : (quorumLoss ?? detail)}</span>
+        {hasHeadline && <b>{headline}</b>} <span>{detail}</span>
+        {text.namesDuplicate && (
+          <>
+            {' '}
+            <a href={lessonUrlFragment(SESSIONS_LESSON_ID)}>{t('Learn about sessions')}</a>
+          </>
+        )}
       </p>
       {isDetailed && event !== null && (
         <p className="live-caption-technical">
@@ -70,7 +78,7 @@ function CaptionText({ isDetailed, invitesAction = false, hasHeadline = true }: 
 }
 
 /** Returns the caption's text or, before anything has happened, an opening without an event. `null` while loading. */
-function useCaptionOrOpening() {
+function useCaptionOrOpening(): (Omit<CaptionText, 'event'> & { readonly event: string | null }) | null {
   const { record, text, isLoading } = useCaption()
   const { isRecorded } = useRun()
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
@@ -80,7 +88,7 @@ function useCaptionOrOpening() {
   if (leader !== undefined && !isRecorded) {
     // A scenario can start with a leader, which no event has made one.
     const headline = t('{server} leads the cluster.', { server: formatNodeName(leader) })
-    return { headline, detail: '', event: null, rule: null, isIdle: false }
+    return { headline, detail: '', event: null, rule: null }
   }
   const headline = isRecorded
     ? t('Play or step through your trace.')
@@ -88,5 +96,5 @@ function useCaptionOrOpening() {
       ? t('Five servers keep the same log, even when some crash.')
       : t('The servers keep the same log, even when some crash.')
   const detail = isRecorded ? '' : t('First, they need a leader.')
-  return { headline, detail, event: null, rule: null, isIdle: false }
+  return { headline, detail, event: null, rule: null }
 }

@@ -15,7 +15,7 @@ import {
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { changeSettingsIntervention } from '#core/simulation/testing/intervention-builders.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText } from './caption-text.ts'
 
@@ -67,7 +67,12 @@ test.for(['voteWithoutComparing', 'replyBeforeFsync'] as const)(
 test('a leader that hears no follower is not said to be unable to reach them', () => {
   expect(captionAt(LEADER_THAT_CANNOT_HEAR, 1500)).toMatchObject({
     headline: sourceText('statusOneWay', { server: 'S3' }),
-    detail: sourceText('onlyReaches', { server: 'S3', peers: 'S1 and S2', count: 2 }),
+    detail: expect.stringMatching(
+      inOrder(
+        sourceText('onlyReaches', { server: 'S3', peers: 'S1 and S2', count: 2 }),
+        sourceText('healForMajority'),
+      ),
+    ),
     isCutOff: true,
   })
 })

@@ -4,6 +4,7 @@ import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
+import { isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
@@ -20,6 +21,8 @@ export interface CaptionSubject {
   readonly record: FactRecord | DisplayedEvent
   /** The facts of all of those events so far. */
   readonly neighbors: readonly FactRecord[]
+  /** Set if `record` is only a sample of the routine work that has followed this group. */
+  readonly routineSince?: KeyEventGroup
 }
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
@@ -74,7 +77,7 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
   const count = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
   const record = findCaptionFact({ facts, factsUpTo: () => Math.min(count, factCount) }, frame.eventCount)
   if (record === null || groupAgeMs - moment.ageOf(record) < ROUTINE_INTERVAL_MS) return null
-  return { firstEvent: group.event, record, neighbors: [record] }
+  return { firstEvent: group.event, record, neighbors: [record], routineSince: group }
 }
 
 function findSubjectOfGroup(
@@ -85,7 +88,7 @@ function findSubjectOfGroup(
   const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
   const [first] = keys
   // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
-  const followsLatest = group.topic === 'serverFault' || group.topic === 'environment'
+  const followsLatest = isFaultTopic(group.topic)
   const key = keys.findLast(
     (other) => followsLatest || (first !== undefined && canShareSentence(other, first)),
   )

@@ -116,12 +116,6 @@ test('the voters share one caption, and a quiet cluster says who leads', () => {
   expect(headlines.at(-1)).toBe(sourceText('statusLeads', { server: 'S3' }))
 })
 
-test('in a split vote, the headline stays with the first vote and the detail adds the rival', () => {
-  const texts = play(findScenario('split-vote')).shown.map(({ text }) => [text?.headline, text?.detail])
-  const rival = sourceText('votesFor', { server: 'S1', candidate: 'S5' })
-  expect(texts).toContainEqual([sourceText('votesFor', { server: 'S3', candidate: 'S2' }), rival])
-})
-
 test('a commit names its command', () => {
   expect(listHeadlines(findScenario('minority-leader'))).toContain(
     sourceText('commandIsCommitted', { command: 'x←1' }),

@@ -81,12 +81,11 @@ function describeGuarantee(
   return last - committedBefore === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
 }
 
-/** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */
+/** Describes an entry's replication progress. `entry.server` must still lead the entry's term, and not have committed it. */
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): Claim {
   const { index, term } = entry
   const leader = findServer(frame, entry.server) as ServerViewModel
-  const { id, commitIndex, members, writing, stalledUntil } = leader
-  if (commitIndex >= index) return CAPTION_UPDATES.entryIsCommitted
+  const { id, members, writing, stalledUntil } = leader
   // A later leader may have replicated, committed or replaced the entry.
   const hasLaterLeader =
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||

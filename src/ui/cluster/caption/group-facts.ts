@@ -2,7 +2,8 @@ import { dequal } from 'dequal'
 import type { FactGroup } from '#content/narration/facts/groups.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
-import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
+import { type ClientCommand, isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 
@@ -10,7 +11,7 @@ import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 const MAX_LOOKBACK = 2000
 
 /**
- * Finds the servers that did the same as in `record`, and the command that it was about.
+ * Finds the servers that did the same as in `record`, and the commands that it was about.
  * @param neighbors The records that share a caption with `record`, including itself.
  * @param facts All the records of the run.
  */
@@ -21,14 +22,23 @@ export function groupSimilarFacts(
 ): FactGroup & { readonly records: readonly FactRecord[] } {
   const records = [...new Set([...neighbors, record])].filter((other) => canShareSentence(other, record))
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
-  const [command = null, ...others] = records.map((member) => findCommand(member, facts))
+  const lists = records.map((member) => listCommands(member, facts))
+  const isErasure = record.fact.kind === 'EntriesErased'
   return {
     fact: record.fact,
     records,
     servers: [...servers].sort((a, b) => a - b),
-    command: others.every((other) => other === command) ? command : null,
+    commands: isErasure ? findCommonList(lists) : lists.flat(),
+    hasCaughtUp:
+      isErasure &&
+      records.every(({ event }) => neighbors.some((other) => other.event === event && isCatchUp(other.fact))),
   }
 }
+
+const isCatchUp = (fact: Fact): boolean => fact.kind === 'EntriesAppended' && fact.catchUp === 'complete'
+
+const findCommonList = ([first = [], ...others]: readonly FactGroup['commands'][]): FactGroup['commands'] =>
+  others.every((other) => dequal(other, first)) ? first : []
 
 /** Whether two records can share a sentence, such as two votes for the same candidate. */
 export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
@@ -50,13 +60,57 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
       return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
     case 'EntriesErased':
       return fact.theirs === null ? null : [fact.leader]
+    case 'EntriesAppended':
+      return isCatchUp(fact) ? [fact.leader] : null
+    case 'TermAdopted':
+      return fact.role === 'candidate' ? [fact.term] : null
+    case 'YieldedToLeader':
+      return [fact.leader, fact.term]
+    default:
+      return getCommandGroupingKey(fact)
+  }
+}
+
+/** The user's commands share a sentence at each stage. Those of a steady workload would keep changing it. */
+function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
+  if (fact.kind === 'Committed') return fact.commands && isPlainCommit(fact) ? [fact.server] : null
+  if (!('command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command))) return null
+  switch (fact.kind) {
+    case 'ClientSent':
+      return fact.attempt === 1 ? [fact.server] : null
+    case 'CommandAppended':
+      return [fact.server]
+    case 'ClientAnswered':
+      return fact.result.kind === 'Done' ? [] : null
+    case 'ClientGaveUp':
+    case 'CommandLost':
+      return []
     default:
       return null
   }
 }
 
+/** Whether a leader's commit is real, as opposed to the result of a wrong count or an edit. */
+const isPlainCommit = ({ lostBy, afterEdit, logsDiffer }: FactOfKind<'Committed'>): boolean =>
+  lostBy === undefined && !afterEdit && !logsDiffer
+
+/** Lists the commands that a fact is about, as far as they are known. */
+function listCommands(record: FactRecord, facts: readonly FactRecord[]): FactGroup['commands'] {
+  const { fact } = record
+  if ('command' in fact) return [fact.command]
+  if (fact.kind === 'Committed' && fact.commands && isPlainCommit(fact)) return fact.commands
+  if (fact.kind === 'EntriesErased') {
+    const sent = (fact.removed ?? []).flatMap(({ command, request }) =>
+      request !== null && isKeyValueCommand(command) ? command : [],
+    )
+    if (sent.length === fact.last - fact.first + 1) return sent
+  }
+  const command = findCommand(record, facts)
+  return command === null ? [] : [command]
+}
+
 /** Returns the command in the only entry that a fact is about, if its leader's append is on record. */
-function findCommand(record: FactRecord, facts: readonly FactRecord[]): FactGroup['command'] {
+function findCommand(record: FactRecord, facts: readonly FactRecord[]): ClientCommand | string | null {
   const entry = identifyOnlyEntry(record.fact)
   if (entry === null) return null
   const append = findAppend(entry, record.event, facts)
@@ -80,12 +134,8 @@ function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   if (!('first' in fact && 'last' in fact) || fact.first !== fact.last) return null
   const index = fact.last
   if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
-  const isPlainCommit =
-    fact.kind === 'Committed' &&
-    fact.lostBy === undefined &&
-    fact.committedBefore === undefined &&
-    !fact.afterEdit
-  return isPlainCommit ? { index, leader: fact.server } : null
+  const isNew = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
+  return isNew ? { index, leader: fact.server } : null
 }
 
 /** Searches back from the event with index `lastEvent` for the leader's append of an entry. */

@@ -37,6 +37,7 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'ClientTimedOut':
     case 'ClientGaveUp':
     case 'CommandLost':
+    case 'CommandDuplicated':
     case 'ClientLostSession':
     case 'ChangeRefused':
     case 'CatchUpGivenUp':
@@ -50,6 +51,14 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'MessageLost':
     case 'MessageDelayed':
       return true
+    case 'VoteSplit':
+      return fact.tallies.every(
+        ({ candidate, votes }) =>
+          findServer(frame, candidate)?.role === 'candidate' &&
+          frame.servers.filter(
+            ({ currentTerm, votedFor }) => currentTerm === fact.term && votedFor === candidate,
+          ).length === votes,
+      )
     case 'Healed':
       return isConnected()
     case 'Partitioned': {
@@ -147,6 +156,8 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     // Replication and reads
     case 'CommandAppended':
     case 'EntryAdded':
+      // Once the entry is committed, the present tense would suggest that appending it had done that.
+      return role === 'leader' && isSameTerm && server.commitIndex < fact.index
     case 'NoOpAppended':
       return role === 'leader' && isSameTerm
     case 'CommandRedirected':
@@ -160,6 +171,7 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
         role === 'leader' &&
         server.peers.some((peer) => peer.id === fact.follower && peer.nextIndex === fact.to)
       )
+    case 'EntriesAppended':
     case 'EntriesErased':
       return server.leaderId === fact.leader || 'unknown'
     case 'ReadHeld':

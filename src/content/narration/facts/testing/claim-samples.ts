@@ -36,10 +36,14 @@ export const SAMPLE_UPDATES: readonly Claim[] = [
   describeCopying(serverId(1), { kind: 'Put', key: 'x', value: '3' }),
 ]
 
-/** Each distinct caption for one or several servers, with and without a command. */
+/** Each distinct caption for one or several servers, with none, one or several commands. */
 export const SAMPLE_GROUP_SUMMARIES: readonly (readonly Claim[])[] = SAMPLE_FACTS.flatMap((fact) =>
   [[2], [2, 3, 4]].flatMap((ids) =>
-    [null, 'x←3'].map((command) => summarizeFactGroup({ fact, servers: ids.map(serverId), command })),
+    [[], ['x←3'], ['x←3', 'y←4']].flatMap((commands) =>
+      [false, true].map((hasCaughtUp) =>
+        summarizeFactGroup({ fact, servers: ids.map(serverId), commands, hasCaughtUp }),
+      ),
+    ),
   ),
 ).filter((summary, i, all) => summary.length > 0 && all.findIndex((other) => dequal(other, summary)) === i)
 

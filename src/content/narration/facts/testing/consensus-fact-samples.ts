@@ -69,6 +69,7 @@ export const ELECTION_FACT_SAMPLES = {
     { ...s5, voter: 2, granted: true, why: 'CountedBefore' },
     { ...s5, rule: 'Thesis §9.6', voter: 2, granted: true, why: 'PreVoteOver' },
   ],
+  VoteSplit: [{ term: 4, tallies: [2, 5].map((candidate) => ({ candidate, votes: 2 })), needed: 3 }],
   BecameLeader: [
     { ...s5, server: 3, voters: [3, 1, 2], servers: 5 },
     { ...s5, server: 3, voters: [3], servers: 1 },
@@ -166,7 +167,7 @@ export const REPLICATION_FACT_SAMPLES = {
     { ...fromS3, mine: 2, theirs: 3 },
     { ...fromS3, mine: 2, theirs: null },
   ],
-  EntriesAppended: [fromS3],
+  EntriesAppended: [fromS3, { ...fromS3, catchUp: 'complete' }],
   EntriesKnown: [
     fromS3,
     { ...fromS3, erasedRest: true },

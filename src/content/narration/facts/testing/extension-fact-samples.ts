@@ -47,6 +47,10 @@ export const CLIENT_FACT_SAMPLES = {
   ClientLostSession: [c1],
   ClientTimedOut: [{ ...c1, waited: 250_000 }],
   CommandLost: [{ ...c1, serial: 1, index: 2, term: 1 }],
+  CommandDuplicated: [
+    { ...c1, index: 2, copyCount: 2, hasSession: true },
+    { ...c1, index: 3, copyCount: 3, hasSession: false },
+  ],
   ClientGaveUp: [{ ...c1, waited: 10_000_000 }],
   ClientAnswered: [
     answer,

@@ -41,7 +41,11 @@ export const WORLD_FACT_SAMPLES = {
     { server: 4, waiting: 0 },
     { server: 4, waiting: 1 },
   ],
-  Partitioned: [{ groups: [threeVoters.voters, [4, 5]] }, { groups: [threeVoters.voters] }],
+  Partitioned: [
+    { groups: [threeVoters.voters, [4, 5]] },
+    { groups: [threeVoters.voters, [4], [5]] },
+    { groups: [threeVoters.voters] },
+  ],
   Isolated: [{ server: 4 }],
   LinkCut: [{ from: 1, to: 2 }],
   LinkRestored: [{ from: 1, to: 2 }],

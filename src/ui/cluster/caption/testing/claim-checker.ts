@@ -73,10 +73,9 @@ export class ClaimChecker {
       const records = facts.map((fact) => ({ event: after.eventCount - 1, at: after.now, cause, fact }))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
       events[after.eventCount - 1] = event
-      for (const record of records.filter(({ fact }) => factImportance(fact) !== 'quiet')) {
-        recorded.push(record)
-        this.checkGroup(record, recorded, events)
-      }
+      const added = records.filter(({ fact }) => factImportance(fact) !== 'quiet')
+      recorded.push(...added)
+      for (const record of added) this.checkGroup(record, recorded, events)
       const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous).fact)
       for (const fact of [...new Set([...facts, ...combined])].flatMap(addTraceVariants)) {
         const { summary, statement, explanation = [] } = listFactClaims(fact)
@@ -130,14 +129,21 @@ export class ClaimChecker {
       return new Evidence(observed, findFactSubject(fact) ?? serverId(1), observed.after)
     })
     const servers = [...new Set(members.map(({ id }) => id))]
-    for (const claim of summarizeFactGroup(group))
-      for (const evidence of claim.id === null ? [] : members) {
-        const results = [ORACLES[claim.id ?? '']?.(evidence)].flat()
-        const named = results.map(
-          (values) => values && { servers, count: servers.length, ...(values !== true && values) },
-        )
-        this.checkClaim(claim, named, { subject: null })
+    for (const claim of summarizeFactGroup(group).filter(({ id }) => id !== null)) {
+      const results = members.map((evidence) =>
+        [ORACLES[claim.id ?? '']?.(evidence)]
+          .flat()
+          .flatMap((values): ClaimValues[] => (values ? [values === true ? {} : values] : [])),
+      )
+      // Each command in a list must be one that the sentence is true of at some member's event.
+      const commands = group.commands.filter((own) =>
+        results.flat().some(({ command }) => dequal(command, own)),
+      )
+      for (const [i, { subject }] of members.entries()) {
+        const named = results[i]?.map((values) => ({ servers, count: servers.length, commands, ...values }))
+        this.checkClaim(claim, named, { subject })
       }
+    }
   }
 
   private check(

@@ -29,7 +29,15 @@ import {
   transfer,
 } from '#core/simulation/testing/short-scripts.ts'
 
+const putOnce = (value: string): Act => ({
+  kind: 'Command',
+  server: 1,
+  command: { kind: 'Put', key: 'y', value },
+  once: true,
+})
+
 const ELECTIONS = {
+  'two candidates give way to a third': shortRun({ servers: 5 }, ELECT_S1, [5, timeOut(2), timeOut(3)]),
   'a minority counts as a quorum': shortRun(
     { logs: ['1', '', ''], settings: { countMinority: true, preVote: true, reads: 'readIndex' } },
     ELECT_S1,
@@ -175,6 +183,14 @@ const REPLICATION = {
 }
 
 const CLIENTS = {
+  'two commands are given up and lost together': shortRun(
+    { settings: { noOp: true, clientPatience: millis(50) } },
+    ELECT_S1,
+    [50, { kind: 'Partition', groups: [[1], [2], [3]] }, putOnce('1'), putOnce('2')],
+    [70, restore(2, 3), restore(3, 2), timeOut(2)],
+    [130, { kind: 'Heal' }],
+  ),
+  'a request arrives twice': shortRun({}, ELECT_S1, [30, put(), duplicate(11, 1, 1)]),
   'a write to a deposed leader is lost': shortRun(
     {},
     ELECT_S1,

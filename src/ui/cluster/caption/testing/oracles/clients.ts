@@ -1,11 +1,11 @@
 import type { ClientId } from '#core/base/ids.ts'
-import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import { applyEntry } from '#core/raft/model/state-machine.ts'
 import type { Client, ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
-import { type Evidence, isMajority, type Oracles, peerOf, votersOf } from '../evidence.ts'
+import { type Evidence, isMajority, type Oracles, peerOf, range, votersOf } from '../evidence.ts'
 
 /** Oracles for a server that handles commands and sessions. */
 export const COMMAND_ORACLES: Oracles = {
@@ -98,6 +98,9 @@ export const CLIENT_ORACLES: Oracles = {
         },
     ),
   clientGaveUp: (e) => listChanged(e, 'given up').map(({ command }) => ({ command })),
+  committedAgain: listDuplicates,
+  duplicateHasSession: (e) => listDuplicates(e).some(({ session }) => session > 0),
+  duplicateLacksSession: (e) => listDuplicates(e).some(({ session }) => session === 0),
   commandWasLost(e) {
     const { open, done } = clientIn(e, e.now)
     const stored = e.now.hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base))
@@ -334,4 +337,33 @@ function findLeaseLeft(e: Evidence): number {
     }),
   )
   return is.isLeaseDisabled || since <= 0 ? 0 : since + settings.electionTimeoutMin - clock
+}
+
+/** Lists the newly committed entries that repeat a request of the client, or a command that it had sent only once. */
+function listDuplicates(e: Evidence) {
+  const { before, after } = e.event
+  const { open, done } = clientIn(e, after)
+  const sentOnce = [...open, ...done].filter(({ once }) => once).map(({ serial }) => serial)
+  return after.hosts.flatMap(({ server: { log, commitIndex } }) => {
+    const own = log.buffer.filter(
+      ({ index, request }) => index <= commitIndex && request?.client === e.subject,
+    )
+    return own.flatMap(({ index, command, request }, i) => {
+      if (index <= before.committed || !isKeyValueCommand(command)) return []
+      const serials = own
+        .slice(0, i)
+        .filter((other) => isSamePayload(other.command, command))
+        .map((other) => other.request?.serial ?? 0)
+      const certain = serials.filter((serial) => serial === request?.serial).length
+      const possible = serials.filter(
+        (serial) => serial === request?.serial || sentOnce.includes(Math.min(serial, request?.serial ?? 0)),
+      ).length
+      return range(Math.max(1, certain), possible).map((count) => ({
+        command,
+        index,
+        copyCount: count + 1,
+        session: request?.session ?? 0,
+      }))
+    })
+  })
 }

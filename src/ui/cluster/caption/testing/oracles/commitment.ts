@@ -165,7 +165,6 @@ export const NEW_ENTRY_ORACLES: Oracles = {
     e.current.currentTerm === e.is.currentTerm &&
     currentConfiguration(e.current).next === null &&
     !e.now.settings.countMinority,
-  entryIsCommitted: (e) => newIndex(e) <= e.current.commitIndex || isNewEntryCommitted(e),
   entryIsOnMajority: (e) => isMajority(e.current, (id) => stores(e, hostIn(e.now, id), newIndex(e))),
   entryCanBeLost: (e) =>
     !isNewEntryCommitted(e) &&

@@ -1,7 +1,10 @@
+import { sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { lastTerm } from '#core/raft/model/log.ts'
+import type { Server } from '#core/raft/model/server.ts'
 import { currentConfiguration, type Role } from '#core/raft/model/server.ts'
+import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import {
   type Evidence,
   isCurrentLeader,
@@ -171,6 +174,12 @@ export const TERM_ORACLES: Oracles = {
     return reply && Math.max(reply.requestTerm, reply.term) > e.is.currentTerm
   },
   steppedDown: (e) => e.was.role === 'leader' && e.is.role !== 'leader',
+  stepsDownForHigherTerm: (e) =>
+    e.was.role === 'leader' &&
+    isNow(e, 'follower') &&
+    e.is.currentTerm > e.was.currentTerm && { term: e.is.currentTerm },
+  voteWasSplit: (e) => listSplitVotes(e.event.after),
+  voteIsSplit: (e) => listSplitVotes(e.now),
   stepsDown: (e) => e.was.role === 'leader' && isNow(e, 'follower'),
   isNoLongerLeader: (e) => e.is.role !== 'leader' || e.is.currentTerm > e.was.currentTerm,
   isNotLeader: (e) => e.current.role !== 'leader',
@@ -180,6 +189,30 @@ export const TERM_ORACLES: Oracles = {
   removalIsCommitted: (e) =>
     !votersOf(currentConfiguration(e.is)).includes(e.id) &&
     e.is.configurations.every(({ index }) => index <= e.event.committedAfter),
+}
+
+/** Lists each set of rivals in one term who have a majority of the votes between them, but not alone. */
+function listSplitVotes({ hosts }: WorldState) {
+  const servers = hosts.map(({ server }) => server)
+  const sets: Server[][] = [[]]
+  for (const candidate of servers.filter(({ role }) => role === 'candidate'))
+    sets.push(...sets.map((set) => [...set, candidate]))
+  return sets.flatMap((rivals) =>
+    rivals.map((rival) => {
+      const { voters } = currentConfiguration(rival)
+      const ballots = servers.filter(
+        ({ id, currentTerm }) => voters.includes(id) && currentTerm === rival.currentTerm,
+      )
+      const tallies = rivals.map(({ id }) => ({
+        candidate: id,
+        votes: ballots.filter(({ votedFor }) => votedFor === id).length,
+      }))
+      const needed = Math.ceil((voters.length + 1) / 2)
+      const isSplit =
+        tallies.every(({ votes }) => votes < needed) && sum(tallies, ({ votes }) => votes) >= needed
+      return isSplit && { servers: rivals.map(({ id }) => id), term: rival.currentTerm, tallies, needed }
+    }),
+  )
 }
 
 const isNow = (e: Evidence, role: Role) => isRunning(e.hostNow) && e.current.role === role

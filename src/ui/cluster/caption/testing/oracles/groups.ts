@@ -3,10 +3,12 @@ import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands
 import type { LogEntry } from '#core/raft/model/log.ts'
 import { entryAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import { type Evidence, isUpToDate, type Oracles, range } from '../evidence.ts'
+import { type Evidence, isUpToDate, type Oracles, range, serverIn } from '../evidence.ts'
+import { CLIENT_ORACLES } from './clients.ts'
 import { votedForItself } from './elections.ts'
+import { LEADER_ORACLES } from './replication.ts'
 
-/** Oracles for the captions that name several servers. Each is asked about every one of them, at its own event. */
+/** Oracles for the captions that name several servers or commands. Each is asked about every one of them, at its own event. */
 export const GROUP_ORACLES: Oracles = {
   groupStoodForElection: (e) => votedForItself(e) && { term: e.is.currentTerm },
   groupVoted: (e) => listVoteReplies(e, true),
@@ -25,13 +27,43 @@ export const GROUP_ORACLES: Oracles = {
       request && e.termIn(e.was, request.prevLogIndex) !== request.prevLogTerm && { leader: request.from }
     )
   },
-  groupDeleted(e) {
-    const deleted = range(e.was.log.base + 1, e.was.log.length).filter(
-      (index) => !e.agree(e.was, e.is, index),
-    )
-    return deleted.length > 0 && nameOnlyCommand(deleted.map((index) => findEntry(e.was, index)))
+  groupBecameFollowers: ({ was, is }) => was.role.endsWith('candidate') && is.role === 'follower',
+  groupDeleted: describeDeletion,
+  groupDeletedAndCaughtUp(e) {
+    const [deletion, catchUp] = [describeDeletion(e), describeCatchUp(e)]
+    return deletion && catchUp && { ...deletion, ...catchUp }
   },
-  commandIsCommitted: (e) => listNewlyCommitted(e).map((entry) => nameOnlyCommand([entry])),
+  catchesUp: describeCatchUp,
+  groupCaughtUp: describeCatchUp,
+  commandIsCommitted: listCommittedCommands,
+  commandsAreCommitted: listCommittedCommands,
+  commandsWereSent: (e) => CLIENT_ORACLES['clientSent']?.(e),
+  commandsWereAppended: (e) => LEADER_ORACLES['appendedCommand']?.(e),
+  commandsSucceeded: (e) => CLIENT_ORACLES['commandSucceeded']?.(e),
+  commandsWereGivenUp: (e) => CLIENT_ORACLES['clientGaveUp']?.(e),
+  commandsWereLost: (e) => CLIENT_ORACLES['commandWasLost']?.(e),
+}
+
+function describeDeletion(e: Evidence) {
+  const deleted = range(e.was.log.base + 1, e.was.log.length).filter((index) => !e.agree(e.was, e.is, index))
+  return deleted.length > 0 && { commands: deleted.flatMap((index) => listCommand(findEntry(e.was, index))) }
+}
+
+/** A follower that has caught up lacks at most entries from its leader's own term. */
+function describeCatchUp(e: Evidence) {
+  const request = e.got('AppendEntries')
+  const first = request?.entries.find(
+    ({ index, term }) => index >= e.was.log.base && e.termIn(e.was, index) !== term,
+  )
+  if (request === undefined || first === undefined) return false
+  const last = e.is.log.length
+  const next = findEntry(serverIn(e.event.after, request.from), last + 1)
+  return (
+    (next?.term ?? Infinity) >= request.term && {
+      leader: request.from,
+      entries: { first: first.index, last },
+    }
+  )
 }
 
 const listVoteReplies = (e: Evidence, isGranted: boolean) =>
@@ -43,14 +75,13 @@ const findEntry = ({ log }: Server, index: number): LogEntry | undefined =>
   index > log.base && index <= log.length ? entryAt(log, logIndex(index)) : undefined
 
 /** An entry can be compacted in the event that commits it, which for a lone server is the one that appends it. */
-const listNewlyCommitted = (e: Evidence) =>
-  range(e.was.commitIndex + 1, e.is.commitIndex).map(
-    (index) => findEntry(e.is, index) ?? findEntry(e.was, index) ?? e.got('ClientRequest'),
-  )
-
-function nameOnlyCommand(
-  entries: readonly ({ readonly command: LogEntry['command'] | ClientCommand } | undefined)[],
-) {
-  const command = entries.length === 1 ? entries[0]?.command : undefined
-  return command !== undefined && isKeyValueCommand(command) ? { command } : {}
+function listCommittedCommands(e: Evidence) {
+  return range(e.was.commitIndex + 1, e.is.commitIndex)
+    .flatMap((index) =>
+      listCommand(findEntry(e.is, index) ?? findEntry(e.was, index) ?? e.got('ClientRequest')),
+    )
+    .map((command) => ({ command }))
 }
+
+const listCommand = (entry: { readonly command: LogEntry['command'] | ClientCommand } | undefined) =>
+  entry !== undefined && isKeyValueCommand(entry.command) ? [entry.command] : []

@@ -14,6 +14,13 @@ export const NETWORK_ORACLES: Oracles = {
       listLinks(e.now).every(([a, b]) => sideOf(a) === sideOf(b) || e.now.network.isCut(a, b))
     )
   },
+  sideIsCutOff: (e) =>
+    listSides(e).map(
+      (servers) =>
+        listLinks(e.now).every(
+          ([a, b]) => servers.includes(a) === servers.includes(b) || e.now.network.isCut(a, b),
+        ) && { servers },
+    ),
   partition: (e) => ({ groups: listSides(e) }),
   isIsolated: ({ now, id }) => now.hosts.every((other) => other.id === id || now.network.isCut(id, other.id)),
   linkIsCut(e) {

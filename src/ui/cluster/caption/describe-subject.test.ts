@@ -1,0 +1,125 @@
+// Examples of what a caption must not leave out.
+
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
+import {
+  type Act,
+  crash,
+  ELECT_S1,
+  put,
+  restart,
+  shortRun,
+  timeOut,
+} from '#core/simulation/testing/short-scripts.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { findCaptionSubject } from './caption-subject.ts'
+import { buildCaptionText } from './caption-text.ts'
+
+function captionAt(setup: SimulationConfig, ms: number) {
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
+  playback.frameAt({ kind: 'time', at: millis(ms), skip: null })
+  const { schedule } = playback
+  const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
+  const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
+  return buildCaptionText(subject, moment)
+}
+
+const send = (server: number, value: number): Act => ({
+  kind: 'Command',
+  server,
+  command: { kind: 'Put', key: 'x', value: String(value) },
+  once: true,
+})
+const hurry = (from: number, to: number): Act => ({ kind: 'Deliver', message: { from, to, n: 1, copy: 0 } })
+const ISOLATE_S1: Act = { kind: 'Isolate', server: 1 }
+
+test('a restarted follower catches up, but an ordinary append is not called that', () => {
+  const run = shortRun(
+    {},
+    ELECT_S1,
+    [100, crash(1)],
+    [150, timeOut(2)],
+    [200, send(2, 1), send(2, 2)],
+    [400, restart(1)],
+  )
+  expect(captionAt(run, 221).headline).not.toMatch(sourcePattern('catchesUp'))
+  expect(captionAt(run, 421).headline).toBe(
+    sourceText('catchesUp', { server: 'S1', entries: 'entries 1–2', leader: 'S2' }),
+  )
+})
+
+test('in a contested election, the headline stays with the first vote and the detail adds the rival', () => {
+  const run = shortRun({ servers: 5 }, [1, timeOut(2), timeOut(5)], [2, hurry(2, 3)], [3, hurry(5, 1)])
+  expect(captionAt(run, 4)).toMatchObject({
+    headline: sourceText('votesFor', { server: 'S3', candidate: 'S2' }),
+    detail: sourceText('votesFor', { server: 'S1', candidate: 'S5' }),
+  })
+})
+
+test.for([16, 30, 100, 175])('a tie is still named at %i ms, with its tally', (ms) => {
+  const { script } = shortRun({}, [0, timeOut(4), timeOut(5), hurry(4, 3)])
+  expect(captionAt({ ...FRESH_SCENARIO, seed: 31, servers: 6, script }, ms + 0.9)).toMatchObject({
+    headline: sourceText('voteIsSplit', { servers: 'S4 and S5', tallies: '3 to 3' }),
+    detail: sourceText('votesNeeded', { needed: 4 }),
+  })
+})
+
+test.for([
+  ['the client', shortRun({}, ELECT_S1, [100, put()], [111, crash(1)], [200, timeOut(2)])],
+  [
+    'the user',
+    shortRun({}, ELECT_S1, [100, send(1, 1)], [111, crash(1)], [200, timeOut(2)], [350, send(2, 1)]),
+  ],
+] as const)('a retry by %s is named as a duplicate', ([, run]) => {
+  expect(captionAt(run, 381)).toMatchObject({
+    headline: sourceText('isCommittedTwice', { command: 'x←1', copyCount: 2 }),
+    detail: sourceText('duplicateLacksSession'),
+    namesDuplicate: true,
+  })
+})
+
+test('an equal command that follows the reply is no duplicate', () => {
+  const run = shortRun({}, ELECT_S1, [100, send(1, 1)], [200, send(1, 1)])
+  expect(captionAt(run, 231).headline).toBe(sourceText('commandIsCommitted', { command: 'x←1' }))
+})
+
+test('three quick commands share their sentences', () => {
+  const run = shortRun({}, ELECT_S1, [100, send(1, 1), send(1, 2), send(1, 3)])
+  const values = { commands: 'x←1, x←2 and x←3', server: 'S1' }
+  expect(captionAt(run, 101).headline).toBe(sourceText('commandsWereSent', { ...values, client: 'C1' }))
+  expect(captionAt(run, 111).headline).toBe(sourceText('commandsWereAppended', values))
+  expect(captionAt(run, 131).headline).toBe(sourceText('commandsAreCommitted', { commands: values.commands }))
+})
+
+test('one message that deposes a leader, erases its entries and loses them is told in that order', () => {
+  const restoreLink: Act = { kind: 'Mend', from: 2, to: 1 }
+  const run = shortRun(
+    {},
+    ELECT_S1,
+    [50, ISOLATE_S1, send(1, 1), send(1, 2), timeOut(2)],
+    [100, send(2, 3)],
+    [200, restoreLink],
+  )
+  const { headline, detail } = captionAt(run, 260)
+  expect(headline).toBe(sourceText('stepsDownForHigherTerm', { server: 'S1', term: 2 }))
+  expect(detail).toMatch(
+    inOrder('S1', 'x←1 and x←2', 'S2', sourceText('commandsWereLost', { commands: 'x←1 and x←2' })),
+  )
+})
+
+test('a stray entry is explained at rest', () => {
+  const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, send(1, 1), timeOut(2)], [200, { kind: 'Heal' }])
+  const { headline, detail } = captionAt(run, 2000)
+  expect(headline).toBe(sourceText('statusStray', { leader: 'S2', commands: 'x←1', count: 1, servers: 'S1' }))
+  expect(detail).toContain(sourceText('nextCommandReplaces', { count: 1 }))
+})
+
+test('steady load is summarized, but a command of the user’s is still followed to its commit', () => {
+  const run = shortRun({ settings: { clientRate: 20 } }, ELECT_S1, [2025, send(1, 77)])
+  for (const ms of [1500, 1725, 1910])
+    expect(captionAt(run, ms).headline).toMatch(sourcePattern('statusWorkload'))
+  expect(captionAt(run, 2056).headline).toBe(sourceText('commandIsCommitted', { command: 'x←77' }))
+})
