@@ -47,8 +47,7 @@ const readSlide = () => [
   ),
 ]
 
-/** While a server is down, the button for a crash restarts it. */
-const ACTIONS = [/^(Crash the leader|Restart S2)$/, 'Split the network', 'Send a command']
+const ACTIONS = ['Crash the leader', 'Split the network', 'Send a command']
 
 async function expectEitherKeyReturns(): Promise<void> {
   const before = readSlide()
@@ -84,6 +83,23 @@ test('an action that has to wait for a leader plays the run, and one press drops
   await press('{PageDown}')
   expect(readSlide()).toEqual(before)
   expect(screen.queryByRole('button', { name: 'Crash the leader' })).not.toBeNull()
+})
+
+test('a command plays a slide on, but stops at the append if the presenter has paused', async () => {
+  await present('> at: 200 ms')
+  const findLeaderName = () => screen.getByRole('button', { name: /^S1,/ }).getAttribute('aria-label')
+  const before = findLeaderName()
+  await clickButton('Send a command')
+  expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull()
+  expect(findLeaderName()).toBe(before)
+  await press('{PageDown}')
+  await clickButton('Play')
+  let frameCount = 0
+  await playUntil(() => ++frameCount > 20)
+  await clickButton('Pause')
+  await clickButton('Send a command')
+  expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull()
+  expect(findLeaderName()).not.toBe(before)
 })
 
 test('after a slide has played on, one press returns to its open question', async () => {

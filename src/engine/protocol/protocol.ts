@@ -370,7 +370,10 @@ export interface PeerViewModel {
 /** The display state of one client: the server it believes is leader, and its pending and completed operations. */
 export type ClientViewModel = Readonly<
   Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
->
+> & {
+  /** How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next one. */
+  readonly requestCounts: readonly number[]
+}
 
 /**
  * The new messages, facts and status changes that the worker sends with a frame to update `RunRecordsCache`.

@@ -6,7 +6,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from './edit.ts'
-import { requestQuickAction, sendCommand } from './quick-actions.ts'
+import { requestQuickAction } from './quick-actions.ts'
+import { sendCommand } from './send-command.ts'
 import { findCommandToRetry, findServerToRestart, listRivalRecipients } from './suggestions.ts'
 
 /** A one-click button of the action bar. */
@@ -27,7 +28,8 @@ export function listBarButtons(frame: Frame, scenario: Scenario): BarButton[] {
   const down = findServerToRestart(frame, scenario)
   return [
     ...listSendButtons(frame),
-    down === null ? { kind: 'crashLeader' } : { kind: 'restart', server: down },
+    ...(down === null ? [] : [{ kind: 'restart', server: down } as const]),
+    { kind: 'crashLeader' },
     { kind: frame.cuts.length > 0 ? 'heal' : 'split' },
   ]
 }
@@ -45,7 +47,6 @@ function listSendButtons(frame: Frame): BarButton[] {
 /** Does what a button says, as one undoable edit. It may first have to wait; see `requestQuickAction`. */
 export function pressBarButton(run: Run, button: BarButton): void {
   if (button.kind === 'sendTo') sendCommand(run, button.server)
-  else if (button.kind === 'retry') sendCommand(run, null, button.command)
   else if (button.kind === 'restart') addIntervention(run, { kind: 'Restart', server: button.server })
   else requestQuickAction(run, button.kind)
 }

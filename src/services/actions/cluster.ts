@@ -1,14 +1,18 @@
+import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { Message } from '#core/raft/model/messages.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention, addInterventions } from './edit.ts'
+import { isActingAtInstant } from './send-command.ts'
 import { suggestCommand } from './suggestions.ts'
 
 /** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
@@ -16,9 +20,31 @@ export function crashOrRestartServer(run: Run, id: number): void {
   run.withSettledFrame(({ servers }) => {
     const server = servers[id - 1]
     if (server === undefined) return
-    addIntervention(run, { kind: server.state === 'down' ? 'Restart' : 'Crash', server: server.id })
+    if (server.state === 'down') addIntervention(run, { kind: 'Restart', server: server.id })
+    else crashServers(run, [server.id])
   })
 }
+
+/**
+ * Crashes servers, as one undoable edit. If the user has paused at the instant at which one of them sends a command to
+ * its followers, the crash comes before those messages leave, so they are dropped.
+ */
+export function crashServers(run: Run, ids: readonly ServerId[]): void {
+  run.withSettledFrame(({ inFlightMessages }) => {
+    const now = Math.floor(run.player.now)
+    const leaving = isActingAtInstant(run) ? inFlightMessages.filter(({ sentAt }) => sentAt === now) : []
+    const unsent = leaving.filter(
+      ({ message }) => ids.some((id) => id === message.from) && replicatesCommand(message),
+    )
+    addInterventions(run, [
+      ...unsent.map(({ name }) => ({ kind: 'Drop', message: name }) as const),
+      ...ids.map((server) => ({ kind: 'Crash', server }) as const),
+    ])
+  })
+}
+
+const replicatesCommand = (message: Message): boolean =>
+  message.kind === 'AppendEntries' && message.entries.some(({ request }) => request !== null)
 
 /**
  * Drops the messages in flight that a server has sent, as if they had never left it, and crashes it unless it is
@@ -43,9 +69,9 @@ export function crashAllServers(run: Run): void {
     const running = servers.filter(({ state }) => state !== 'down')
     if (running.length === 0) showToast(t('Every server is already down.'))
     else
-      addInterventions(
+      crashServers(
         run,
-        running.map(({ id }) => ({ kind: 'Crash', server: id })),
+        running.map(({ id }) => id),
       )
   })
 }
@@ -254,11 +280,17 @@ const wouldHoldMembershipChanges = (frame: Frame): boolean =>
   frame.settings.changeAfterOwnEntry && lacksEntryOfOwnTerm(frame)
 
 /** Whether the leader, or else the next one, has no entry from its own term, and nothing is about to give it one. */
-export function lacksEntryOfOwnTerm({ servers, clients, settings, end }: Frame): boolean {
+export function lacksEntryOfOwnTerm(frame: Frame): boolean {
+  const { servers, clients, settings, end } = frame
   if (end !== null || settings.noOp || settings.clientRate > 0) return false
   const leader = currentLeader(servers)
   if (leader !== null && leader.lastTerm === leader.currentTerm) return false
-  return !clients.some(({ open }) => open.some(({ command, once }) => command.kind === 'Put' && !once))
+  const willReachLeader = (write: ClientOperation) =>
+    !write.once ||
+    (write.server === leader?.id && write.entry === undefined && !isWriteStranded(write, frame))
+  return !clients.some(({ open }) =>
+    open.filter(({ command }) => command.kind === 'Put').some(willReachLeader),
+  )
 }
 
 /**

@@ -36,6 +36,23 @@ export function togglePlayback(run: Run): void {
   else resumePlayback(run)
 }
 
+/**
+ * Whether a run is playing, and if not, who stopped it. The user pauses to act at exactly that moment, whereas a slide
+ * or a goal plays on after the next edit.
+ */
+export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedByLesson'
+
+/** Returns the playback status that the user sees. */
+export const getPlaybackStatus = (run: Run): PlaybackStatus =>
+  run.state.getState().playing ? 'playing' : getPausedStatusSource(run).get()
+
+/** Lets whatever controls a run, such as a lesson or another window, supply its status while it is not playing. */
+export function setPausedStatusSource(run: Run, get: () => PlaybackStatus): void {
+  getPausedStatusSource(run).get = get
+}
+
+const getPausedStatusSource = memoizePerRun(() => ({ get: (): PlaybackStatus => 'pausedByUser' }))
+
 /** Sets the playback speed, as a multiple of Auto speed. */
 export function setPlaybackSpeed(run: Run, autoRate: number): void {
   run.state.setState({ autoRate })

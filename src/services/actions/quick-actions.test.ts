@@ -13,25 +13,26 @@ import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
+import { type BarButton, listBarButtons, pressBarButton } from './bar-buttons.ts'
 import {
   addServerToCluster,
+  crashAllServers,
   crashOrRestartServer,
   crashServerAndDropMessages,
   toggleServerIsolation,
 } from './cluster.ts'
 import { undoEdit } from './edit.ts'
-import { pausePlayback, seekToStart, seekToTime } from './playback.ts'
+import { pausePlayback, resumePlayback, seekToStart, seekToTime } from './playback.ts'
 import {
   cancelWaitingActions,
   getWaitingActionsStore,
   type QuickAction,
   requestQuickAction,
-  sendCommand,
 } from './quick-actions.ts'
 import { listEpisodes } from './replay.ts'
+import { sendCommand } from './send-command.ts'
 import { changeRunSettings } from './settings.ts'
 import {
-  findCommandToOverwrite,
   findCommandToRetry,
   findRepairToReplay,
   findServerToRestart,
@@ -63,12 +64,25 @@ async function open(changes: Partial<Scenario> = {}) {
       await act(() => seekToTime(run, run.player.now + millis(STEP_MS)))
     }
   }
+  const findButton = (kind: BarButton['kind']) =>
+    listBarButtons(frame(), run.state.getState().scenario).find((button) => button.kind === kind)
   return {
     run,
     frame,
     act,
     waitUntil,
     click: (action: QuickAction) => act(() => requestQuickAction(run, action)),
+    findButton,
+    /** Presses buttons of the bar, faster than the worker responds. */
+    press: (...kinds: BarButton['kind'][]) =>
+      act(() => {
+        for (const kind of kinds) pressBarButton(run, findButton(kind) ?? expect.unreachable(kind))
+      }),
+    jump: (ms: number) => act(() => seekToTime(run, run.player.now + millis(ms))),
+    logs: () =>
+      frame().servers.map(({ entries }) =>
+        entries.map(({ command }) => formatCommandAsInLog(command)).join(' '),
+      ),
     wait(ms: number) {
       const end = run.player.now + millis(ms)
       return waitUntil(() => run.player.now >= end)
@@ -127,7 +141,9 @@ describe('split, write on both sides and heal', () => {
         const session = await open({ servers, seed: story.seed })
         await playStory(session, story.pausesMs, story.isMinorityFirst)
         const writes = session.script().filter((act) => act.kind === 'Command')
-        const [lost, kept] = [writes.find(({ once }) => once), writes.find(({ once }) => !once)]
+        const [minority = []] = session.script().find((act) => act.kind === 'Partition')?.groups ?? []
+        const lost = writes.find(({ server }) => minority.some((id) => id === server))
+        const kept = writes.find((write) => write !== lost)
         expect(findCommandToRetry(session.frame())).toEqual(lost?.command)
         expect(lost?.command).not.toEqual(kept?.command)
 
@@ -150,9 +166,9 @@ describe('split, write on both sides and heal', () => {
   test('a retry of the lost write succeeds, and is offered only once', async () => {
     const session = await open()
     await playStory(session, [], true)
-    const { run, frame, act, wait } = session
-    const lost = findCommandToRetry(frame()) ?? undefined
-    await act(() => sendCommand(run, null, lost))
+    const { frame, press, wait } = session
+    const lost = findCommandToRetry(frame())
+    await press('retry')
     expect(findCommandToRetry(frame())).toBeNull()
     await wait(100)
     expect(frame().clients[0]?.done.at(-1)).toMatchObject({ command: lost, state: 'answered' })
@@ -169,20 +185,17 @@ test.each([
     const { run, frame, act, click, wait, waitUntil, script } = await open({ servers })
     await click('split')
     await waitUntil(() => frame().cuts.length > 0)
-    await act(() => sendCommand(run, null))
+    await click('send')
     await waitUntil(() => typeof listRivalRecipients(frame())[1] === 'number')
-    expect(findCommandToOverwrite(frame())).toBeNull()
     await click('heal')
     await act(() => seekToTime(run, run.player.now + millis(ms)))
-    const stranded = findCommandToOverwrite(frame())
+    const stranded = findCommandToRetry(frame())
     expect(script()[1]).toMatchObject({ command: stranded, once: true })
-    expect(findCommandToOverwrite({ ...frame(), cuts: [[serverId(1), serverId(2)]] })).toBeNull()
 
     await click('send')
     await wait(300)
-    expect(findCommandToOverwrite(frame())).toBeNull()
     const operations = frame().clients.flatMap(({ open, done }) => [...open, ...done])
-    expect(operations.find(({ once }) => once)?.lostIn).toBeDefined()
+    expect(operations.find(({ serial }) => serial === 1)?.lostIn).toBeDefined()
     expect(findCommandToRetry(frame())).toEqual(stranded)
     expect(findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))).toHaveProperty(
       'end',
@@ -229,7 +242,123 @@ describe('a split', () => {
   })
 })
 
+/** Opens a fresh cluster in which S3 leads. */
+const openWithLeader = (changes: Partial<Scenario> = {}) =>
+  open({ ...changes, view: { ...FRESH_SCENARIO.view, at: millis(300) } })
+
+describe('a command from the bar', () => {
+  test('is not repeated after a crash until the user retries it', async () => {
+    const { press, jump, waitUntil, logs, findButton } = await openWithLeader()
+    await press('send')
+    await waitUntil(() => logs()[2] === 'x←1')
+    expect(findButton('retry')).toBeUndefined()
+    await press('crashLeader')
+    expect(findButton('retry')).toBeDefined()
+    await jump(1000)
+    expect(logs()).toEqual(Array(5).fill('x←1'))
+    await press('retry')
+    await jump(100)
+    expect(logs()[0]).toBe('x←1 x←1')
+    expect(findButton('retry')).toBeUndefined()
+  })
+
+  test('waits for the next leader, and every press counts', async () => {
+    const { run, press, jump, waitUntil, waiting, logs } = await openWithLeader()
+    await press('send', 'crashLeader')
+    await jump(30)
+    await press('send', 'retry', 'send')
+    await waitUntil(() => waiting().length === 0)
+    await jump(100)
+    expect(logs()[0]).toBe('x←1 y←2 x←3')
+    const times = run.state.getState().scenario.script.map(({ at }) => at)
+    expect(new Set(times.slice(-3)).size).toBe(1)
+  })
+
+  test('can be retried after the client timeout if its leader has lost the majority', async () => {
+    const script = [1, 2, 4].map((id) => scriptItemAtMs(290, crashServer(id)))
+    const { press, jump, findButton } = await openWithLeader({ script })
+    await press('send')
+    await jump(200)
+    expect(findButton('retry')).toBeUndefined()
+    await jump(100)
+    expect(findButton('retry')).toBeDefined()
+  })
+
+  test('is retried by the client if sessions are on', async () => {
+    const settings = { ...FRESH_SCENARIO.settings, sessions: true }
+    const { frame, press, jump, findButton } = await openWithLeader({ settings })
+    await press('send')
+    await jump(200)
+    await press('send', 'crashLeader')
+    await jump(50)
+    expect(findButton('retry')).toBeUndefined()
+    await jump(1000)
+    expect(frame().clients[0]?.done.at(-1)).toMatchObject({ command: { key: 'y' }, state: 'answered' })
+  })
+
+  test('spares a membership change a command of its own', async () => {
+    const { run, act, press, script } = await openWithLeader()
+    await press('send')
+    await act(() => addServerToCluster(run))
+    expect(script().map(({ kind }) => kind)).toEqual(['Command', 'ChangeMembers'])
+  })
+})
+
+test('leaders can be crashed until the majority is gone, and then restarted', async () => {
+  const { frame, press, jump } = await openWithLeader()
+  const downCounts: number[] = []
+  for (const kind of [...Array(4).fill('crashLeader'), ...Array(3).fill('restart')]) {
+    await press(kind)
+    await jump(1000)
+    downCounts.push(frame().servers.filter(({ state }) => state === 'down').length)
+  }
+  expect(downCounts).toEqual([1, 2, 3, 3, 2, 1, 0])
+})
+
 describe('while paused', () => {
+  test('the leader appends each command at once and in order, as one undo step', async () => {
+    const { run, act, press, logs } = await openWithLeader()
+    await press('send')
+    pausePlayback(run)
+    await press('send', 'send')
+    expect(logs()).toEqual(['', '', 'x←1 y←2 x←3', '', ''])
+    await act(() => undoEdit(run))
+    expect(logs()[2]).toBe('x←1 y←2')
+  })
+
+  test.each<[string, (run: Run) => void]>([
+    ['the bar', (run) => requestQuickAction(run, 'crashLeader')],
+    ['its own toolbar', (run) => crashOrRestartServer(run, 3)],
+    [
+      'a power cut',
+      (run) => {
+        crashAllServers(run)
+        for (const id of [1, 2, 4, 5]) crashOrRestartServer(run, id)
+      },
+    ],
+  ])('a leader that is crashed by %s loses the entries that it has just appended', async (_, crash) => {
+    const { run, act, press, jump, logs } = await openWithLeader()
+    pausePlayback(run)
+    await press('send', 'send')
+    await act(() => crash(run))
+    resumePlayback(run)
+    await jump(1000)
+    expect(logs()).toEqual(['', '', 'x←1 y←2', '', ''])
+    await press('send', 'restart')
+    await jump(1000)
+    expect(logs()).toEqual(Array(5).fill('x←3'))
+  })
+
+  test('a later crash does not stop the messages', async () => {
+    const { run, press, jump, logs } = await openWithLeader()
+    pausePlayback(run)
+    await press('send')
+    await jump(1)
+    await press('crashLeader')
+    await jump(50)
+    expect(logs()).toEqual(Array(5).fill('x←1'))
+  })
+
   test('actions happen at the chosen moment, and the run stays paused', async () => {
     const { run, click, wait } = await open()
     await wait(300)
@@ -239,7 +368,10 @@ describe('while paused', () => {
     const { playing, scenario } = run.state.getState()
     expect(playing).toBe(false)
     expect(scenario.script).toMatchObject(
-      ['Command', 'Partition', 'Heal', 'Crash'].map((kind) => ({ at: now, act: { kind } })),
+      ['Command', 'Deliver', 'Partition', 'Heal', 'Drop', 'Drop', 'Drop', 'Drop', 'Crash'].map((kind) => ({
+        at: now,
+        act: { kind },
+      })),
     )
   })
 
@@ -296,7 +428,7 @@ describe('without a leader', () => {
     ['opening a scenario', (run) => run.open({ ...FRESH_SCENARIO, seed: 5 })],
   ])('%s drops a waiting action', async (_, leave) => {
     const { run, act, click, wait, waiting } = await open()
-    await click('send')
+    await act(() => sendCommand(run, null))
     await wait(30)
     await click('split')
     expect(waiting()).toEqual(['split'])
@@ -308,8 +440,9 @@ describe('without a leader', () => {
 test('each suggested command has a new value, also after rewinding', async () => {
   const { run, act, click, wait, script } = await open()
   const suggested: string[] = []
+  await wait(300)
   for (const rewinds of [false, false, true, true, false]) {
-    if (rewinds) await act(() => seekToTime(run, 0))
+    if (rewinds) await act(() => seekToTime(run, millis(300)))
     const command = suggestCommand(run.state.getState().scenario)
     await wait(10)
     await click('send')
@@ -321,7 +454,7 @@ test('each suggested command has a new value, also after rewinding', async () =>
 
 describe('in a fresh cluster', () => {
   test('a setting changed at time 0 applies to the first timers, survives rewinding, and can be undone', async () => {
-    const { run, frame, act, click, script } = await open()
+    const { run, frame, act, script } = await open()
     const leaderAt = async (ms: number) => {
       await act(() => seekToTime(run, millis(ms)))
       return currentLeader(frame().servers)?.id
@@ -329,7 +462,7 @@ describe('in a fresh cluster', () => {
     await act(() => changeRunSettings(run, { electionTimeoutMax: millis(150) }))
     expect(await leaderAt(1000)).toBeUndefined()
     await act(() => seekToStart(run))
-    await click('send')
+    await act(() => sendCommand(run, null))
     expect(script().map(({ kind }) => kind)).toEqual(['Change', 'Command'])
     await act(() => undoEdit(run))
     await act(() => undoEdit(run))
@@ -369,7 +502,7 @@ describe('in a fresh cluster', () => {
     await act(() => changeRunSettings(run, { noOp: false }))
     await wait(400)
     await act(() => toggleServerIsolation(run, 1))
-    await act(() => sendCommand(run, null, GET))
+    await act(() => sendCommand(run, serverId(3), GET))
     await wait(50)
     await click('heal')
     expect(frame().cuts).toEqual([])

@@ -2,23 +2,23 @@
 // that needs either waits for it, and enters the script only then.
 
 import { createStore } from 'zustand/vanilla'
+import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
-import type { Intervention } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
+import { crashServers } from './cluster.ts'
 import { addIntervention } from './edit.ts'
-import { resumePlayback } from './playback.ts'
-import { buildCommandIntervention, chooseMinority, findWorkingLeader, suggestCommand } from './suggestions.ts'
+import { getPlaybackStatus, resumePlayback } from './playback.ts'
+import { sendCommand } from './send-command.ts'
+import { chooseMinority, findCommandToRetry, findWorkingLeader } from './suggestions.ts'
 
 /** A one-click action that may have to wait. */
-export type QuickAction = 'send' | 'sendToMajority' | 'crashLeader' | 'split' | 'heal'
+export type QuickAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 'split' | 'heal'
 
 interface QuickActionTraits {
   /**
@@ -27,72 +27,78 @@ interface QuickActionTraits {
    * @param isMomentChosen Whether the user has paused to act at exactly this moment.
    */
   mustWait(frame: Frame, earlier: readonly QuickAction[], isMomentChosen?: boolean): boolean
-  /** Returns the intervention to add, or `null` if there is nothing to act on. */
-  build(frame: Frame, scenario: Scenario): Intervention | null
+  /** Edits the script, unless there is nothing to act on. */
+  perform(run: Run, frame: Frame): void
 }
 
 const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
-  // Without a leader, the client looks for one itself.
-  send: { mustWait: (_, earlier) => earlier.includes('split'), build: buildCommandForLeader },
+  send: { mustWait: mustCommandWait, perform: sendNewCommand },
   // A follower would redirect the client to the leader that it has lost.
   sendToMajority: {
     mustWait: (frame) => findWorkingLeader(frame) === null && canElectLeader(frame),
-    build: buildCommandForLeader,
+    perform: sendNewCommand,
+  },
+  retry: {
+    mustWait: mustCommandWait,
+    perform(run, frame) {
+      const command = findCommandToRetry(frame)
+      if (command !== null) sendCommand(run, chooseRecipient(frame), command)
+    },
   },
   crashLeader: {
     mustWait: isAwaitingLeader,
-    build({ servers }) {
+    perform(run, { servers }) {
       const leader = currentLeader(servers)
-      return leader && { kind: 'Crash', server: leader.id }
+      if (leader !== null) crashServers(run, [leader.id])
     },
   },
   split: {
     mustWait: isAwaitingLeader,
-    build(frame) {
+    perform(run, frame) {
       const minority = chooseMinority(frame)
       const rest = frame.servers.map(({ id }) => id).filter((id) => !minority.includes(id))
-      return rest.length === 0 ? null : { kind: 'Partition', groups: [minority, rest] }
+      if (rest.length > 0) addIntervention(run, { kind: 'Partition', groups: [minority, rest] })
     },
   },
   // Healing any sooner would leave the two sides with nothing to disagree about.
   heal: {
     mustWait: (frame, earlier, isMomentChosen) =>
-      earlier.includes('sendToMajority') || (!isMomentChosen && isWriteUnderWay(frame)),
-    build: ({ cuts }) => (cuts.length === 0 ? null : { kind: 'Heal' }),
+      earlier.some(sendsNewCommand) || (!isMomentChosen && isWriteUnderWay(frame)),
+    perform(run, { cuts }) {
+      if (cuts.length > 0) addIntervention(run, { kind: 'Heal' })
+    },
   },
 }
 
+const sendsNewCommand = (action: QuickAction): boolean => action === 'send' || action === 'sendToMajority'
+
 /**
  * Performs a one-click action as an undoable edit, now or as soon as it makes sense. A paused run stays paused.
- * Asking again while the action waits changes nothing.
+ * Every request for a new command counts. Asking for another action again while it waits changes nothing.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
-    if (frame.end !== null || actions.includes(action)) return
-    const isPaused = !run.state.getState().playing
-    if (!QUICK_ACTIONS[action].mustWait(frame, actions, isPaused)) return perform(run, frame, action)
-    store.setState({ actions: [...actions, action], since: frame.eventCount })
-    // A slide is always paused, and a toast would cover it.
-    if (isPaused && isPresenting()) resumePlayback(run)
-    else if (isPaused)
-      showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
-        label: t('Play'),
-        run: () => resumePlayback(run),
-      })
+    if (frame.end !== null || (actions.includes(action) && !sendsNewCommand(action))) return
+    const { mustWait, perform } = QUICK_ACTIONS[action]
+    const isPaused = getPlaybackStatus(run) !== 'playing'
+    if (!mustWait(frame, actions, isPaused)) return perform(run, frame)
+    // A retry goes first, because a new command would withdraw the offer.
+    store.setState({
+      actions: action === 'retry' ? [action, ...actions] : [...actions, action],
+      since: frame.eventCount,
+    })
+    if (isPaused) playOrOfferToPlay(run)
   })
 }
 
-/**
- * Sends a command, by default a new one.
- * @param server The recipient, or `null` for the current leader, if there is one.
- */
-export function sendCommand(run: Run, server: ServerId | null, command?: KeyValueCommand): void {
-  run.withSettledFrame((frame) => {
-    const recipient = server ?? currentLeader(frame.servers)?.id ?? null
-    const sent = command ?? suggestCommand(run.state.getState().scenario)
-    addIntervention(run, buildCommandIntervention(frame, recipient, sent))
+function playOrOfferToPlay(run: Run): void {
+  // A toast would cover the slide.
+  if (isPresenting() || getPlaybackStatus(run) === 'pausedByLesson') return resumePlayback(run)
+  showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
+    label: t('Play'),
+    run: () => resumePlayback(run),
   })
 }
 
@@ -112,7 +118,7 @@ export function cancelWaitingAction(run: Run, action: QuickAction): void {
 }
 
 interface WaitingActions {
-  /** Oldest first. */
+  /** In the order in which they are to be performed. */
   readonly actions: readonly QuickAction[]
   /** The number of events that had happened when the newest one was requested. */
   readonly since: number
@@ -139,25 +145,39 @@ const hasLeft = ({ scenario, redoable, frame }: RunState, before: RunState, sinc
 function performNextWaitingAction(run: Run): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
-    // Let the viewer see the event that the action has been waiting for.
-    if (frame.lastEvent?.facts.some((fact) => factImportance(fact) === 'notable')) return
     const { actions } = store.getState()
-    const next = actions.find((action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i)))
-    if (next === undefined) return
-    store.setState({ actions: actions.filter((action) => action !== next) })
-    perform(run, frame, next)
+    const index = actions.findIndex(
+      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i)),
+    )
+    const next = actions[index]
+    if (next === undefined || mustShowLastEvent(frame, next)) return
+    store.setState({ actions: actions.toSpliced(index, 1) })
+    QUICK_ACTIONS[next].perform(run, frame)
   })
 }
 
-function perform(run: Run, frame: Frame, action: QuickAction): void {
-  const intervention = QUICK_ACTIONS[action].build(frame, run.state.getState().scenario)
-  if (intervention !== null) addIntervention(run, intervention)
+/** The viewer gets to see the event that an action has waited for. Commands that waited together leave together. */
+function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
+  const facts = lastEvent?.facts ?? []
+  if (sendsNewCommand(next) && facts.some(({ kind }) => kind === 'ClientSent')) return false
+  return facts.some((fact) => factImportance(fact) === 'notable')
 }
 
-function buildCommandForLeader(frame: Frame, scenario: Scenario): Intervention {
-  const leader = findWorkingLeader(frame) ?? currentLeader(frame.servers)?.id ?? null
-  return buildCommandIntervention(frame, leader, suggestCommand(scenario))
+/**
+ * A command that is sent once would be lost at a crashed server, so it waits for an election. If no leader can be
+ * elected, it leaves anyway, to show that the cluster is unavailable. With sessions, the client finds a leader itself.
+ */
+function mustCommandWait(frame: Frame, earlier: readonly QuickAction[]): boolean {
+  const wouldOvertake = earlier.some((action) => action !== 'heal' && !sendsNewCommand(action))
+  return wouldOvertake || (!frame.settings.sessions && isAwaitingLeader(frame))
 }
+
+function sendNewCommand(run: Run, frame: Frame): void {
+  sendCommand(run, chooseRecipient(frame))
+}
+
+const chooseRecipient = (frame: Frame): ServerId | null =>
+  findWorkingLeader(frame) ?? currentLeader(frame.servers)?.id ?? null
 
 /** Whether some running server can reach a quorum, so that an election may succeed. */
 export const canElectLeader = (frame: Frame): boolean =>
@@ -173,7 +193,9 @@ function isWriteUnderWay(frame: Frame): boolean {
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
   return (
-    client.open.some(({ server, command }) => server === leader && command.kind !== 'Get') ||
+    client.open.some(
+      (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
+    ) ||
     frame.inFlightMessages.some(
       ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
     )

@@ -3,6 +3,7 @@
 
 import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
+import { isWriteStranded } from '#analysis/queries/clients.ts'
 import {
   type ClusterSummary,
   canSendMessage,
@@ -12,7 +13,7 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { millis, type ServerId } from '#core/base/ids.ts'
-import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
@@ -142,29 +143,6 @@ function isOverwriteDue({ servers, clients: [client] }: Frame): boolean {
   )
 }
 
-/**
- * Returns the oldest write that a deposed leader accepted and that the next command will overwrite, or `null`. A
- * follower erases an entry only when it conflicts with a new one (§5.3), and without a no-op the new leader has none.
- */
-export function findCommandToOverwrite(frame: Frame): PutCommand | null {
-  const {
-    servers,
-    clients: [client],
-    cuts,
-  } = frame
-  const leader = currentLeader(servers)
-  if (leader === null || leader.lastTerm === leader.currentTerm || cuts.length > 0) return null
-  for (const { once, command, entry } of [...(client?.done ?? []), ...(client?.open ?? [])]) {
-    if (!once || command.kind !== 'Put' || entry === undefined || entry.index <= leader.lastIndex) continue
-    const isHeld = servers.some(
-      ({ state, lastTerm, lastIndex }) =>
-        state === 'up' && lastTerm === entry.term && lastIndex >= entry.index,
-    )
-    if (isHeld && entry.term < leader.currentTerm && findWorkingLeader(frame) === leader.id) return command
-  }
-  return null
-}
-
 /** Returns the crashed server that went down last, or `null` if none is down. */
 export function findServerToRestart({ servers, scriptDone }: Frame, { script }: Scenario): ServerId | null {
   const down = servers.filter(({ state }) => state === 'down').map(({ id }) => id)
@@ -174,20 +152,28 @@ export function findServerToRestart({ servers, scriptDone }: Frame, { script }: 
 }
 
 /**
- * Returns the oldest write that was sent once and is lost or given up, or `null`. It is no longer offered once the
- * user has retried it or has moved on to a new command.
+ * Returns the oldest write that was sent once and has had no reply, or `null`. Its entry may have survived, in which
+ * case a retry applies it twice (§8). It is no longer offered once the user has retried it or has moved on to a new
+ * command, except that its loss renews the offer.
  */
-export function findCommandToRetry({ clients: [client] }: Pick<Frame, 'clients'>): PutCommand | null {
+export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
+  const [client] = frame.clients
   const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
-  const isRetry = (operation: ClientOperation) => operations.some((other) => repeats(operation, other))
-  for (const operation of operations) {
-    const { once, command, lostIn, state, cause } = operation
-    const failedIn = lostIn ?? (state === 'given up' ? cause : null)
-    if (!once || failedIn === null || command.kind !== 'Put') continue
-    const hasMovedOn = operations.some((other) => other.issuedIn > failedIn && !isRetry(other))
-    if (!hasMovedOn && !operations.some((other) => repeats(other, operation))) return command
-  }
-  return null
+  const failed = operations.filter((operation) => needsRetry(operation, frame))
+  const isNewCommand = (operation: ClientOperation) =>
+    !failed.includes(operation) && !operations.some((other) => repeats(operation, other))
+  const supersedes = (later: ClientOperation, write: ClientOperation) =>
+    repeats(later, write) || (later.issuedIn > (write.lostIn ?? write.issuedIn) && isNewCommand(later))
+  const offered = failed.find((write) => !operations.some((later) => supersedes(later, write)))
+  return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
+}
+
+function needsRetry(operation: ClientOperation, frame: Frame): boolean {
+  const { once, lostIn, state, session } = operation
+  if (lostIn !== undefined) return true
+  // The user's retry gets a new serial number, so a session would not recognize it (Thesis §6.3).
+  if (!once || session !== null) return false
+  return state === 'given up' || isWriteStranded(operation, frame)
 }
 
 const repeats = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>

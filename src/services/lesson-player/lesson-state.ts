@@ -10,7 +10,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import { pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 import { findTransitionStart } from './scene-transition.ts'
 
@@ -96,6 +96,9 @@ export const getLessonStore = memoizePerRun((run) => {
     // The list of edit operations is replaced whenever a scenario is opened or edited.
     if (state.operations !== before.operations) onScenarioChange(run, state, before)
   })
+  setPausedStatusSource(run, () =>
+    isPausedByLesson(run, run.state.getState().scenario) ? 'pausedByLesson' : 'pausedByUser',
+  )
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 
@@ -125,12 +128,21 @@ export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
 /** A presenter's edit suspends the lesson, and is undone when the lesson resumes. */
 function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
   const store = getLessonStore(run)
-  const { opened, index, isAnimating } = store.getState()
+  const { index, isAnimating } = store.getState()
+  if (isPausedByLesson(run, scenarioBefore)) setPlaying(run, true)
   // The audience has not seen the next step yet, so fall back to the previous one.
   if (isAnimating)
     store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
-  // The lesson paused at its step, so the first edit plays on. Any later pause is the presenter's own.
-  if (scenarioBefore === opened?.scenario) setPlaying(run, true)
+}
+
+/** Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's own. */
+function isPausedByLesson(run: Run, scenario: Scenario): boolean {
+  const state = getLessonStore(run).getState()
+  const step = getCurrentStep(state)
+  if (step === undefined || scenario !== state.opened?.scenario) return false
+  const { now } = run.player
+  const isAfterDecision = step.question?.kind === 'decide' && now === step.question.until.at
+  return state.attempt !== null || (isPresenting() && (now === step.at || isAfterDecision))
 }
 
 /**

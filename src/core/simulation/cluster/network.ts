@@ -120,6 +120,11 @@ export class Network {
     this.inFlight.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
   }
 
+  /** Returns how many messages have been sent on a directed link, without duplicates. */
+  countSent(from: NodeId, to: NodeId): number {
+    return this.sent[linkIndex(from, to)] as number
+  }
+
   isCut(from: number, to: number): boolean {
     return this.cuts[linkIndex(from, to)] === 1
   }

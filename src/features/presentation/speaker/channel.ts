@@ -1,6 +1,7 @@
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
+import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 
@@ -11,6 +12,7 @@ export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
+  readonly playback: PlaybackStatus
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
 

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
+import { getPlaybackStatus } from '#services/actions/playback.ts'
 import {
   getCurrentStep,
   getLessonStore,
@@ -144,7 +145,7 @@ function getStatus(run: Run, position: Status['position']): Status {
 
   return {
     position,
-
+    playback: getPlaybackStatus(run),
     nextLabel: getPresentationNextLabel(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),

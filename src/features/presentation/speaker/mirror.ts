@@ -1,6 +1,8 @@
 import { dequal } from 'dequal'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
+import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import {
@@ -22,6 +24,8 @@ export function mirrorPresentation(
   const store = getLessonStore(run)
   let mirrored = store.getState()
   let isSuspended = false
+  let playback: PlaybackStatus = 'pausedByLesson'
+  setPausedStatusSource(run, () => playback)
   // The run's scenario is a copy, so it is never the one in `opened`, and a lesson that has that counts as suspended.
   const showLesson = () => store.setState({ ...mirrored, opened: isSuspended ? mirrored.opened : null }, true)
   const channel = openSpeakerWindowChannel('audience', id, (status) => {
@@ -30,6 +34,7 @@ export function mirrorPresentation(
     // Every change of the state brings a new copy of the lesson.
     mirrored = { ...progress, lesson: dequal(lesson, mirrored.lesson) ? mirrored.lesson : lesson }
     isSuspended = status.isSuspended
+    playback = status.playback
     showPosition(run, status)
     showLesson()
     onStatus(status)
@@ -46,6 +51,12 @@ export function mirrorPresentation(
     setSelection(run, null)
     resetRingTool(run)
   })
+  // An action that waits for a leader starts playback, which belongs to the audience window.
+  const stopForwardingPlay = run.state.subscribe(({ playing }) => {
+    if (!playing || getWaitingActionsStore(run).getState().actions.length === 0) return
+    pausePlayback(run)
+    if (playback !== 'playing') channel.send({ kind: 'command', id: 'time.play' })
+  })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
     const isChange = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
     if (isChange && chosenAnswers !== mirrored.chosenAnswers)
@@ -56,6 +67,7 @@ export function mirrorPresentation(
     send: channel.send,
     close() {
       stopForwardingEdits()
+      stopForwardingPlay()
       stopForwardingAnswers()
       channel.close()
     },

@@ -45,7 +45,7 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
     'a crash',
     300,
     { script: [scriptItemAtMs(300, crashServer(3))] },
-    ['Send a command', 'Restart S3', 'Split the network'],
+    ['Send a command', 'Restart S3', 'Crash the leader', 'Split the network'],
   ],
   [
     'a leader that is cut off',
@@ -59,16 +59,23 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
   expect(enabledLabels()).toEqual([...expected, 'More'])
 })
 
-test('with two leaders, only the write to the one that is cut off is sent once', {
+test('with two leaders, a write to either is sent once', {
   tags: 'slow',
 }, async () => {
-  const { run, click, lastAct } = await renderAt(1000, { script: isolateS3 })
+  const { run, click } = await renderAt(1000, { script: isolateS3 })
+  const lastCommand = () =>
+    run.state.getState().scenario.script.findLast(({ act }) => act.kind === 'Command')?.act
   const other = labels()[1] ?? ''
   expect(other).toMatch(/^Send to S[1245]$/)
   await click('Send to S3')
-  expect(lastAct()).toEqual({ kind: 'Command', server: 3, command: expect.anything(), once: true })
+  expect(lastCommand()).toEqual({ kind: 'Command', server: 3, command: expect.anything(), once: true })
   await click(other)
-  expect(lastAct()).toEqual({ kind: 'Command', server: Number(other.at(-1)), command: expect.anything() })
+  expect(lastCommand()).toEqual({
+    kind: 'Command',
+    server: Number(other.at(-1)),
+    command: expect.anything(),
+    once: true,
+  })
   expect(run.state.getState().playing).toBe(false)
 })
 
@@ -79,24 +86,33 @@ test('a button says at once that its action is waiting', async () => {
   expect(lastAct()).toBeUndefined()
 })
 
-test('another click cancels only that button’s action, but a double click does not', {
+test('another click adds a waiting command, and cancels any other action unless it is a double click', {
   tags: 'slow',
 }, async () => {
   const { run, click } = await renderAt(300, { script: isolateS3 })
   await userEvent.dblClick(screen.getByRole('button', { name: 'Send to majority' }))
-  await click('Heal the network')
-  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'heal'])
+  await userEvent.dblClick(screen.getByRole('button', { name: 'Heal the network' }))
+  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'sendToMajority', 'heal'])
   await click('Healing after the write…')
-  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority'])
-  await click('Waiting for a leader…')
-  expect(labels()).toContain('Send to majority')
+  expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'sendToMajority'])
+  await click('Waiting to send 2…')
+  expect(labels()).toContain('Waiting to send 3…')
 })
 
-test('the primary button names the write that a command would overwrite', async () => {
+test('a write that a deposed leader still holds can be retried', async () => {
   const command = { kind: 'Put', key: 'x', value: '1' } as const
   const write = scriptItemAtMs(310, { kind: 'Command', server: serverId(3), command, once: true })
   await renderAt(1200, { script: [...isolateS3, write, scriptItemAtMs(1000, { kind: 'Heal' })] })
-  expect(labels()[0]).toContain('x←1')
+  expect(labels()[1]).toBe('Retry x←1')
+})
+
+test('Restart keeps its place and the focus until the next action', { tags: 'slow' }, async () => {
+  const { click } = await renderAt(300, { script: [scriptItemAtMs(300, crashServer(1))] })
+  await click('Restart S1')
+  await waitFor(() => expect(enabledLabels()).not.toContain('Restart S1'))
+  expect(document.activeElement?.textContent).toBe('Restart S1')
+  await click('Send a command')
+  await waitFor(() => expect(labels()).not.toContain('Restart S1'))
 })
 
 test('nothing can be done to a run that has ended', async () => {

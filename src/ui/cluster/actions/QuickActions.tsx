@@ -14,7 +14,7 @@ import {
   getWaitingActionsStore,
 } from '#services/actions/quick-actions.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
-import { findCommandToOverwrite, findRepairToReplay } from '#services/actions/suggestions.ts'
+import { findRepairToReplay } from '#services/actions/suggestions.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
@@ -23,24 +23,23 @@ import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 /** How long after a repair its replay is offered, in milliseconds of viewing time. Its mark on the seek bar stays. */
 const REPLAY_OFFER_MS = 12_000
 
-/** Three things to try, each of which turns into its natural sequel in place, and a menu with the rest. */
+/**
+ * Three things to try, their sequels, and a menu with the rest. Retry and Restart take their room from the first
+ * button, so that the others never move.
+ */
 export function QuickActions() {
   const buttons = useBarButtons()
-  const stranded = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToOverwrite(frame)))
-  const senders = buttons.slice(0, -2)
+  const senders = buttons.filter((button) => isSendButton(button) || button.kind === 'retry')
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
-      <div className="quick-actions-send">
+      <div className="quick-actions-group">
         {senders.map((button, i) => (
           // Keyed by position, so that the focus stays when a label changes.
-          <ActionButton key={String(i)} button={button}>
-            {stranded !== null && senders.length === 1
-              ? t('Send a command to overwrite {command}', { command: formatCommandAsInLog(stranded) })
-              : undefined}
-          </ActionButton>
+          <ActionButton key={String(i)} button={button} />
         ))}
+        <RestartButton button={buttons.find(({ kind }) => kind === 'restart')} />
       </div>
-      <CrashButton restart={buttons.find(({ kind }) => kind === 'restart')} />
+      <CrashButton />
       <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} />
       <MoreMenu />
     </div>
@@ -63,12 +62,26 @@ function useBarButtons(): readonly BarButton[] {
   })
 }
 
-function CrashButton({ restart }: { readonly restart: BarButton | undefined }) {
+const isSendButton = ({ kind }: BarButton): boolean =>
+  kind === 'send' || kind === 'sendTo' || kind === 'sendToMajority'
+
+/** After the last restart, it stays until the next intervention, so that it keeps the focus and takes a surplus click. */
+function RestartButton({ button }: { readonly button: BarButton | undefined }) {
+  const restarted = useThrottledRunState(({ frame, scenario, edited }) => {
+    const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
+    return edited && act?.kind === 'Restart' ? act.server : null
+  })
+  if (button !== undefined) return <ActionButton button={button} />
+  if (restarted === null) return null
+  return (
+    <ActionButton button={{ kind: 'restart', server: restarted }} disabledReason={t('No server is down.')} />
+  )
+}
+
+function CrashButton() {
   const isLeaderless = useThrottledRunState(
     ({ frame }) => frame !== null && currentLeader(frame.servers) === null && !canElectLeader(frame),
   )
-  const isWaiting = useWaitingActions('crashLeader').length > 0
-  if (restart !== undefined && !isWaiting) return <ActionButton button={restart} />
   return (
     <ActionButton
       button={{ kind: 'crashLeader' }}
@@ -125,31 +138,38 @@ interface ActionButtonProps extends Partial<ButtonProps> {
   readonly button: BarButton
 }
 
-/** A button of the bar. While its action waits, the label says what for, and a click cancels it. */
+/** A button of the bar. While its action waits, the label says so, and a click adds a command or else cancels it. */
 function ActionButton({ button, disabledReason = null, children, ...props }: ActionButtonProps) {
   const run = useRun()
-  const [waiting] = useWaitingActions(button.kind)
+  const presses = useWaitingActions(button.kind)
+  const [waiting] = presses
   const hasEnded = useThrottledRunState(({ frame }) => frame !== null && frame.end !== null)
-  const isSend = ['send', 'sendTo', 'sendToMajority'].includes(button.kind)
-  const waitingLabel = waiting === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…')
+  const isSend = isSendButton(button)
   return (
     <Button
       // Beside an editor, the main action is to run the code.
       variant={isSend && !run.hasProgram ? 'primary' : 'plain'}
       singleClick={!isSend}
-      onClick={() => pressBarButton(run, button)}
+      onClick={() =>
+        waiting === undefined || isSend ? pressBarButton(run, button) : cancelWaitingAction(run, waiting)
+      }
       {...props}
       {...(waiting !== undefined && {
         className: 'waiting',
-        title: t('Select it again to cancel'),
-        singleClick: true,
-        onClick: () => cancelWaitingAction(run, waiting),
+        title: isSend
+          ? t('Select it again to send another, or press Esc to cancel')
+          : t('Select it again to cancel'),
       })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
     >
-      {waiting === undefined ? (children ?? formatLabel(button)) : waitingLabel}
+      {waiting === undefined ? (children ?? formatLabel(button)) : formatWaitingLabel(button, presses.length)}
     </Button>
   )
+}
+
+function formatWaitingLabel({ kind }: BarButton, count: number): string {
+  if (kind === 'heal') return t('Healing after the write…')
+  return count === 1 ? t('Waiting for a leader…') : t('Waiting to send {count}…', { count })
 }
 
 function formatLabel(button: BarButton): string {
@@ -194,9 +214,8 @@ function MoreMenu() {
       {/* Present mode has no other button for the settings. */}
       {presenting && !hasProgram && <CommandMenuItem command="dialog.settings" label={t('Settings…')} />}
       <Menu.Separator className="menu-separator" />
-      {/* Their buttons may be showing a sequel. */}
-      <CommandMenuItem command="cluster.crashLeader" />
       <CommandMenuItem command="cluster.crashLeaderAndDrop" />
+      {/* Their button may be showing a sequel. */}
       <CommandMenuItem command="cluster.split" />
       <CommandMenuItem command="cluster.heal" showsShortcut />
     </DropdownMenu>

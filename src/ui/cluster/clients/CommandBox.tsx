@@ -5,7 +5,8 @@ import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { addIntervention } from '#services/actions/edit.ts'
-import { buildCommandIntervention, suggestCommand } from '#services/actions/suggestions.ts'
+import { sendCommand } from '#services/actions/send-command.ts'
+import { suggestCommand } from '#services/actions/suggestions.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { clamp } from '../scene/geometry.ts'
 import '../../components/controls.css'
@@ -49,9 +50,9 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError(t('The run has ended. Go back to an earlier moment first.'))
-    run.withSettledFrame((frame) =>
-      addIntervention(run, buildCommandIntervention(frame, server, parsed.command)),
-    )
+    // Without a recipient, the client has to try one server after another (§8).
+    if (server === null) addIntervention(run, { kind: 'Command', server, command: parsed.command })
+    else sendCommand(run, server, parsed.command)
     if (commandHistory.at(-1) !== line) commandHistory.push(line)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
     historyOffset.current = 0

@@ -1,10 +1,10 @@
 import { greatest } from 'd3-array'
+import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { describeClientPlace } from '#content/narration/sites.ts'
 import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
-import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { ClientPlace } from '#core/simulation/model/topology.ts'
@@ -170,7 +170,7 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   const count = others.length
   if (others.every(isLost))
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
-  if (others.every((operation) => isStranded(operation, frame)))
+  if (others.every((operation) => isWriteStranded(operation, frame)))
     return {
       texts: [t('{count} earlier: no reply', { count }), t('{count} unanswered', { count })],
       color: 'warning',
@@ -178,20 +178,9 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
 }
 
-/** Whether a write waits for a server that has crashed or does not lead, with no message about it on the way. */
-function isStranded({ state, server, serial, command }: ClientOperation, frame: Frame): boolean {
-  const target = frame.servers[server - 1]
-  const isAboutIt = ({ message }: InFlightMessage) =>
-    (message.kind === 'ClientRequest' || message.kind === 'ClientReply') && message.serial === serial
-  const canAnswer = target?.state === 'paused' || (target?.state === 'up' && target.role === 'leader')
-  return (
-    state === 'waiting' && command.kind !== 'Get' && !canAnswer && !frame.inFlightMessages.some(isAboutIt)
-  )
-}
-
 /** A stranded write is described like one that its client has given up on, since no reply is coming. */
 export const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
-  isStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
+  isWriteStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
 
 const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
 
@@ -260,7 +249,7 @@ function findTetheredServer(
   frame: Frame,
 ): number | null {
   const expectsReply =
-    shown !== undefined && pending.includes(shown) && !isLost(shown) && !isStranded(shown, frame)
+    shown !== undefined && pending.includes(shown) && !isLost(shown) && !isWriteStranded(shown, frame)
   if (expectsReply) return shown.server
   if (place?.kind === 'server') return place.server
   return frame.servers.length === 1 ? 1 : null
