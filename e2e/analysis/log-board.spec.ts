@@ -18,8 +18,8 @@ import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const answers = (page: Page) => page.getByRole('complementary', { name: 'Answers' })
-const REACHABLE = sourceText('boardReachable')
-const UNREACHABLE = sourceText('boardUnreachable')
+const REACHABLE = sourceText('logsReachable')
+const UNREACHABLE = sourceText('logsUnreachable')
 const wins = (server: string, voters: string, count = 1) =>
   `${sourceText('boardWins', { server })} ${sourceText('boardVoters', { voters, count })}`
 const loses = (server: string, servers: string, count: number) =>

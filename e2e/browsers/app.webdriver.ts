@@ -275,7 +275,7 @@ test('shows the page, and text from a worker, in Chinese', async () => {
 
 test('answers on the log board', async () => {
   await open(`${site}#/board`)
-  await expect.poll(pageText).toContain(sourceText('boardReachable'))
+  await expect.poll(pageText).toContain(sourceText('logsReachable'))
 })
 
 test('runs an experiment and opens one of its runs', async () => {

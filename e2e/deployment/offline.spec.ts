@@ -199,7 +199,7 @@ test('a lecture keeps running and loading its chunks while another tab updates t
 }) => {
   await install(page, site.url)
   // The board's chunk brings its keyboard shortcuts.
-  await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
+  await expect(page.getByText(sourceText('logsReachable'))).toBeVisible()
   await page.keyboard.press('p')
   const other = await context.newPage()
   await install(other, site.url)

@@ -37,7 +37,7 @@ test('the single-file build runs the sandbox, lessons, log board, experiments an
   await licenses.close()
   await press(page, 'Escape')
   await page.goto(`${url}#/board`)
-  await expect(page.getByText(sourceText('boardReachable'))).toBeVisible()
+  await expect(page.getByText(sourceText('logsReachable'))).toBeVisible()
   await page.goto(`${url}#/experiments/back-off`)
   await expect(page.getByText(/^([\d,]+) of \1 runs$/)).toBeVisible()
   await expectBuildRaftToRun(page, url)

@@ -41,6 +41,19 @@ test('unreachable logs have no link, electable servers or commit statuses', () =
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })
 })
 
+test('logs that need more servers get a larger cluster, with runs to and from its state', {
+  tags: 'slow',
+}, async () => {
+  const { why, impossibleInAnyCluster, largerCluster } = JSON.parse(
+    logs('Leader: 1 1 3', 'Follower: 1 1 2 2', '--json').stdout,
+  )
+  expect(why).toContain(sourceText('logsNeedServers', { count: 2 }))
+  expect(impossibleInAnyCluster).toBe(false)
+  expect(largerCluster.logs).toEqual(['S1: 1 1 3 leader term 3', 'S2: 1 1 2 2', 'S3: 1 1'])
+  for (const link of [largerCluster.link, largerCluster.playLink])
+    expect(await decodeScenarioLink(link)).toMatchObject({ scenario: { servers: 3 } })
+})
+
 test('the output uses the labels and indexes of the input', { tags: 'slow' }, () => {
   const { status, stdout } = logs('index 10 11', 'a: 1 2', 'b: 1 2', 'c: 1', '--down', 'c', '--down', '1')
   expect(status).toBe(0)

@@ -7,6 +7,7 @@ import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { analyzeLogBoard, type LogBoardAnalysis } from '#features/log-board/model/analyze.ts'
 import { findServersWithEntry, listLogEntryOverwritePlans } from '#features/log-board/model/entry-loss.ts'
+import type { LargerCluster } from '#features/log-board/model/larger-cluster.ts'
 import {
   findServerByName,
   formatClusterLogs,
@@ -18,14 +19,16 @@ import {
   describeEarlierEntries,
   describeElectionResultFromLogs,
   describeWhetherEntryIsSafe,
-  describeWhetherLogsCanOccur,
   formatVerdict,
   withServerLabels,
 } from '#features/log-board/model/text/answers.ts'
+import { describeWhetherLogsCanOccur } from '#features/log-board/model/text/reachability.ts'
 import {
   buildScenarioProducingLogs,
+  buildScenarioStartingFromLogs,
   describeSimulatorDifferences,
 } from '#features/log-board/model/text/scenarios.ts'
+import { holdsForAnyClusterSize } from '#features/log-board/model/unreachable.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: logs LOG…|LINK [--down SERVERS] [--json]
@@ -34,7 +37,8 @@ const USAGE = `Usage: logs LOG…|LINK [--down SERVERS] [--json]
   LINK    the address of logs on the log board
   --down  servers that are down: 1,3
   --json  print one JSON object
-Exits with 0 if the logs can occur, 1 if they cannot, 2 if they could not be read, and 3 if undecided.`
+Exits with 0 if the logs can occur, 1 if they cannot without more servers or at all,
+2 if they could not be read, and 3 if undecided.`
 
 const EXIT_CODES = { possible: 0, impossible: 1, undecided: 3 } as const
 
@@ -44,6 +48,17 @@ interface Report {
   /** What was inferred from the input or is assumed. */
   readonly notes: readonly string[]
   readonly link: string | null
+  readonly largerCluster: LargerClusterReport | null
+}
+
+interface LargerClusterReport {
+  readonly servers: number
+  /** The whole cluster, in the form of `readAs`. */
+  readonly logs: readonly string[]
+  /** A run that produces the logs. */
+  readonly link: string
+  /** A run that starts from them. */
+  readonly playLink: string
 }
 
 async function main(): Promise<void> {
@@ -55,13 +70,23 @@ async function main(): Promise<void> {
     analysis.kind === 'possible'
       ? await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), null)
       : null
+  const largerCluster = analysis.largerCluster ? await reportLargerCluster(analysis.largerCluster) : null
   const notes = [
     ...(read.notes ?? []),
     describeEarlierEntries(board),
-    link === null ? '' : describeSimulatorDifferences(board),
+    link === null && largerCluster === null ? '' : describeSimulatorDifferences(board),
   ].filter((note) => note !== '')
-  printOutput((values.json ? formatJson : formatText)({ board, analysis, notes, link }))
+  printOutput((values.json ? formatJson : formatText)({ board, analysis, notes, link, largerCluster }))
   process.exitCode = EXIT_CODES[analysis.kind]
+}
+
+async function reportLargerCluster({ board, replay }: LargerCluster): Promise<LargerClusterReport> {
+  return {
+    servers: board.length,
+    logs: formatClusterLogs(board).split('\n'),
+    link: await encodeScenarioLink(buildScenarioProducingLogs(board, replay), null),
+    playLink: await encodeScenarioLink(buildScenarioStartingFromLogs(board, replay), null),
+  }
 }
 
 function readBoard(args: readonly string[]) {
@@ -125,7 +150,7 @@ const describeUnknownOption = (message: string): string =>
 
 const REACHABLE = { possible: true, impossible: false, undecided: null } as const
 
-function formatJson({ board, analysis, notes, link }: Report): string {
+function formatJson({ board, analysis, notes, link, largerCluster }: Report): string {
   const { firstIndex, hidden } = getLogBoardNumbering(board)
   const details = analysis.kind === 'impossible' ? null : analysis
   const losses = details === null ? [] : listLogEntryOverwritePlans(board)
@@ -134,7 +159,9 @@ function formatJson({ board, analysis, notes, link }: Report): string {
     notes,
     firstIndex,
     reachable: REACHABLE[analysis.kind],
-    why: withServerLabels(describeWhetherLogsCanOccur(analysis, board), board),
+    ...(analysis.kind === 'impossible' && { impossibleInAnyCluster: holdsForAnyClusterSize(analysis.why) }),
+    ...(largerCluster && { largerCluster }),
+    why: describeWhetherLogsCanOccur(analysis, board),
     link,
     electable: (details?.candidates ?? [])
       .filter(({ wins }) => wins)
@@ -144,17 +171,25 @@ function formatJson({ board, analysis, notes, link }: Report): string {
   })
 }
 
-function formatText({ board, analysis, notes, link }: Report): string {
+function formatText({ board, analysis, notes, link, largerCluster }: Report): string {
   const paragraphs = [
     ['Read as:', formatClusterLogs(board).replace(/^/gm, '  '), ...notes],
-    [withServerLabels(describeWhetherLogsCanOccur(analysis, board), board)],
+    [describeWhetherLogsCanOccur(analysis, board)],
     ...(analysis.kind === 'impossible'
       ? []
       : [listElections(board, analysis), listEntrySafety(board, analysis)]),
     link === null ? [] : [link],
+    largerCluster === null ? [] : listLargerCluster(largerCluster),
   ]
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')
 }
+
+const listLargerCluster = ({ servers, logs, link, playLink }: LargerClusterReport): string[] => [
+  `With ${servers} servers:`,
+  ...logs.map((log) => `  ${log}`),
+  `Watch how: ${link}`,
+  `Play from here: ${playLink}`,
+]
 
 type Details = Exclude<LogBoardAnalysis, { kind: 'impossible' }>
 

@@ -80,6 +80,12 @@ export const findEntryCommand = (
 /** Returns the label of the server with this ID, or its default name such as `S1`. */
 export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`
 
+/** Whether two labels name the same server, ignoring case, spaces and parentheses. */
+export function isSameLabel(a: string, b: string): boolean {
+  const normalize = (label: string) => label.toLowerCase().replace(/[\s()]/g, '')
+  return normalize(a) === normalize(b)
+}
+
 /** Returns the board's current leader with its ID and term, or `null` if the user has not named one. */
 export function findLogBoardLeader(
   board: LogBoardState,

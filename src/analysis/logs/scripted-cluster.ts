@@ -78,14 +78,18 @@ export class ScriptedCluster {
       if (this.world.nextAt() > deadline || !this.world.advance()) throw new ScriptDivergedError()
   }
 
+  /** Runs until only held messages remain in flight. */
+  drain(): void {
+    this.runUntil(() => this.world.countUndeliveredMessages() === this.held.length)
+  }
+
   /**
    * Partitions the given servers from the rest. If that reconnects any two servers, it first waits until no
    * messages are in flight.
    */
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
-    if (!together.every((id) => this.connected.includes(id)))
-      this.runUntil(() => this.world.countUndeliveredMessages() === this.held.length)
+    if (!together.every((id) => this.connected.includes(id))) this.drain()
     this.connectNow(together)
   }
 
@@ -100,21 +104,23 @@ export class ScriptedCluster {
 
   /** Makes `candidate` start an election for `term` whose vote requests reach only `recipients`. */
   startElection(candidate: ServerId, term: Term, recipients: readonly ServerId[]): void {
-    if (this.server(candidate).role === 'leader') this.restart(candidate)
+    this.restartIfLeader(candidate)
     this.raiseTerm(candidate, (term - 1) as Term)
     this.connect([candidate, ...recipients])
-    this.intervene({ kind: 'TimeOut', server: candidate })
+    this.timeOut(candidate)
   }
 
   /** Isolates a server and makes it time out until it reaches `term`. */
   raiseTerm(server: ServerId, term: Term): void {
     if (this.server(server).currentTerm >= term) return
     this.connect([server])
-    while (this.server(server).currentTerm < term) {
-      // In a single-server cluster, every election succeeds.
-      if (this.server(server).role === 'leader') this.restart(server)
-      this.intervene({ kind: 'TimeOut', server })
-    }
+    while (this.server(server).currentTerm < term) this.timeOut(server)
+  }
+
+  private timeOut(server: ServerId): void {
+    // In a single-server cluster, every election succeeds.
+    this.restartIfLeader(server)
+    this.intervene({ kind: 'TimeOut', server })
   }
 
   /** Holds the most recent message between two servers until `release` is called. */
@@ -133,7 +139,7 @@ export class ScriptedCluster {
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // Otherwise, restoring a link would deliver the sender's other messages.
-    this.runUntil(() => this.world.countUndeliveredMessages() === this.held.length)
+    this.drain()
   }
 
   release(from: ServerId, to: ServerId): void {
@@ -143,7 +149,8 @@ export class ScriptedCluster {
     this.intervene({ kind: 'Deliver', message })
   }
 
-  private restart(server: ServerId): void {
+  private restartIfLeader(server: ServerId): void {
+    if (this.server(server).role !== 'leader') return
     this.intervene({ kind: 'Crash', server })
     this.intervene({ kind: 'Restart', server })
   }
@@ -169,6 +176,29 @@ export class ScriptedCluster {
       this.intervene({ kind: 'Command', server: leader, command })
     }
     this.runUntil(() => this.server(leader).log.length === length)
+  }
+
+  /**
+   * Like `write`, but the connected followers get the entries and their replies are lost, so the leader commits
+   * nothing. Their logs must match the leader's. Leaves the leader isolated.
+   */
+  writeWithoutReplies(leader: ServerId, length: number, board: LogBoardState): void {
+    const together = this.connected
+    this.drain()
+    this.connect([leader])
+    this.write(leader, length, board)
+    if (together.length === 1) return
+    // Without replies, nextIndex stays put, so one request has to carry all the entries.
+    const followers = this.server(leader).peers.filter(({ id }) => together.includes(id))
+    const needed = Math.max(...followers.map(({ nextIndex }) => length + 1 - nextIndex))
+    const { maxEntries } = this.setup.settings
+    if (needed > maxEntries) this.intervene({ kind: 'Change', settings: { maxEntries: needed } })
+    this.connect(together)
+    this.intervene({ kind: 'Heartbeat', server: leader })
+    this.runUntil(() => together.every((id) => this.isEqualUpTo(length, id, leader)))
+    this.connect([leader])
+    this.drain()
+    if (needed > maxEntries) this.intervene({ kind: 'Change', settings: { maxEntries } })
   }
 
   server(id: ServerId): Server {

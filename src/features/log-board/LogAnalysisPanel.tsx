@@ -1,4 +1,5 @@
-import { Check, CircleHelp, Play, X } from 'lucide-react'
+import { Check, CircleHelp, Info, Play, Plus, X } from 'lucide-react'
+import { useRef } from 'react'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -7,7 +8,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { GlossaryText } from '#ui/components/GlossaryText.tsx'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useOpenScenarioWithAutoplay } from '#ui/lesson/use-open-in-simulator.ts'
-import { pickLogEntryToExplain, withStepsExplainingLogs } from './analysis.ts'
+import { buildWatchHowScenario, pickLogEntryToExplain } from './analysis.ts'
+import type { LogBoardChangeHandler } from './hooks.ts'
 import type { LogBoardAnalysis } from './model/analyze.ts'
 import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
 import {
@@ -15,17 +17,14 @@ import {
   describeEarlierEntries,
   describeElectionResultFromLogs,
   describeWhetherEntryIsSafe,
-  REACHABILITY_VERDICTS,
-  summarizeRunThatProducesLogs,
   withServerLabels,
 } from './model/text/answers.ts'
+import { answerWhetherLogsCanOccur } from './model/text/reachability.ts'
 import {
   buildEntryLossScenario,
-  buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
   describeSimulatorDifferences,
 } from './model/text/scenarios.ts'
-import { explainUnreachableLogs } from './model/text/unreachable.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
@@ -35,12 +34,14 @@ interface Props {
   readonly isStale: boolean
   /** The selected log entry. The panel explains whether it can still be lost. */
   readonly cell: LogBoardCell | null
+  /** Lets the panel offer to add the servers that the logs need. */
+  readonly onChange?: LogBoardChangeHandler
 }
 
 /**
  * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
  */
-export function LogAnalysisPanel({ analysis, isStale, cell }: Props) {
+export function LogAnalysisPanel({ analysis, isStale, cell, onChange }: Props) {
   if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
@@ -48,7 +49,7 @@ export function LogAnalysisPanel({ analysis, isStale, cell }: Props) {
   const activeCell = isAnalyzed ? cell : pickLogEntryToExplain(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
-      <ReachabilitySection board={board} result={result} />
+      <ReachabilitySection board={board} result={result} isStale={isStale} onChange={onChange} />
       {result.kind !== 'impossible' && (
         <>
           <Candidates board={board} candidates={result.candidates} />
@@ -71,34 +72,51 @@ interface SectionProps {
   readonly result: LogBoardAnalysis
 }
 
-function ReachabilitySection({ board, result }: SectionProps) {
+interface ReachabilityProps extends SectionProps {
+  readonly isStale: boolean
+  readonly onChange: LogBoardChangeHandler | undefined
+}
+
+function ReachabilitySection({ board, result, isStale, onChange }: ReachabilityProps) {
   const open = useOpenScenarioWithAutoplay()
+  const watchButton = useRef<HTMLButtonElement>(null)
   const assumption = describeEarlierEntries(board)
+  const { largerCluster } = result
+  const playable = result.kind === 'possible' ? { board, replay: result.replay } : largerCluster
   return (
     <section>
       <div aria-live="polite">
         <Verdict board={board} result={result} />
         {assumption !== '' && <p className="board-assumption">{assumption}</p>}
       </div>
-      {result.kind === 'possible' && (
+      {playable && (
         <div className="button-row board-actions">
+          {largerCluster && onChange && (
+            <Button
+              disabled={isStale}
+              onClick={() => {
+                onChange(largerCluster.board)
+                // This button is about to disappear.
+                watchButton.current?.focus()
+              }}
+            >
+              <Plus aria-hidden="true" />{' '}
+              {t('Add {count, plural, one {# server} other {# servers}}', {
+                count: largerCluster.board.length - board.length,
+              })}
+            </Button>
+          )}
           <Button
-            onClick={() =>
-              open(
-                withStepsExplainingLogs(
-                  buildScenarioProducingLogs(board, result.replay),
-                  describeSimulatorDifferences(board),
-                ),
-              )
-            }
+            ref={watchButton}
+            onClick={() => open(buildWatchHowScenario(largerCluster ?? playable, board.length))}
           >
             <Play aria-hidden="true" /> {t('Watch how')}
           </Button>
           <Button
             variant="quiet"
             onClick={() => {
-              open(buildScenarioStartingFromLogs(board, result.replay))
-              announceDifferences(board)
+              open(buildScenarioStartingFromLogs(playable.board, playable.replay))
+              announceDifferences(playable.board)
             }}
           >
             {t('Play from here')}
@@ -115,38 +133,33 @@ function announceDifferences(board: LogBoardState): void {
 }
 
 function Verdict({ board, result }: SectionProps) {
-  if (result.kind === 'possible')
-    return (
-      <>
-        <h2>
-          <Check className="good" aria-hidden="true" />{' '}
-          {t(/* id: boardReachable */ 'A correct cluster can reach this state')}
-        </h2>
-        <p>{withServerLabels(summarizeRunThatProducesLogs(result), board)}</p>
-      </>
-    )
-  if (result.kind === 'undecided')
-    return (
-      <>
-        <h2>
-          <CircleHelp aria-hidden="true" /> {t('Inconclusive')}
-        </h2>
-        <p>{REACHABILITY_VERDICTS.undecided}</p>
-      </>
-    )
-  const { sentences, name, rule } = explainUnreachableLogs(result.why, board)
+  const { verdict, reasons, citation, withMoreServers } = answerWhetherLogsCanOccur(result, board)
   return (
     <>
       <h2>
-        <X className="bad" aria-hidden="true" />{' '}
-        {t(/* id: boardUnreachable */ 'A correct cluster cannot reach this state')}
+        <VerdictIcon result={result} /> {verdict}
       </h2>
-      <p>{withServerLabels(joinSentences(...sentences), board)}</p>
-      <p className="board-rule">
-        {name !== null && <>{name} · </>}
-        <PaperSectionLink rule={rule} />
-      </p>
+      <p>{joinSentences(...reasons)}</p>
+      {citation !== null && (
+        <p className="board-rule">
+          {citation.name !== null && <>{citation.name} · </>}
+          <PaperSectionLink rule={citation.rule} />
+        </p>
+      )}
+      {withMoreServers.length > 0 && (
+        <p className="board-larger-cluster">{joinSentences(...withMoreServers)}</p>
+      )}
     </>
+  )
+}
+
+function VerdictIcon({ result }: { result: LogBoardAnalysis }) {
+  if (result.kind === 'possible') return <Check className="good" aria-hidden="true" />
+  if (result.largerCluster) return <Info aria-hidden="true" />
+  return result.kind === 'undecided' ? (
+    <CircleHelp aria-hidden="true" />
+  ) : (
+    <X className="bad" aria-hidden="true" />
   )
 }
 

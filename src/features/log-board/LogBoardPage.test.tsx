@@ -53,12 +53,12 @@ async function enter(text: string): Promise<void> {
 
 test('no answer stays beside text that cannot be read', async () => {
   open('11.11.1')
-  expect(answers().textContent).toContain(sourceText('boardReachable'))
+  expect(answers().textContent).toContain(sourceText('logsReachable'))
   await enter('1 1 _ 3 3')
   expect(answers().textContent).toBe(sourceText('boardUnread'))
   expect(screen.queryAllByRole('button', { name: /committed/ })).toEqual([])
   await enter('1 1 3 3')
-  expect(answers().textContent).toContain(sourceText('boardReachable'))
+  expect(answers().textContent).toContain(sourceText('logsReachable'))
 })
 
 test('a damaged link gets no answer about the example', () => {
@@ -84,6 +84,17 @@ test('typed logs set the number of servers, and a mistake in them is named', asy
   await enter('1 1 2\n1 1\n- down')
   expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Servers' }).value).toBe('3')
   expect(answers().textContent).toContain(sourceText('boardVoters', { voters: 'S2', count: 1 }))
+})
+
+test('the servers that the logs need can be added, and removed again', async () => {
+  open('113t3L.1122')
+  expect(answers().textContent).toContain(sourceText('logsNeedServers', { count: 2 }))
+  await userEvent.click(screen.getByRole('button', { name: 'Add 1 server' }))
+  expect(location.hash).toBe('#/board/113t3L.1122.11')
+  expect(answers().textContent).toContain(sourceText('logsReachable'))
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Watch how' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Undo' }))
+  expect(location.hash).toBe('#/board/113t3L.1122')
 })
 
 test('choosing a leader fills in a term that suits the logs', async () => {

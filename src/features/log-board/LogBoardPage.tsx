@@ -154,7 +154,12 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
               )}
             </p>
           ) : (
-            <LogAnalysisPanel analysis={analysis} isStale={analysis?.board !== board} cell={activeCell} />
+            <LogAnalysisPanel
+              analysis={analysis}
+              isStale={analysis?.board !== board}
+              cell={activeCell}
+              onChange={change}
+            />
           )}
         </aside>
         <div className="board-more">

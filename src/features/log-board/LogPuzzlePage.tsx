@@ -168,7 +168,12 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
     })
   return (
     <>
-      <Choice title={t('Can a correct cluster reach this state?')}>
+      <Choice
+        title={t(
+          'Can a correct cluster of {count, plural, one {# server} other {# servers}} reach this state?',
+          { count: board.length },
+        )}
+      >
         {[true, false].map((yes) => (
           <ToggleButton
             key={`${yes}`}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { serverId } from '#core/base/ids.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { pickLogEntryToExplain, withStepsExplainingLogs } from './analysis.ts'
+import { buildWatchHowScenario, pickLogEntryToExplain } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 import { analyzeLogBoard } from './model/analyze.ts'
 import { findServersWithEntry, listLogEntryOverwritePlans } from './model/entry-loss.ts'
@@ -38,7 +38,7 @@ test.for(LOG_BOARD_EXAMPLES)(
     const { board, result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (result.kind !== 'possible') return
-    const withSteps = withStepsExplainingLogs(buildScenarioProducingLogs(board, result.replay))
+    const withSteps = buildWatchHowScenario({ board, replay: result.replay })
     expect(validateScenario(withSteps)).toEqual({ ok: true, scenario: withSteps })
     expect(withSteps.view.at).toBe(0)
     expect(withSteps.steps.at(-1)?.text).toContain('These are your logs')
@@ -51,7 +51,6 @@ test.for(LOG_BOARD_EXAMPLES)(
 test('empty logs give one step', () => {
   const { board, result } = analyzeEncodedLogs('0.0.0')
   expect(
-    result.kind === 'possible' &&
-      withStepsExplainingLogs(buildScenarioProducingLogs(board, result.replay)).steps,
+    result.kind === 'possible' && buildWatchHowScenario({ board, replay: result.replay }).steps,
   ).toHaveLength(1)
 })

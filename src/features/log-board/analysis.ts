@@ -1,10 +1,18 @@
-import { getLogBoardNumbering, type LogBoardCell } from '#analysis/logs/board.ts'
+import { getLogBoardNumbering, type LogBoardCell, type LogBoardState } from '#analysis/logs/board.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { findServersWithEntry } from './model/entry-loss.ts'
+import type { LeaderHistoryReplay } from './model/replay.ts'
+import { describeMissedCommitIndex } from './model/text/reachability.ts'
+import {
+  buildScenarioProducingLogs,
+  describeSimulatorDifferences,
+  withSimulatorNames,
+} from './model/text/scenarios.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /**
@@ -28,11 +36,23 @@ const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /**
- * Adds an introduction and a conclusion to the steps of a scenario that shows how the user's logs could arise.
- * The result opens at time 0.
- * @param note A sentence to add to the introduction.
+ * Builds the scenario that "Watch how" opens at time 0: an introduction, a step for each leader and a conclusion.
+ * @param enteredCount How many of the board's servers the user entered. The search added the rest.
  */
-export function withStepsExplainingLogs(scenario: Scenario, note = ''): Scenario {
+export function buildWatchHowScenario(
+  { board, replay }: { readonly board: LogBoardState; readonly replay: LeaderHistoryReplay },
+  enteredCount = board.length,
+): Scenario {
+  const scenario = buildScenarioProducingLogs(board, replay)
+  const added = board.map((_, s) => serverId(s + 1)).slice(enteredCount)
+  const addedNote =
+    added.length === 0
+      ? ''
+      : t('{servers} {count, plural, one {was} other {were}} added to complete the cluster.', {
+          servers: formatNodeList(added),
+          count: added.length,
+        })
+  const commitNote = replay.matchesCommitIndex ? '' : describeMissedCommitIndex(board)
   const first: Step = {
     ...START,
     ...STEP_DEFAULTS,
@@ -40,14 +60,18 @@ export function withStepsExplainingLogs(scenario: Scenario, note = ''): Scenario
       t(
         /* id: boardStepsStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
       ),
-      note,
+      withSimulatorNames(addedNote, board),
+      describeSimulatorDifferences(board),
     ),
   }
   const last: Step = {
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,
-    text: t(/* id: boardStepsEnd */ '**These are your logs.**'),
+    text: joinSentences(
+      t(/* id: boardStepsEnd */ '**These are your logs.**'),
+      withSimulatorNames(commitNote, board),
+    ),
   }
   // If a step already exists at the final time, append the closing text to it.
   const leaderSteps = scenario.steps.map((step) =>

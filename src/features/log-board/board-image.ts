@@ -16,10 +16,9 @@ import {
   describeElectionResultFromLogs,
   describeLeaderAndCommitIndex,
   formatVerdict,
-  REACHABILITY_VERDICTS,
   withServerLabels,
 } from './model/text/answers.ts'
-import { explainUnreachableLogs } from './model/text/unreachable.ts'
+import { answerWhetherLogsCanOccur } from './model/text/reachability.ts'
 
 /** The logs and the words around them. Its size includes the words. */
 export interface BoardImage extends StaticLogsScene {
@@ -71,10 +70,14 @@ export function layOutBoardImage(analysis: BoardAnswers, hasAnswers: boolean): B
 
 /** Returns one sentence per line. */
 function describeReachability({ board, result }: BoardAnswers): string[] {
-  const why = result.kind === 'impossible' ? explainUnreachableLogs(result.why, board) : null
+  const { verdict, reasons, citation, withMoreServers } = answerWhetherLogsCanOccur(result, board)
+  // The summary of a run is of no use without the run.
+  const isSummary = result.kind === 'possible' && result.replay.matchesCommitIndex
   return [
-    REACHABILITY_VERDICTS[result.kind],
-    ...(why === null ? [] : [...why.sentences, formatCitation(why.rule)]),
+    verdict,
+    ...(isSummary ? [] : reasons),
+    citation === null ? '' : formatCitation(citation.rule),
+    ...withMoreServers,
     describeEarlierEntries(board),
-  ].map((line) => withServerLabels(line, board))
+  ]
 }

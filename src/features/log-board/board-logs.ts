@@ -33,8 +33,8 @@ export function listBoardLogs(
   selected: LogBoardCell | null = null,
 ): StaticLog[] {
   const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const conflicts =
-    answers?.board === board && answers.result.kind === 'impossible' ? answers.result.why.cells : []
+  const result = answers?.board === board ? answers.result : null
+  const conflicts = result?.kind === 'impossible' && !result.largerCluster ? result.why.cells : []
   // Where the fills tell what is committed, a tint would claim that an entry is not.
   const plainLook = answers === null || answers.result.kind === 'impossible' ? 'stored' : 'unknown'
   return board.map(({ log, up, isLeader, currentTerm }, row) => {

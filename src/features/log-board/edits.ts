@@ -7,6 +7,7 @@ import {
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { chooseCommitIndexOwner, suggestLeaderTerm } from './model/claims.ts'
+import { withAddedServers } from './model/larger-cluster.ts'
 import { formatClusterLogs, parseClusterLogs } from './model/notation/board-text.ts'
 import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
 
@@ -139,10 +140,11 @@ export function withLogBoardServerCount(board: LogBoardState, servers: number): 
     const votedForRemovedServer = typeof state.votedFor === 'number' && state.votedFor > servers
     return votedForRemovedServer ? { ...state, votedFor: null } : state
   })
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const log = board[0]?.log.slice(0, hidden) ?? []
-  const empty = { log, currentTerm: null, votedFor: null, up: true, ...(firstIndex !== 1 && { firstIndex }) }
-  return [...remaining, ...Array.from({ length: servers - remaining.length }, () => empty)]
+  const hiddenEntries = board[0]?.log.slice(0, getLogBoardNumbering(board).hidden) ?? []
+  return withAddedServers(
+    remaining,
+    Array.from({ length: servers - remaining.length }, () => hiddenEntries),
+  )
 }
 
 /**

@@ -41,7 +41,12 @@ export function explainPuzzleMistakes(
   const { result, board, losses } = analysis
   if (result.kind === 'impossible')
     return isReachable
-      ? [joinSentences(t('These logs cannot occur.'), ...explainUnreachableLogs(result.why, board).sentences)]
+      ? [
+          joinSentences(
+            t('These logs cannot occur in this cluster.'),
+            ...explainUnreachableLogs(result.why, board).sentences,
+          ),
+        ]
       : []
   if (result.kind === 'undecided') return []
   if (isReachable === false)

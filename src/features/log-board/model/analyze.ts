@@ -7,33 +7,36 @@ import {
   predictElectionsFromLogs,
 } from '#analysis/logs/board.ts'
 import {
-  findContradictedClaim,
   findHistoryReachingCommitIndex,
   findMajorityPrefix,
+  listCommittedTerms,
   type MajorityPrefix,
 } from './claims.ts'
+import { buildExampleRun, type ExampleRun } from './example-run.ts'
+import { findLeaderHistoryProducingLogs, MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS } from './history.ts'
+import { findLargerCluster, type LargerCluster } from './larger-cluster.ts'
 import {
-  findLeaderHistoryProducingLogs,
-  type LeaderTermHistory,
-  MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
-} from './history.ts'
-import { type LeaderHistoryReplay, minimizeReplayScript, replayLeaderHistory } from './replay.ts'
-import { simplifyLeaderHistory } from './simplify-history.ts'
-import { findUnreachableLogsReason, type UnreachableLogsReason } from './unreachable.ts'
+  findUnreachableLogsReason,
+  holdsForAnyClusterSize,
+  type UnreachableLogsReason,
+} from './unreachable.ts'
 
-/** Whether a correct Raft cluster can reach a set of logs, with an example run or the reason it cannot. */
-export type LogBoardAnalysis =
+/** What is known about a board. Everything but `largerCluster` takes its servers to be the whole cluster. */
+export type LogBoardAnalysis = WholeClusterAnalysis & {
+  /** Present if a run that ends in exactly this state was found only with more servers. */
+  readonly largerCluster?: LargerCluster
+}
+
+/** Whether the board's servers can reach its state on their own, with an example run or the reason they cannot. */
+type WholeClusterAnalysis =
   | ReachableLogsAnalysis
   | { readonly kind: 'impossible'; readonly why: UnreachableLogsReason }
   /** The search found neither a run nor a reason. */
   | ({ readonly kind: 'undecided' } & BoardDetails)
 
-/** The analysis of logs that a correct cluster can reach, including a history that produces them. */
-export interface ReachableLogsAnalysis extends BoardDetails {
+/** The analysis of logs that a correct cluster can reach, including a run that produces them. */
+export interface ReachableLogsAnalysis extends BoardDetails, ExampleRun {
   readonly kind: 'possible'
-  readonly history: LeaderTermHistory
-  /** A simulated run from empty logs to these logs. */
-  readonly replay: LeaderHistoryReplay
 }
 
 interface BoardDetails {
@@ -44,25 +47,28 @@ interface BoardDetails {
 
 /**
  * Determines whether a correct cluster can reach the user-entered logs in `board`. If so, also finds which
- * servers can be elected and which entries are committed.
+ * servers can be elected and which entries are committed. If not, looks for a larger cluster that can.
  */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
+  const analysis = analyzeAsWholeCluster(board)
+  const largerCluster = mayNeedMoreServers(analysis) ? findLargerCluster(board) : null
+  return largerCluster === null ? analysis : { ...analysis, largerCluster }
+}
+
+function mayNeedMoreServers(analysis: WholeClusterAnalysis): boolean {
+  if (analysis.kind === 'possible') return !analysis.replay.matchesCommitIndex
+  return analysis.kind === 'undecided' || !holdsForAnyClusterSize(analysis.why)
+}
+
+function analyzeAsWholeCluster(board: LogBoardState): WholeClusterAnalysis {
   const candidates = predictElectionsFromLogs(board)
-  const found = findContradictedClaim(board) === null ? findHistoryReachingCommitIndex(board) : null
-  const history = found === null ? null : simplifyLeaderHistory(board, found)
-  const replay = history === null ? null : replayLeaderHistory(board, history)
-  if (history !== null && replay !== null)
-    return {
-      kind: 'possible',
-      history,
-      replay: minimizeReplayScript(board, replay),
-      candidates,
-      commitStatuses: computeCommitStatuses(board),
-    }
-  const why = found === null ? findUnreachableLogsReason(board) : null
+  const history = findHistoryReachingCommitIndex(board)
+  const run = history && buildExampleRun(board, history)
+  if (run !== null)
+    return { kind: 'possible', ...run, candidates, commitStatuses: computeCommitStatuses(board) }
+  const why = history === null ? findUnreachableLogsReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
-  const commit = findLogBoardCommit(board)
-  const committed = commit === null ? [] : (board[commit.server - 1]?.log.slice(0, commit.index) ?? [])
+  const committed = listCommittedTerms(board)
   const commitStatuses = board.map(({ log }) =>
     log.map((_, i) => (i < commonPrefixLength(log, committed) ? ('yes' as const) : null)),
   )

@@ -11,7 +11,7 @@ import {
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { findLeaderHistoryProducingLogs, type HistoryConstraints, type LeaderTermHistory } from './history.ts'
-import { couldHaveVotedFor } from './votes.ts'
+import { couldHaveVotedFor, listLogBoardVotesInTerm } from './votes.ts'
 
 /**
  * Why a board's leader or commit index contradicts the rest of it. The first cell is the leader, with index 0,
@@ -24,13 +24,19 @@ export type ContradictedClaim = { readonly cells: readonly [LogBoardCell, LogBoa
     }
   | { readonly kind: 'LaterTerm'; readonly term: Term; readonly later: Term }
   | { readonly kind: 'LeaderLacksVotes'; readonly term: Term; readonly refusing: readonly ServerId[] }
-  | { readonly kind: 'CommitBeyondLog' | 'CommitImpossible' }
+  | { readonly kind: 'CommitBeyondLog' | 'CommitNotOnLeader' | 'CommitImpossible' }
   | { readonly kind: 'CommitOnMinority'; readonly holders: number; readonly servers: number }
 )
 
-/** Returns a contradiction that needs no search and so holds for clusters of any size, or `null`. */
-export const findContradictedClaim = (board: LogBoardState): ContradictedClaim | null =>
-  checkLeader(board) ?? checkCommit(board)
+/** Returns the contradictions that need no search, and so are found however many servers the board has. */
+export const listContradictedClaims = (board: LogBoardState): ContradictedClaim[] =>
+  [checkLeader(board), checkCommit(board)].filter((claim) => claim !== null)
+
+/** Returns the term of each entry up to the board's commit index. Empty if it has none. */
+export function listCommittedTerms(board: LogBoardState): readonly Term[] {
+  const commit = findLogBoardCommit(board)
+  return commit === null ? [] : (board[commit.server - 1]?.log.slice(0, commit.index) ?? [])
+}
 
 function checkLeader(board: LogBoardState): ContradictedClaim | null {
   const leader = findLogBoardLeader(board)
@@ -66,6 +72,9 @@ function checkCommit(board: LogBoardState): ContradictedClaim | null {
   const log = board[cell.server - 1]?.log ?? []
   const cells = [cell, { server: cell.server, index: 0 }] as const
   if (cell.index > log.length) return { kind: 'CommitBeyondLog', cells }
+  const leader = findLogBoardLeader(board)
+  if (leader !== null && commonPrefixLength(log, leader.log) < cell.index)
+    return { kind: 'CommitNotOnLeader', cells: [cell, { server: leader.server, index: 0 }] }
   const holders = board.filter((other) => commonPrefixLength(log, other.log) >= cell.index).length
   return holders * 2 > board.length
     ? null
@@ -78,12 +87,12 @@ function checkCommit(board: LogBoardState): ContradictedClaim | null {
  */
 export function findHistoryReachingCommitIndex(
   board: LogBoardState,
-  constraints: Pick<HistoryConstraints, 'uncommitted'> = {},
+  constraints: Omit<HistoryConstraints, 'committed'> = {},
 ): LeaderTermHistory | null {
+  if (listContradictedClaims(board).length > 0) return null
   const cell = findLogBoardCommit(board)
   if (cell === null) return findLeaderHistoryProducingLogs(board, constraints)
   const { server, log } = findMajorityPrefix(board)
-  if (commonPrefixLength(log, board[cell.server - 1]?.log ?? []) < cell.index) return null
   const last = Math.min(log.length, (constraints.uncommitted?.length ?? Infinity) - 1)
   for (let length = cell.index; length <= last; length++) {
     const history = findLeaderHistoryProducingLogs(board, { ...constraints, committed: { server, length } })
@@ -118,7 +127,13 @@ export function suggestLeaderTerm(board: LogBoardState, server: ServerId): Term 
   const claimed = board.map(({ isLeader: _, ...state }, s) =>
     s + 1 === server ? { ...state, up: true, currentTerm: latest, isLeader: true as const } : state,
   )
-  return checkLeader(claimed) === null ? latest : term(latest + 1)
+  const contradiction = checkLeader(claimed)
+  // Whoever wrote the server's last entry faced the same logs, so the missing votes came from servers that are not shown.
+  const needsMoreServers =
+    contradiction?.kind === 'LeaderLacksVotes' &&
+    board[server - 1]?.log.at(-1) === latest &&
+    listLogBoardVotesInTerm(board, latest).length === 0
+  return contradiction === null || needsMoreServers ? latest : term(latest + 1)
 }
 
 /** Returns the server to whose log a commit index refers if the user did not say: preferably the leader. */

@@ -43,6 +43,11 @@ export interface HistoryConstraints {
   readonly committed?: EntryLocation
   /** An entry that must never be committed. */
   readonly uncommitted?: EntryLocation
+  /**
+   * A server that must not restart once `committed` is committed. A leader steps down only on seeing a later term
+   * (§5.1), so from then on this server cannot be a candidate in the term right after one that it led.
+   */
+  readonly keepsRunning?: ServerId
 }
 
 /** An election that must have happened to produce the given logs, but that `leader` could not have won. */
@@ -139,6 +144,8 @@ interface State {
    * term.
    */
   readonly awaitingReply: readonly ServerId[]
+  /** Whether the server of `HistoryConstraints.keepsRunning` leads the very next term. */
+  readonly leadsNextTerm?: boolean
 }
 
 class HistorySearch {
@@ -146,6 +153,7 @@ class HistorySearch {
   private readonly board: LogBoardState
   private readonly committed: LogPrefix | null
   private readonly uncommitted: LogPrefix | null
+  private readonly keepsRunning: ServerId | undefined
   private readonly finalLogs: readonly LogPrefix[]
   /** The highest term that each server may have reached. */
   private readonly maxTerms: readonly number[]
@@ -157,9 +165,14 @@ class HistorySearch {
   private readonly before: PriorLogs
   private tried = 0
 
-  constructor(board: LogBoardState, { committed, uncommitted }: HistoryConstraints, before: PriorLogs) {
+  constructor(
+    board: LogBoardState,
+    { committed, uncommitted, keepsRunning }: HistoryConstraints,
+    before: PriorLogs,
+  ) {
     this.board = board
     this.before = before
+    this.keepsRunning = keepsRunning
     const empty = new LogPrefix()
     this.finalLogs = board.map(({ log }) => log.reduce((start, term) => start.append(term), empty))
     this.committed = committed ? this.finalLogs[committed.server]!.upTo(committed.length) : null
@@ -186,7 +199,7 @@ class HistorySearch {
    * @param i The position in `this.terms` of the last term to use.
    */
   private findPath(state: State, i: number): Path | null {
-    const { logs, awaitingReply } = state
+    const { logs, awaitingReply, leadsNextTerm = false } = state
     const last = this.terms[i] ?? 0
     // In a term without a leader, any server may have been a candidate.
     const mayHaveSentRequests = awaitingReply.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
@@ -195,10 +208,10 @@ class HistorySearch {
     const isBefore = last < (this.committed?.term ?? Infinity) && last !== this.leader?.term
     if (isEmpty && rest.length === 0 && !this.hasVotes(last) && isBefore) return EMPTY_PATH
     if (i < 0) return null
-    const key = `${i} ${logs.map(({ id }) => id)} ${rest}`
+    const key = `${i} ${logs.map(({ id }) => id)} ${rest} ${leadsNextTerm}`
     const known = this.memo.get(key)
     if (known !== undefined) return known
-    const found = this.search({ logs, awaitingReply: rest }, i)
+    const found = this.search({ logs, awaitingReply: rest, leadsNextTerm }, i)
     this.memo.set(key, found)
     return found
   }
@@ -239,12 +252,12 @@ class HistorySearch {
    * @param leader The term's leader, numbered from 0.
    */
   private *undo(
-    { logs, awaitingReply }: State,
+    { logs, awaitingReply, leadsNextTerm = false }: State,
     term: Term,
     leader: number,
   ): Generator<State & { leaderTerm: ReconstructedLeaderTerm }> {
     const id = serverId(leader + 1)
-    if (!couldHaveBeenCandidate(this.board, id, term)) return
+    if (!couldHaveBeenCandidate(this.board, id, term) || this.forcesRestart(id, term, leadsNextTerm)) return
     const log = logs[leader] as LogPrefix
     const base = log.before(term)
     const choices = logs.map((serverLog, s) => {
@@ -258,6 +271,13 @@ class HistorySearch {
       const step = this.stepTo(before, logs, awaitingReply, term, id)
       if (step !== null) yield step
     }
+  }
+
+  /** Whether `leader` would have to restart after leading `term`, against `HistoryConstraints.keepsRunning`. */
+  private forcesRestart(leader: ServerId, term: Term, leadsNextTerm: boolean): boolean {
+    if (leader !== this.keepsRunning || term < (this.committed?.term ?? 0)) return false
+    const nextVotes = listLogBoardVotesInTerm(this.board, (term + 1) as Term)
+    return leadsNextTerm || nextVotes.some(({ votedFor }) => votedFor === leader)
   }
 
   private stepTo(
@@ -305,6 +325,7 @@ class HistorySearch {
     return {
       logs: before,
       awaitingReply: rest,
+      leadsNextTerm: id === this.keepsRunning && this.terms.includes(term - 1),
       leaderTerm: { term, leader: id, from: base.index, to: log.index, voters, recipients },
     }
   }
@@ -323,10 +344,13 @@ class HistorySearch {
     // A server keeps a committed entry. With votes, it may instead have received the entry later.
     const keeps = committed !== null && committed.term < term && committed.isPrefixOf(log)
     const shortest = keeps ? committed : log.upTo(0)
+    // With its older entries, the follower can have led an earlier term in place of the server that keeps running.
+    const own =
+      keeps && this.keepsRunning !== undefined ? [...new Set([shortest, log.before(term)])] : [shortest]
     const isNamed =
       awaitingReply.length > 0 ||
       listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
-    if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
+    if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return own
     // A leader never erases entries that match its own.
     const isOther = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
     const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(isOther)
@@ -334,7 +358,7 @@ class HistorySearch {
     if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
     if (this.before === 'lost entries')
       choices.push(...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(isOther))
-    return [...new Set([shortest, log.upTo(0), ...choices])]
+    return [...new Set([...own, log.upTo(0), ...choices])]
   }
 
   /** Returns variants of the given logs that end in an entry that is later overwritten on every server. */

@@ -15,7 +15,7 @@ import { analyzeLogBoard } from './analyze.ts'
 import { findLogEntryOverwritePlan } from './entry-loss.ts'
 import { formatClusterLogs, parseClusterLogs } from './notation/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './notation/board-url.ts'
-import { describeWhetherLogsCanOccur } from './text/answers.ts'
+import { describeWhetherLogsCanOccur } from './text/reachability.ts'
 import {
   buildEntryLossScenario,
   buildScenarioProducingLogs,

@@ -4,7 +4,8 @@ import { runRandomRaftModel } from '#analysis/logs/random-model.ts'
 import { serverId } from '#core/base/ids.ts'
 import { analyzeLogBoard } from './analyze.ts'
 import { formatClusterLogs, parseClusterLogs } from './notation/board-text.ts'
-import { askWhetherEntryIsSafe, describeEarlierEntries, describeWhetherLogsCanOccur } from './text/answers.ts'
+import { askWhetherEntryIsSafe, describeEarlierEntries } from './text/answers.ts'
+import { describeWhetherLogsCanOccur } from './text/reachability.ts'
 import { buildScenarioStartingFromLogs, describeSimulatorDifferences } from './text/scenarios.ts'
 
 function parse(text: string): LogBoardState {

@@ -4,7 +4,8 @@ import { type Micros, millis } from '#core/base/ids.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { findLeaderHistoryProducingLogs } from './history.ts'
-import { minimizeReplayScript, replayLeaderHistory } from './replay.ts'
+import { minimizeReplayScript } from './minimize-replay.ts'
+import { replayLeaderHistory } from './replay.ts'
 import { simplifyLeaderHistory } from './simplify-history.ts'
 import {
   createFaultyWorld,

@@ -1,17 +1,17 @@
-import type { LogBoardState } from '#analysis/logs/board.ts'
+import {
+  findLogBoardCommit,
+  findLogBoardLeader,
+  type LogBoardCell,
+  type LogBoardState,
+} from '#analysis/logs/board.ts'
 import { ScriptDivergedError, ScriptedCluster } from '#analysis/logs/scripted-cluster.ts'
 import { logIndex, type Micros, type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
-import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
-import type {
-  InitialServerState,
-  Intervention,
-  ScriptItem,
-  SimulationConfig,
-} from '#core/simulation/model/script.ts'
+import type { InitialServerState, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
+import { planCommitInTerm, type TermCommitPlan } from './commit-plan.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 import {
   couldHaveBeenCandidate,
@@ -24,6 +24,7 @@ import {
 interface TermEnd {
   readonly at: Micros
   readonly leaderTerm: ReconstructedLeaderTerm
+  readonly commitPlan: TermCommitPlan
 }
 
 /** A simulated run that starts with empty logs and ends with the user-entered logs, terms and votes. */
@@ -34,6 +35,11 @@ export interface LeaderHistoryReplay {
   readonly termEnds: readonly TermEnd[]
   /** Each server's persistent state at `end`. */
   readonly disks: readonly InitialServerState[]
+  /**
+   * False if the board gives a server's commit index and the run ends with another. A crash erases that variable, so
+   * for a server that is down, its last value counts.
+   */
+  readonly matchesCommitIndex: boolean
 }
 
 /**
@@ -116,42 +122,63 @@ class ReplayBuilder {
   private readonly history: LeaderTermHistory
   private readonly early: readonly EarlyRequest[]
   private readonly cluster: ScriptedCluster
+  private readonly commit: LogBoardCell | null
 
   constructor(board: LogBoardState, history: LeaderTermHistory, early: readonly EarlyRequest[]) {
     this.board = board
     this.history = history
     this.early = early
+    this.commit = findLogBoardCommit(board)
     this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
   }
 
   result(): LeaderHistoryReplay {
-    const { board, history, cluster } = this
-    const voted = board.flatMap(({ currentTerm, votedFor }) => (votedFor === null ? [] : [currentTerm ?? 0]))
-    const requestTerms = this.early.map(({ term }) => term)
-    const terms = new Set(
-      [...history.map(({ term }) => term), ...voted, ...requestTerms].sort((a, b) => a - b),
-    )
-    const termEnds: TermEnd[] = []
-    for (const term of terms as Set<Term>) {
-      const leaderTerm = history.find((candidate) => candidate.term === term)
-      this.loseElections(term, leaderTerm?.leader ?? null)
-      const requests = this.early.filter((request) => request.term === term)
-      for (const request of requests)
-        if (request.server !== leaderTerm?.leader) this.sendEarlyRequest(request)
-      if (leaderTerm === undefined) {
-        this.learnLeaderlessTerm(term)
-        continue
-      }
-      this.lead(leaderTerm)
-      for (const request of requests) if (request.server === leaderTerm.leader) this.sendEarlyRequest(request)
-      termEnds.push({ at: cluster.now, leaderTerm })
-    }
-    for (const [s, { currentTerm, up }] of board.entries()) {
-      if (currentTerm !== null) cluster.raiseTerm(serverId(s + 1), currentTerm)
-      if (!up) cluster.intervene({ kind: 'Crash', server: serverId(s + 1) })
-    }
+    const { board, cluster, commit } = this
+    const termEnds = this.listTerms().flatMap((term) => this.playTerm(term) ?? [])
+    this.reachFinalTerms()
+    const matchesCommitIndex = commit === null || cluster.server(commit.server).commitIndex === commit.index
+    for (const server of cluster.ids) if (!board[server - 1]?.up) cluster.intervene({ kind: 'Crash', server })
     this.checkVotes()
-    return { setup: cluster.setup, end: cluster.now, termEnds, disks: captureDiskStates(cluster.world) }
+    const disks = captureDiskStates(cluster.world)
+    return { setup: cluster.setup, end: cluster.now, termEnds, disks, matchesCommitIndex }
+  }
+
+  /** Returns the terms with a leader, a vote that the board gives or an early request, in order. */
+  private listTerms(): Term[] {
+    const voted = this.board.flatMap(({ currentTerm, votedFor }) =>
+      votedFor === null ? [] : (currentTerm ?? []),
+    )
+    const others = [...this.history, ...this.early].map(({ term }) => term)
+    return [...new Set([...voted, ...others])].sort((a, b) => a - b)
+  }
+
+  /** Returns `null` for a term without a leader. */
+  private playTerm(term: Term): TermEnd | null {
+    const leaderTerm = this.history.find((candidate) => candidate.term === term)
+    this.loseElections(term, leaderTerm?.leader ?? null)
+    const requests = this.early.filter((request) => request.term === term)
+    for (const request of requests) if (request.server !== leaderTerm?.leader) this.sendEarlyRequest(request)
+    if (leaderTerm === undefined) {
+      this.learnLeaderlessTerm(term)
+      return null
+    }
+    const commitPlan = planCommitInTerm(this.board, this.history, leaderTerm)
+    this.lead(leaderTerm, commitPlan)
+    for (const request of requests) if (request.server === leaderTerm.leader) this.sendEarlyRequest(request)
+    return { at: this.cluster.now, leaderTerm, commitPlan }
+  }
+
+  /** Brings each server to its term on the board. Without one, a former leader learns that the board's has replaced it. */
+  private reachFinalTerms(): void {
+    const leader = findLogBoardLeader(this.board)
+    const servers = this.board.map((state, s) => ({ ...state, id: serverId(s + 1) }))
+    // Earlier terms go first, while a server that will end in a later one can still depose a leader in passing.
+    for (const { id, currentTerm, up } of servers.sort(
+      (a, b) => (a.currentTerm ?? 0) - (b.currentTerm ?? 0),
+    )) {
+      if (currentTerm !== null) this.raiseTerm(id, currentTerm)
+      else if (leader !== null && up) this.depose(id, leader.term)
+    }
   }
 
   private checkVotes(): void {
@@ -160,14 +187,14 @@ class ReplayBuilder {
         throw new ScriptDivergedError()
   }
 
-  private lead(leaderTerm: ReconstructedLeaderTerm): void {
+  private lead(leaderTerm: ReconstructedLeaderTerm, commitPlan: TermCommitPlan): void {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
     // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
     const late = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
-    cluster.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
+    this.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
     for (const voter of late) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
     const silent = listLogBoardVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
@@ -179,13 +206,17 @@ class ReplayBuilder {
       ])
       cluster.runUntil(() => silent.every(({ server }) => cluster.server(server).currentTerm === term))
     }
-    this.replicate(leaderTerm, late)
+    this.replicate(leaderTerm, late, commitPlan)
   }
 
   /**
    * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
    */
-  private replicate({ leader, to, recipients }: ReconstructedLeaderTerm, late: readonly ServerId[]): void {
+  private replicate(
+    { leader, to, recipients }: ReconstructedLeaderTerm,
+    late: readonly ServerId[],
+    commitPlan: TermCommitPlan,
+  ): void {
     const { cluster } = this
     let rest = recipients
     let voting = late
@@ -203,8 +234,55 @@ class ReplayBuilder {
       const leaving = rest.some(isFull) ? isFull : ({ length }: Recipient) => length === now && length < to
       if (rest.some(leaving)) rest = rest.filter((recipient) => !leaving(recipient))
       else if (now === to) return
-      else cluster.write(leader, Math.min(to, ...rest.map(({ length }) => length)), this.board)
+      else this.append(leader, Math.min(to, ...rest.map(({ length }) => length)), commitPlan)
     }
+  }
+
+  /** Extends the leader's log toward `length`. At the index that it has to commit, it stops and does so. */
+  private append(leader: ServerId, length: number, { commitIndex, loseRepliesAfter }: TermCommitPlan): void {
+    const { board, cluster } = this
+    const last = cluster.server(leader).log.length
+    if (commitIndex !== null && last < commitIndex && commitIndex <= length) {
+      cluster.write(leader, commitIndex, board)
+      cluster.drain()
+      // The followers learn of the commit from the next AppendEntries.
+      cluster.intervene({ kind: 'Heartbeat', server: leader })
+      cluster.drain()
+    } else if (loseRepliesAfter !== null && last >= loseRepliesAfter)
+      cluster.writeWithoutReplies(leader, length, board)
+    else cluster.write(leader, length, board)
+  }
+
+  private startElection(candidate: ServerId, term: Term, recipients: readonly ServerId[]): void {
+    if (this.mustKeepRunning(candidate)) this.depose(candidate, term - 1)
+    this.cluster.startElection(candidate, term, recipients)
+  }
+
+  private raiseTerm(server: ServerId, term: Term): void {
+    if (this.mustKeepRunning(server)) this.depose(server, term)
+    this.cluster.raiseTerm(server, term)
+  }
+
+  /** A restart is the shortest way to end a leadership, but it would erase the commit index that the board gives. */
+  private mustKeepRunning(server: ServerId): boolean {
+    return server === this.commit?.server && this.cluster.server(server).commitIndex >= this.commit.index
+  }
+
+  /** If `server` leads, makes it step down by showing it a later term up to `maxTerm`, provided that another server can. */
+  private depose(server: ServerId, maxTerm: number): void {
+    const { board, cluster } = this
+    const termOf = (id: ServerId) => cluster.server(id).currentTerm
+    const nextTerm = (termOf(server) + 1) as Term
+    if (cluster.server(server).role !== 'leader' || nextTerm > maxTerm) return
+    const others = cluster.ids.filter((id) => id !== server && termOf(id) <= maxTerm)
+    const other =
+      others.find((id) => termOf(id) >= nextTerm) ??
+      others.find((id) => couldHaveBeenCandidate(board, id, nextTerm))
+    if (other === undefined) return
+    cluster.raiseTerm(other, nextTerm)
+    cluster.connect([server, other])
+    cluster.intervene({ kind: 'Heartbeat', server })
+    cluster.runUntil(() => cluster.server(server).role !== 'leader')
   }
 
   /**
@@ -237,7 +315,7 @@ class ReplayBuilder {
       const voters = votes.flatMap(({ server, votedFor }) =>
         votedFor === candidate && server !== candidate ? [server] : [],
       )
-      cluster.startElection(candidate, term, voters)
+      this.startElection(candidate, term, voters)
       cluster.runUntil(() => voters.every((voter) => cluster.server(voter).currentTerm === term))
       cluster.connect([candidate])
     }
@@ -247,7 +325,7 @@ class ReplayBuilder {
   private sendEarlyRequest({ server, to, term }: EarlyRequest): void {
     const { cluster } = this
     const { currentTerm, role } = cluster.server(server)
-    if (currentTerm < term) cluster.startElection(server, term, [to])
+    if (currentTerm < term) this.startElection(server, term, [to])
     else {
       cluster.connect([server, to])
       cluster.intervene(
@@ -269,7 +347,7 @@ class ReplayBuilder {
     const refused = findRejectedCandidate(board, term, logEnds, server)
     const hasReachedTerm = () => cluster.server(server).currentTerm === term
     if (refused !== null) {
-      if (cluster.server(refused).currentTerm < term) cluster.startElection(refused, term, [server])
+      if (cluster.server(refused).currentTerm < term) this.startElection(refused, term, [server])
       else {
         cluster.connect([refused, server])
         cluster.intervene({ kind: 'Retry', server: refused, peer: server })
@@ -281,10 +359,10 @@ class ReplayBuilder {
     const other =
       earlyRequest?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
     if (other === undefined) throw new ScriptDivergedError()
-    cluster.raiseTerm(other, term)
+    this.raiseTerm(other, term)
     if (earlyRequest === undefined && cluster.server(server).currentTerm === term - 1)
       throw new MissingRequestError(server, other, term)
-    if (earlyRequest === undefined) cluster.startElection(server, (term - 1) as Term, [other])
+    if (earlyRequest === undefined) this.startElection(server, (term - 1) as Term, [other])
     else {
       cluster.connect([server, other])
       cluster.release(server, other)
@@ -310,95 +388,10 @@ export function listVotersByTerm({ setup, end }: LeaderHistoryReplay): Map<Term,
   return votersByTerm
 }
 
-/** The longest script that `minimizeReplayScript` tries to shorten. Each attempt reruns the simulation. */
-const MAX_MINIMIZED_SCRIPT_LENGTH = 30
-
-/** How long to simulate past the end of a replay, so that all in-flight messages arrive. */
-const SETTLE_MICROS = 1_000_000
-
-/**
- * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
- * with the same logs and the final state still matches `board`.
- */
-export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistoryReplay): LeaderHistoryReplay {
-  if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
-  const expected = [...checkpointStates(replay, replay.setup.script, board)]
-  const isSame = (script: readonly ScriptItem[]) => {
-    let i = 0
-    for (const state of checkpointStates(replay, script, board)) if (state !== expected[i++]) return false
-    return true
-  }
-  let { script } = replay.setup
-  for (let i = script.length - 1; i >= 0; i--)
-    for (const shorter of shorterScripts(script, i, board.length))
-      if (isSame(shorter)) {
-        script = shorter
-        break
-      }
-  if (script === replay.setup.script) return replay
-  const setup = { ...replay.setup, script }
-  const world = new World(setup)
-  advanceWorldTo(world, replay.end, null)
-  return { ...replay, setup, disks: captureDiskStates(world) }
-}
-
-/**
- * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
- */
-function* checkpointStates(
-  { setup, end, termEnds }: LeaderHistoryReplay,
-  script: readonly ScriptItem[],
-  board: LogBoardState,
-): Generator<string> {
-  const world = new World({ ...setup, script })
-  const logs = () =>
-    world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
-  for (const { at, leaderTerm } of termEnds) {
-    advanceWorldTo(world, at, null)
-    const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
-    yield JSON.stringify([role, currentTerm, logs()])
-  }
-  for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
-    advanceWorldTo(world, at, null)
-    const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
-      up,
-      board[s]?.currentTerm === null || currentTerm,
-      board[s]?.votedFor === null || votedFor,
-    ])
-    yield JSON.stringify([given, logs()])
-  }
-}
-
-/** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
-function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
-  yield script.toSpliced(i, 1)
-  const current = groupsAfter((script[i] as ScriptItem).act, servers)
-  const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
-  const other = next < 0 ? null : groupsAfter((script[next] as ScriptItem).act, servers)
-  if (current === null || other === null) return
-  const both = current.flatMap((group) =>
-    other.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
-  )
-  for (const groups of [other, both.filter((group) => group.length > 0)]) {
-    const act: Intervention =
-      groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
-    yield script.toSpliced(next, 1).with(i, { ...(script[i] as ScriptItem), act })
-  }
-}
-
-/** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
-function groupsAfter(intervention: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
-  const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
-  if (intervention.kind === 'Heal') return [all]
-  if (intervention.kind !== 'Partition') return null
-  const rest = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
-  return rest.length === 0 ? intervention.groups : [...intervention.groups, rest]
-}
-
 /**
  * Returns each server's persistent state in a form that a new run can start from. Keeps only client commands.
  */
-const captureDiskStates = (world: World): InitialServerState[] =>
+export const captureDiskStates = (world: World): InitialServerState[] =>
   world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,
     votedFor,

@@ -5,7 +5,7 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { type ContradictedClaim, findContradictedClaim } from './claims.ts'
+import { type ContradictedClaim, listContradictedClaims } from './claims.ts'
 import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
@@ -14,7 +14,7 @@ import {
 } from './history.ts'
 import { couldHaveBeenCandidate } from './votes.ts'
 
-/** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
+/** Why the board's servers cannot reach its state on their own. `cells` are the entries or servers in conflict. */
 export type UnreachableLogsReason = ContradictedClaim | ImpossibleLogsReason
 
 /** The reasons that do not involve the leader or the commit index. */
@@ -43,13 +43,43 @@ type ImpossibleLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCe
   | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
 )
 
+/** Whether each reason rests on counting servers, or on a search among them, so that more servers may remove it. */
+const DEPENDS_ON_CLUSTER_SIZE: Readonly<Record<UnreachableLogsReason['kind'], boolean>> = {
+  TermsFall: false,
+  TermAhead: false,
+  EntriesBefore: false,
+  TwoLeaders: false,
+  NoCandidate: false,
+  LeaderDown: false,
+  LeaderVote: false,
+  LaterTerm: false,
+  LeaderLacksEntry: false,
+  CommitBeyondLog: false,
+  CommitNotOnLeader: false,
+  WrongVote: true,
+  NoMajority: true,
+  LeaderLacksVotes: true,
+  LeaderImpossible: true,
+  CommitOnMinority: true,
+  CommitImpossible: true,
+}
+
+/** Whether a reason rules out the board's state whatever other servers the cluster has. */
+export const holdsForAnyClusterSize = ({ kind }: UnreachableLogsReason): boolean =>
+  !DEPENDS_ON_CLUSTER_SIZE[kind]
+
 /**
- * Explains why no correct cluster can reach the logs in `board`. Call it after the search for a history has
- * failed. Returns `null` if the cluster is too large to prove a reason.
+ * Explains why the servers in `board` cannot reach its state, preferring a reason that holds for any cluster size.
+ * Call it after the search for a history has failed. Returns `null` if the cluster is too large to prove a reason.
  */
 export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogsReason | null {
-  const simple =
-    checkEachLog(board) ?? checkLogPairs(board) ?? findContradictedClaim(board) ?? checkCandidates(board)
+  const reasons = [
+    checkEachLog(board),
+    checkLogPairs(board),
+    ...listContradictedClaims(board),
+    checkCandidates(board),
+  ].filter((reason) => reason !== null)
+  const simple = reasons.find(holdsForAnyClusterSize) ?? reasons[0] ?? null
   if (simple !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return simple
   const withoutLeader = board.map(({ isLeader: _, ...server }) => server)
   if (findLeaderHistoryProducingLogs(withoutLeader) === null)

@@ -114,9 +114,3 @@ function normalizeNotation(line: string): string {
       : group,
   )
 }
-
-/** Whether two labels name the same server, ignoring case, spaces and parentheses. */
-export function isSameLabel(a: string, b: string): boolean {
-  const normalize = (label: string) => label.toLowerCase().replace(/[\s()]/g, '')
-  return normalize(a) === normalize(b)
-}

@@ -1,6 +1,7 @@
 import {
   getLogBoardNumbering,
   getServerLabel,
+  isSameLabel,
   type LogBoardServer,
   type LogBoardState,
   numberLogsFrom,
@@ -16,7 +17,7 @@ import {
   fail,
   failAtServer,
 } from './board-error.ts'
-import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
+import { type BoardLine, splitBoardLine } from './board-line.ts'
 import { listShownEntries } from './commands.ts'
 import { extractIndexRow } from './index-row.ts'
 import { findPairNotation, PAIR_ORDER_LINE } from './pairs.ts'
@@ -306,6 +307,7 @@ function withCommitIndex(
     notes.add(
       t('The commit index, {index}, is not used, because it is far below the indexes shown.', { index }),
     )
+  if (index === 0 && commitIndex <= 0) notes.add(t('A commit index of 0 is read as unspecified.'))
   if (commitIndex <= 0) return board
   if (given.filter((other) => other >= 0).length > 1)
     notes.add(t('Only the highest commit index, {index}, is used. The others are not checked.', { index }))

@@ -1,6 +1,10 @@
-import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
+import {
+  getLogBoardNumbering,
+  getServerLabel,
+  isSameLabel,
+  type LogBoardState,
+} from '#analysis/logs/board.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isSameLabel } from './board-line.ts'
 import {
   type ClusterLogsParseResult,
   isValidServerLabel,

@@ -1,8 +1,9 @@
 // Tells the row of indexes above the logs from the logs themselves.
 
+import { isSameLabel } from '#analysis/logs/board.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type BoardTextContext, fail } from './board-error.ts'
-import { type BoardLine, isSameLabel } from './board-line.ts'
+import type { BoardLine } from './board-line.ts'
 import type { EntryToken } from './entry-tokens.ts'
 
 /** A row of consecutive indexes. */

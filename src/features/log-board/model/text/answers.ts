@@ -12,10 +12,10 @@ import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { CommitStatus, LogBoardAnalysis, ReachableLogsAnalysis } from '../analyze.ts'
+import type { CommitStatus, ReachableLogsAnalysis } from '../analyze.ts'
+import type { TermCommitPlan } from '../commit-plan.ts'
 import type { LogEntryOverwritePlan } from '../entry-loss.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../history.ts'
-import { explainUnreachableLogs } from './unreachable.ts'
 
 /** A short answer and the reason for it, each in whole sentences. Either may be empty. */
 export interface VerdictWithReason {
@@ -115,6 +115,15 @@ export function describeLeaderActionsInTerm(
   }
   return joinSentences(...sentences)
 }
+
+/** Says how a term brings a run to the board's commit index, or keeps it there. Empty if it does neither. */
+export const describeCommitInTerm = ({ commitIndex, loseRepliesAfter }: TermCommitPlan): string =>
+  joinSentences(
+    commitIndex === null ? '' : t('It commits the entries up to index {index}.', { index: commitIndex }),
+    loseRepliesAfter === null
+      ? ''
+      : t('The replies for the entries after index {index} are lost.', { index: loseRepliesAfter }),
+  )
 
 /**
  * Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.`
@@ -237,20 +246,4 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
           { elections, entries },
         ),
   )
-}
-
-/** Says in one sentence whether a correct Raft cluster can produce the user-entered logs. */
-export const REACHABILITY_VERDICTS: Readonly<Record<LogBoardAnalysis['kind'], string>> = {
-  possible: t(/* id: logsReachable */ 'A correct cluster can reach this state.'),
-  impossible: t(/* id: logsUnreachable */ 'A correct cluster cannot reach this state.'),
-  undecided: t('The search found no run that reaches this state, but one may exist.'),
-}
-
-/** Returns text on whether a correct Raft cluster can produce the user-entered logs, and how or why not. */
-export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis, board: LogBoardState): string {
-  const verdict = REACHABILITY_VERDICTS[analysis.kind]
-  if (analysis.kind === 'undecided') return verdict
-  if (analysis.kind === 'possible') return joinSentences(verdict, summarizeRunThatProducesLogs(analysis))
-  const { sentences, name, rule } = explainUnreachableLogs(analysis.why, board)
-  return joinSentences(verdict, ...sentences, name === null ? `(${rule})` : `(${name}, ${rule})`)
 }

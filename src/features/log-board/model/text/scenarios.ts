@@ -14,7 +14,7 @@ import type { Step } from '#core/scenario/step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '../replay.ts'
-import { describeLeaderActionsInTerm } from './answers.ts'
+import { describeCommitInTerm, describeLeaderActionsInTerm } from './answers.ts'
 
 /**
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
@@ -26,12 +26,15 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const voters = listVotersByTerm(replay)
   const view = { at: end, skip: null, selection: null }
   const steps = termEnds.map(
-    ({ at, leaderTerm }): Step => ({
+    ({ at, leaderTerm, commitPlan }): Step => ({
       at,
       skip: null,
-      text: describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []).replace(
-        /\bS(\d)\b/g,
-        (name, id) => names[id - 1] ?? name,
+      text: withSimulatorNames(
+        joinSentences(
+          describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
+          describeCommitInTerm(commitPlan),
+        ),
+        board,
       ),
       targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
@@ -91,6 +94,12 @@ export function buildEntryLossScenario(
     term,
   })
   return { ...setup, engine: ENGINE_VERSION, name, view, steps: [] }
+}
+
+/** Replaces the names `S1`, `S2` and so on in a sentence with those that the board's servers have in the simulator. */
+export function withSimulatorNames(text: string, board: LogBoardState): string {
+  const names = nameSimulatedServers(board)
+  return text.replace(/\bS(\d)\b/g, (name, id) => names[id - 1] ?? name)
 }
 
 /**

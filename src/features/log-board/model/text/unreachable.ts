@@ -8,7 +8,7 @@ import type { PaperSection } from '#core/raft/model/facts.ts'
 import type { UnreachableLogsReason } from '../unreachable.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
-interface ExplanationWithCitation {
+export interface ExplanationWithCitation {
   readonly sentences: readonly string[]
   readonly name: string | null
   readonly rule: PaperSection
@@ -20,7 +20,7 @@ const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCit
   rule,
 })
 
-/** Explains why no correct Raft cluster can produce the logs that the user entered, using the user's indexes. */
+/** Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes. */
 export function explainUnreachableLogs(
   reason: UnreachableLogsReason,
   board: LogBoardState,
@@ -137,6 +137,13 @@ export function explainUnreachableLogs(
         '§5.3',
         t('The commit index is {index}, but {server} has no entry at that index.', values),
       )
+    case 'CommitNotOnLeader': {
+      const sentences = [
+        t('{server}’s entry at index {index} is committed, but {other} lacks it.', values),
+        t('The current leader has every committed entry.'),
+      ]
+      return { sentences, name: t('Leader Completeness'), rule: '§5.4.1' }
+    }
     case 'CommitOnMinority':
       return explain(
         '§5.3',

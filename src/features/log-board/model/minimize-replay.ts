@@ -1,0 +1,95 @@
+import { findLogBoardCommit, findLogBoardLeader, type LogBoardState } from '#analysis/logs/board.ts'
+import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import type { Host } from '#core/simulation/cluster/host.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
+import { World } from '#core/simulation/world.ts'
+import { captureDiskStates, type LeaderHistoryReplay } from './replay.ts'
+
+/** The longest script that `minimizeReplayScript` tries to shorten. Each attempt reruns the simulation. */
+const MAX_MINIMIZED_SCRIPT_LENGTH = 30
+
+/** How long to simulate past the end of a replay, so that all in-flight messages arrive. */
+const SETTLE_MICROS = 1_000_000
+
+/**
+ * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
+ * with the same logs and commit index, and the final state still matches `board`.
+ */
+export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistoryReplay): LeaderHistoryReplay {
+  if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
+  const expected = [...checkpointStates(replay, replay.setup.script, board)]
+  const isSame = (script: readonly ScriptItem[]) => {
+    let i = 0
+    for (const state of checkpointStates(replay, script, board)) if (state !== expected[i++]) return false
+    return true
+  }
+  let { script } = replay.setup
+  for (let i = script.length - 1; i >= 0; i--)
+    for (const shorter of shorterScripts(script, i, board.length))
+      if (isSame(shorter)) {
+        script = shorter
+        break
+      }
+  if (script === replay.setup.script) return replay
+  const setup = { ...replay.setup, script }
+  const world = new World(setup)
+  advanceWorldTo(world, replay.end, null)
+  return { ...replay, setup, disks: captureDiskStates(world) }
+}
+
+/**
+ * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
+ */
+function* checkpointStates(
+  { setup, end, termEnds }: LeaderHistoryReplay,
+  script: readonly ScriptItem[],
+  board: LogBoardState,
+): Generator<string> {
+  const world = new World({ ...setup, script })
+  const logs = () =>
+    world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
+  const commit = findLogBoardCommit(board)
+  const commitIndexes = () => commit && [world.committed, world.hostOf(commit.server)?.server.commitIndex]
+  const leaders = () => findLogBoardLeader(board) && world.hosts.map(({ server }) => server.role === 'leader')
+  for (const { at, leaderTerm } of termEnds) {
+    advanceWorldTo(world, at, null)
+    const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
+    yield JSON.stringify([role, currentTerm, logs(), commitIndexes()])
+  }
+  for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
+    advanceWorldTo(world, at, null)
+    const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
+      up,
+      board[s]?.currentTerm === null || currentTerm,
+      board[s]?.votedFor === null || votedFor,
+    ])
+    yield JSON.stringify([given, logs(), commitIndexes(), leaders()])
+  }
+}
+
+/** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
+function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
+  yield script.toSpliced(i, 1)
+  const current = groupsAfter((script[i] as ScriptItem).act, servers)
+  const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
+  const other = next < 0 ? null : groupsAfter((script[next] as ScriptItem).act, servers)
+  if (current === null || other === null) return
+  const both = current.flatMap((group) =>
+    other.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
+  )
+  for (const groups of [other, both.filter((group) => group.length > 0)]) {
+    const act: Intervention =
+      groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
+    yield script.toSpliced(next, 1).with(i, { ...(script[i] as ScriptItem), act })
+  }
+}
+
+/** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
+function groupsAfter(intervention: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
+  const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
+  if (intervention.kind === 'Heal') return [all]
+  if (intervention.kind !== 'Partition') return null
+  const rest = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
+  return rest.length === 0 ? intervention.groups : [...intervention.groups, rest]
+}

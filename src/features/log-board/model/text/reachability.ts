@@ -1,0 +1,124 @@
+import {
+  findLogBoardCommit,
+  getLogBoardNumbering,
+  type LogBoardState,
+  toShownIndex,
+} from '#analysis/logs/board.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { LogBoardAnalysis } from '../analyze.ts'
+import { holdsForAnyClusterSize } from '../unreachable.ts'
+import { summarizeRunThatProducesLogs, withServerLabels } from './answers.ts'
+import { type ExplanationWithCitation, explainUnreachableLogs } from './unreachable.ts'
+
+/** Whether a correct cluster can reach a board, in whole sentences that use the board's labels and indexes. */
+export interface ReachabilityAnswer {
+  readonly verdict: string
+  /** How the servers on the board can reach it on their own, or why they cannot. */
+  readonly reasons: readonly string[]
+  /** The rule that `reasons` rest on, if they are a proof. */
+  readonly citation: Pick<ExplanationWithCitation, 'name' | 'rule'> | null
+  /** What more servers would change. Empty if the question does not arise. */
+  readonly withMoreServers: readonly string[]
+}
+
+/** Words the answer that the page, its exported image, the puzzles and the command line all give. */
+export function answerWhetherLogsCanOccur(
+  analysis: LogBoardAnalysis,
+  board: LogBoardState,
+): ReachabilityAnswer {
+  const label = (sentence: string) => withServerLabels(sentence, analysis.largerCluster?.board ?? board)
+  const proof = analysis.kind === 'impossible' ? explainUnreachableLogs(analysis.why, board) : null
+  return {
+    verdict: stateVerdict(analysis, board.length),
+    reasons: [...describeOwnCluster(analysis, board), ...(proof?.sentences ?? [])].map(label),
+    citation: proof,
+    withMoreServers: describeLargerClusters(analysis, board).map(label),
+  }
+}
+
+/** Returns the answer of `answerWhetherLogsCanOccur` as one paragraph. */
+export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis, board: LogBoardState): string {
+  const { verdict, reasons, citation, withMoreServers } = answerWhetherLogsCanOccur(analysis, board)
+  const source = citation === null ? '' : `(${[citation.name ?? [], citation.rule].flat().join(', ')})`
+  return joinSentences(verdict, ...reasons, source, ...withMoreServers)
+}
+
+function stateVerdict(analysis: LogBoardAnalysis, count: number): string {
+  if (analysis.kind === 'possible')
+    return analysis.replay.matchesCommitIndex
+      ? t(/* id: logsReachable */ 'A correct cluster can reach this state.')
+      : t('A correct cluster can produce these logs.')
+  if (analysis.kind === 'undecided')
+    return analysis.largerCluster
+      ? t('A larger cluster can reach this state.')
+      : t('The search was inconclusive.')
+  if (holdsForAnyClusterSize(analysis.why))
+    return t(/* id: logsUnreachable */ 'No correct cluster can reach this state.')
+  return analysis.largerCluster
+    ? t(
+        /* id: logsNeedServers */ 'This state needs more than {count, plural, one {# server} other {# servers}}.',
+        { count },
+      )
+    : t('A cluster of {count, plural, one {# server} other {# servers}} cannot reach this state.', { count })
+}
+
+function describeOwnCluster(analysis: LogBoardAnalysis, board: LogBoardState): string[] {
+  if (analysis.kind === 'impossible')
+    return analysis.largerCluster ? [t('The servers shown cannot reach it on their own.')] : []
+  if (analysis.kind === 'undecided')
+    return [
+      t('The search found no run that reaches this state with only the servers shown, but one may exist.'),
+    ]
+  return [
+    analysis.replay.matchesCommitIndex
+      ? summarizeRunThatProducesLogs(analysis)
+      : describeMissedCommitIndex(board),
+  ]
+}
+
+/** Says that a run commits the board's entries, but does not end with its commit index. Empty if it has none. */
+export function describeMissedCommitIndex(board: LogBoardState): string {
+  const commit = findLogBoardCommit(board)
+  if (commit === null) return ''
+  return t(
+    /* id: commitIndexMissed */ 'The servers shown can commit entry {index}, but the search found no run of theirs in which {server}’s commit index ends at exactly {index}.',
+    { index: toShownIndex(board, commit.index), server: formatNodeName(commit.server) },
+  )
+}
+
+function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState): string[] {
+  const larger = analysis.largerCluster?.board
+  if (larger !== undefined)
+    return [
+      t(/* id: largerClusterReaches */ 'A correct cluster of {count} servers can reach this state.', {
+        count: larger.length,
+      }),
+      ...describeAddedLogs(larger, board.length),
+    ]
+  const wasSearched =
+    analysis.kind === 'impossible' && !holdsForAnyClusterSize(analysis.why) && board.length < MAX_SERVERS
+  return wasSearched
+    ? [
+        t('The search also tried adding servers, up to {count} in all, and found no run.', {
+          count: MAX_SERVERS,
+        }),
+      ]
+    : []
+}
+
+/** Returns a sentence for each distinct log of the servers after the first `enteredCount`. */
+function describeAddedLogs(board: LogBoardState, enteredCount: number): string[] {
+  const { hidden } = getLogBoardNumbering(board)
+  const added = board
+    .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(hidden).join(', ') }))
+    .slice(enteredCount)
+  return [...new Set(added.map(({ log }) => log))].map((log) => {
+    const servers = formatNodeList(added.filter((server) => server.log === log).map(({ id }) => id))
+    return log === ''
+      ? t('{servers} could have none of these entries.', { servers })
+      : t('{servers} could have the log [{log}].', { servers, log })
+  })
+}
