@@ -26,7 +26,8 @@ export const LONG_TEST_PARTS = {
   content: 'src/content/',
   logs: 'src/ui/cluster/logs/',
   variables: 'src/ui/cluster/variables/',
-  captions: 'src/ui/cluster/caption/',
+  captions: 'src/ui/cluster/caption/caption-',
+  completeness: 'src/ui/cluster/caption/completeness.',
   verdicts: 'src/ui/cluster/ring/',
 }
 

@@ -1,0 +1,105 @@
+// The other tests check that what the captions say is true. These check that what matters is said.
+
+import { describe, expect, test } from 'vitest'
+import { serverId } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import type { BarButton } from '#services/actions/bar-buttons.ts'
+import { listChanges } from './testing/story/changes.ts'
+import { listClusterStates } from './testing/story/cluster-state.ts'
+import { formatOmission, listOmissions } from './testing/story/omissions.ts'
+import {
+  formatSequence,
+  listSequences,
+  SERVER_COUNTS,
+  TIMINGS,
+  watchSequence,
+} from './testing/story/sequences.ts'
+import type { CaptionSample, Viewing } from './testing/story/viewer.ts'
+import { buildWordingPattern } from './testing/story/wordings.ts'
+
+const BREADTH = byTestSize({ quick: 1, full: 2, long: Infinity })
+/** A sample leaves out the short sequences, with which its long ones begin. */
+const MIN_PRESSES = byTestSize({ quick: 4, long: 1 })
+
+describe.each(SERVER_COUNTS)(
+  'with %i servers, the captions tell every change and explain the ending',
+  (servers) => {
+    for (const [i, [name, timing]] of Object.entries(TIMINGS).entries())
+      test(`moments of the presses: ${name}`, { tags: 'sized' }, async () => {
+        const failures: string[] = []
+        const sequences = await listSequences({ servers, timing, seed: FUZZ_SEED + i, breadth: BREADTH })
+        for (const sequence of sequences.filter(({ presses }) => presses.length >= MIN_PRESSES)) {
+          const omissions = listOmissions(await watchSequence(sequence)).map(formatOmission)
+          if (omissions.length > 0) failures.push(`${formatSequence(sequence)} omits ${omissions.join(', ')}`)
+        }
+        expect(failures).toEqual([])
+      })
+  },
+)
+
+describe('the oracle', () => {
+  const SEND = { kind: 'send' } as const
+  const CRASH = { kind: 'crashLeader' } as const
+  const SPLIT = { kind: 'split' } as const
+  const HEAL = { kind: 'heal' } as const
+  const RETRY = { kind: 'retry', command: { kind: 'Put', key: 'x', value: '1' } } as const
+  const SEND_TO_S3 = { kind: 'sendTo', server: serverId(3) } as const
+  const RESTART_S3 = { kind: 'restart', server: serverId(3) } as const
+
+  const watch = (buttons: readonly BarButton[], servers = 5) =>
+    watchSequence({ servers, presses: buttons.map((button) => ({ afterMs: 20_000, button })) })
+
+  /** Lists the kinds of omission in a viewing whose captions have been rewritten. */
+  function listOmittedKinds({ scenario, samples }: Viewing, rewrite: (sample: CaptionSample) => string) {
+    const rewritten = samples.map((sample) => ({ ...sample, text: rewrite(sample) }))
+    return listOmissions({ scenario, samples: rewritten }).map(({ kind }) => kind)
+  }
+
+  test('notices a caption that is removed, too brief, too late or about another server', async () => {
+    const viewing = await watch([CRASH])
+    const crash = buildWordingPattern({ kind: 'crash', server: 'S3' })
+    const told = viewing.samples.find(({ text }) => crash.test(text)) as CaptionSample
+    const tellOnly = (fromMs: number, toMs: number, sentence = told.text) =>
+      listOmittedKinds(viewing, ({ atMs }) =>
+        atMs >= told.atMs + fromMs && atMs < told.atMs + toMs ? sentence : '',
+      )
+    expect(tellOnly(0, 2000)).not.toContain('crash')
+    expect(tellOnly(0, 2000, '')).toContain('crash')
+    expect(tellOnly(0, 600)).toContain('crash')
+    expect(tellOnly(6000, 8000)).toContain('crash')
+    expect(tellOnly(0, 2000, told.text.replace('S3', 'S1'))).toContain('crash')
+  })
+
+  test('wants a remedy with an explanation', async () => {
+    const viewing = await watch([CRASH, SEND])
+    const explanation = 'S3 is down and lacks x←1.'
+    expect(listOmittedKinds(viewing, () => explanation)).toContain('suggestRestart')
+    expect(listOmittedKinds(viewing, () => `${explanation} Restart it.`)).not.toContain('suggestRestart')
+  })
+
+  test.each([
+    ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
+    ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
+    ['duplicate', 3, [SEND, RETRY]],
+    ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
+    ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
+  ])('without captions, reports: %s', { tags: 'slow' }, async (kinds, servers, buttons) => {
+    const omitted = listOmittedKinds(await watch(buttons, servers), () => '')
+    expect(omitted).toEqual(expect.arrayContaining(kinds.split(' ')))
+  })
+
+  test('finds a split vote, and the candidates that give up after it', () => {
+    const script = [1, 2, 3].map((id) => scriptItemAtMs(id, { kind: 'TimeOut', server: serverId(id) }))
+    const states = listClusterStates({ ...FRESH_SCENARIO, servers: 3, script }, 100)
+    const kinds = listChanges(states, FRESH_SCENARIO.settings.latencyMax).map(({ kind }) => kind)
+    expect(kinds.slice(script.length)).toEqual([
+      'splitVote',
+      'candidacy',
+      'withdrawal',
+      'withdrawal',
+      'victory',
+    ])
+  })
+})

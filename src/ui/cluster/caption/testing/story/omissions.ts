@@ -1,0 +1,79 @@
+import { sum } from 'd3-array'
+import { type Change, listChanges } from './changes.ts'
+import { type ClusterState, listClusterStates } from './cluster-state.ts'
+import { listUnsettled, type Unsettled } from './unsettled.ts'
+import type { CaptionSample, Viewing } from './viewer.ts'
+import { buildWordingPattern, type Statement } from './wordings.ts'
+
+/** How long a statement must be on screen in all, to be read. */
+const READING_MS = 1000
+/** How soon after a change it must have been told. */
+const DEADLINE_MS = 5000
+/** The last stretch of a viewing, in which the explanations of what is unsettled may take turns. */
+const ENDING_MS = 30_000
+
+/** What becomes of the user's commands. It must be told even if the user interrupts. */
+const COMMAND_OUTCOMES: readonly Change['kind'][] = ['commit', 'duplicate', 'loss']
+
+/** Something that the captions should have said from `atMs` on. */
+export interface Omission extends Statement {
+  readonly atMs: number
+}
+
+/** Lists the changes that a viewing's captions do not tell, and what they leave unexplained at its end. */
+export function listOmissions({ scenario, samples }: Viewing): Omission[] {
+  const { eventCount, atMs: endMs } = samples.at(-1) as CaptionSample
+  const states = listClusterStates(scenario, eventCount)
+  const changes = listChanges(states, scenario.settings.latencyMax)
+  const unsettled = listUnsettled(states.at(-1) as ClusterState, changes)
+  const ending = samples.filter(({ atMs }) => atMs >= endMs - ENDING_MS)
+  // A minority's elections go on until the viewing ends.
+  const isOverdue = ({ atMs }: Omission) => atMs + DEADLINE_MS <= endMs
+  return [
+    ...changes.flatMap((change) => checkChange(change, samples)).filter(isOverdue),
+    ...unsettled.flatMap((item) => checkExplanation(item, ending)),
+  ]
+}
+
+/** Formats an omission, as in `stepDown S3 at 21.4 s`. */
+export const formatOmission = ({ kind, server, command, atMs }: Omission): string =>
+  [kind, server, command, `at ${atMs / 1000} s`].filter(Boolean).join(' ')
+
+function checkChange(change: Change, samples: readonly CaptionSample[]): Omission[] {
+  const later = listSamplesAfter(change.event, samples)
+  const { atMs } = later[0] as CaptionSample
+  const timely = later.filter((sample) => sample.atMs < atMs + DEADLINE_MS)
+  if (isReadable(change, timely)) return []
+
+  const isInterrupted = timely.some((sample) => sample.isInterrupted)
+  if (COMMAND_OUTCOMES.includes(change.kind))
+    return isInterrupted && isReadable(change, later) ? [] : [{ ...change, atMs }]
+  if (isCutShort(change, timely, atMs)) return []
+  if (change.repeatsEvent === undefined) return [{ ...change, atMs }]
+
+  const summary = { kind: 'repeatedElections', atMs } as const
+  return isInterrupted || isReadable(summary, listSamplesAfter(change.repeatsEvent, samples)) ? [] : [summary]
+}
+
+/** Whether the user's next action replaced the caption of a change, or left no time to read one. */
+function isCutShort(change: Change, samples: readonly CaptionSample[], changeMs: number): boolean {
+  const pattern = buildWordingPattern(change)
+  return samples.some(
+    ({ isInterrupted, atMs, text }) => isInterrupted && (atMs < changeMs + READING_MS || pattern.test(text)),
+  )
+}
+
+function checkExplanation(item: Unsettled, ending: readonly CaptionSample[]): Omission[] {
+  const { atMs } = ending[0] as CaptionSample
+  if (!isReadable(item, ending)) return [{ ...item, atMs }]
+  const remedies = item.remedies.map((kind) => ({ ...item, kind, atMs }))
+  return remedies.some((remedy) => isReadable(remedy, ending)) ? [] : remedies
+}
+
+function isReadable(statement: Statement, samples: readonly CaptionSample[]): boolean {
+  const pattern = buildWordingPattern(statement)
+  return sum(samples, ({ text, durationMs }) => (pattern.test(text) ? durationMs : 0)) >= READING_MS
+}
+
+const listSamplesAfter = (event: number, samples: readonly CaptionSample[]): CaptionSample[] =>
+  samples.filter(({ eventCount }) => eventCount > event)

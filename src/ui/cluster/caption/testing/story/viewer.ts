@@ -1,0 +1,149 @@
+import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { Run } from '#engine/client/run/run.ts'
+import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
+import type { Frame, WorkerRequest } from '#engine/protocol/protocol.ts'
+import { SimulationWorkerSession } from '#engine/worker/session.ts'
+import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
+import { findCaptionSubject } from '../../caption-subject.ts'
+import { buildCaptionText } from '../../caption-text.ts'
+
+/** The time between two samples. It is longer once the cluster has not changed for `QUIET_MS`. */
+const SAMPLE_INTERVAL_MS = { active: 200, quiet: 1000 } as const
+const QUIET_MS = 10_000
+/** How long the cluster must stay unchanged for a viewing to end. */
+const REST_MS = 40_000
+const MAX_VIEWING_MS = 600_000
+
+/** The caption at one moment. Times are milliseconds on the user's clock, which does not jump at an edit. */
+export interface CaptionSample {
+  readonly atMs: number
+  /** The time until the next sample. */
+  readonly durationMs: number
+  /** The number of events that have happened. */
+  readonly eventCount: number
+  /** The headline and the detail. Empty before the first key event. */
+  readonly text: string
+  /** Whether one of the user's actions takes effect at the end of this sample. */
+  readonly isInterrupted: boolean
+}
+
+/** What a user saw, and the scenario that their actions made. */
+export interface Viewing {
+  readonly scenario: Scenario
+  readonly samples: readonly CaptionSample[]
+}
+
+/** A user who watches the first screen at Auto speed and presses the bar's buttons, without a browser. */
+export class Viewer {
+  private readonly run: Run
+  private readonly samples: CaptionSample[] = []
+  private nowMs = 0
+
+  static async open(servers: number): Promise<Viewer> {
+    const viewer = new Viewer({ ...FRESH_SCENARIO, servers })
+    await viewer.settle()
+    return viewer
+  }
+
+  private constructor(scenario: Scenario) {
+    this.run = new Run(scenario)
+    this.run.start(createDirectPort)
+    this.run.state.subscribe((state, before) => {
+      const last = state.scenario === before.scenario ? undefined : this.samples.pop()
+      if (last !== undefined) this.samples.push({ ...last, isInterrupted: true })
+    })
+  }
+
+  listButtons(): readonly BarButton[] {
+    return listBarButtons(this.moment.frame, this.run.state.getState().scenario)
+  }
+
+  async press(button: BarButton): Promise<void> {
+    pressBarButton(this.run, button)
+    await this.settle()
+  }
+
+  async watch(durationMs: number): Promise<void> {
+    const endMs = this.nowMs + durationMs
+    while (this.nowMs < endMs) await this.sample(Math.min(SAMPLE_INTERVAL_MS.active, endMs - this.nowMs))
+  }
+
+  /** Plays until nothing has changed for `REST_MS`. Throws if the cluster never comes to rest. */
+  async watchUntilRest(): Promise<Viewing> {
+    let latest = { summary: '', atMs: this.nowMs }
+    while (this.nowMs - latest.atMs < REST_MS) {
+      if (this.nowMs > MAX_VIEWING_MS) throw new Error('the cluster does not come to rest')
+      await this.sample(SAMPLE_INTERVAL_MS[this.nowMs - latest.atMs < QUIET_MS ? 'active' : 'quiet'])
+      const summary = summarizeProgress(this.moment.frame)
+      if (summary !== latest.summary) latest = { summary, atMs: this.nowMs }
+    }
+    return { scenario: this.run.state.getState().scenario, samples: this.samples }
+  }
+
+  private get moment(): PlaybackMoment {
+    return this.run.player.getMoment() as PlaybackMoment
+  }
+
+  /** Records the caption, and plays on for `durationMs`. */
+  private async sample(durationMs: number): Promise<void> {
+    const { player } = this.run
+    const { eventCount } = this.moment.frame
+    this.samples.push({
+      atMs: this.nowMs,
+      durationMs,
+      eventCount,
+      text: this.readCaption(),
+      isInterrupted: false,
+    })
+    this.nowMs += durationMs
+    await player.seekToViewingTime(player.getViewingTime() + durationMs)
+    await this.settle()
+  }
+
+  /** Waits for the current seek, and for those of the waiting actions that its frame sets off. */
+  private async settle(): Promise<void> {
+    const { player } = this.run
+    do await player.settled()
+    while (player.isSeeking())
+  }
+
+  private readCaption(): string {
+    const { moment } = this
+    const subject = findCaptionSubject(moment, { schedule: this.run.player.schedule, isPaused: false })
+    if (subject === null) return ''
+    const { headline, detail, isIdle } = buildCaptionText(subject, moment)
+    // In an idle cluster, the first screen shows an invitation in place of the detail.
+    return isIdle ? headline : `${headline} ${detail}`.trim()
+  }
+}
+
+/** Returns a text that changes as long as a cluster is not at rest. A minority's elections never end, so they do not count. */
+function summarizeProgress(frame: Frame): string {
+  const servers = frame.servers.map((server) => [
+    server.lastIndex,
+    server.lastTerm,
+    server.commitIndex,
+    canServerReachQuorum(frame, server) && [server.role, server.currentTerm],
+  ])
+  return JSON.stringify([frame.scriptDone, frame.clients[0]?.done.length, servers])
+}
+
+/** Connects a run to a simulation without the copying and the timers of `InProcessSimulationWorker`, which are slow. */
+function createDirectPort(): FrameSourcePort {
+  const session = new SimulationWorkerSession(() => 0)
+  const respond = (request: WorkerRequest) => {
+    if (request.kind === 'load') return session.load(request)
+    if (request.kind === 'frame') return session.frame(request)
+    throw new Error(`unexpected request: ${request.kind}`)
+  }
+  const port: FrameSourcePort = {
+    onmessage: null,
+    onerror: null,
+    postMessage: ({ id, request }) =>
+      port.onmessage?.({ data: { id, kind: 'response', response: respond(request) } }),
+    terminate: () => undefined,
+  }
+  return port
+}
