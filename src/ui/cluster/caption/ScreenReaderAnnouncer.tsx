@@ -11,11 +11,12 @@ import { getCaptionStore } from './use-caption.ts'
 /** Roughly the time that a screen reader needs for one sentence. Auto speed leaves more between its captions. */
 const MIN_INTERVAL_MS = 1500
 
-/** An ARIA live region that announces each manual step and, during playback, each group of key events once. */
+/** An ARIA live region that announces each manual step and, during playback, each group of key events and what they leave unsettled, once. */
 export function ScreenReaderAnnouncer() {
   const run = useRun()
   const [text, setText] = useState('')
   useEffect(() => announceCaptions(run, setText), [run])
+  useEffect(() => announceUnsettled(run, setText), [run])
   useEffect(() => announceSteps(run, setText), [run])
   return (
     <p className="visually-hidden" aria-live="polite" aria-atomic="true">
@@ -49,6 +50,18 @@ function announceCaptions(run: Run, announce: (text: string) => void): () => voi
   }
   update()
   return captions.subscribe(update)
+}
+
+/** Announces each caption about what is unsettled once, however often they take turns. Returns a function that stops. */
+function announceUnsettled(run: Run, announce: (text: string) => void): () => void {
+  const spoken = new Set<string>()
+  return getCaptionStore(run).subscribe(({ firstEvent, text }, before) => {
+    if (firstEvent !== before.firstEvent) spoken.clear()
+    if (!text?.isStatus || text.isIdle || !run.state.getState().playing) return
+    const sentences = joinSentences(text.headline, text.detail)
+    if (!spoken.has(sentences)) announce(sentences)
+    spoken.add(sentences)
+  })
 }
 
 /** Announces the event that a step or a seek arrives at while paused. Returns a function that stops. */

@@ -18,6 +18,7 @@ import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeClusterStatus } from './cluster-status.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { describeSubject } from './describe-subject.ts'
+import { listVotersWithoutLeader } from './unsettled.ts'
 
 /** The text of the caption below the ring. */
 export interface CaptionText {
@@ -44,6 +45,8 @@ type CaptionSentences = Omit<CaptionText, 'event' | 'rule'>
 
 /** The viewing time after which a caption gives way to the state of the cluster, if it still holds and if not. */
 const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
+/** The same while an election is due, which would interrupt the state of the cluster before it could be read. */
+const LIFETIME_BEFORE_ELECTION_MS = 12_000
 /** If several things are unsettled, they take turns of this much viewing time. */
 const STATUS_TURN_MS = 8000
 /** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */
@@ -85,8 +88,10 @@ function measureRest(
 ): number {
   if (routineSince && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
     return moment.ageOf(routineSince) - LIFETIME_MS.current
+  const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
+  if (listVotersWithoutLeader(moment.frame).length > 0) return ageMs - LIFETIME_BEFORE_ELECTION_MS
   const isCurrent = listCurrentClaims(record, moment.frame).length > 0
-  return moment.ageOf(neighbors.at(-1) ?? record) - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
+  return ageMs - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
 }
 
 /** A lost majority matters more than the reason for an event, but not more than what else happened. */

@@ -71,6 +71,8 @@ const ORACLES: Readonly<Record<string, (evidence: Evidence) => boolean>> = {
   statusMissing: ({ servers, commands, world }) =>
     commands.every((command) => servers.every((id) => !has(world, id, command))),
   statusNoReply: ({ commands, world }) => commands.every((command) => !hasReply(world, command)),
+  statusUndelivered: ({ commands, world }) =>
+    commands.every((command) => world.ids().every((id) => !has(world, id, command))),
   statusCommittedWithoutReply: ({ commands, world }) =>
     commands.every((command) => isCommitted(world, command) && !hasReply(world, command)),
   statusLost: ({ commands, world }) =>

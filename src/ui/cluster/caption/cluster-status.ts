@@ -4,7 +4,6 @@ import { greatest, groups, range } from 'd3-array'
 import { dequal } from 'dequal'
 import {
   areConnected,
-  canSendMessage,
   canServerReachQuorum,
   clusterConfiguration,
   compareLogRecency,
@@ -19,9 +18,10 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
-import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
+import { listMembers } from '#core/raft/model/configuration.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { canElectLeader } from '#services/actions/quick-actions.ts'
 import {
   type CommandFate,
   type EntrySet,
@@ -29,6 +29,7 @@ import {
   listExtraEntries,
   listMissingEntries,
   listUnansweredCommands,
+  listVotersWithoutLeader,
   nameEntries,
 } from './unsettled.ts'
 
@@ -110,7 +111,12 @@ function splitIntoCaptions({ headline, findings = [], remedy, isCutOff = false }
 function describeLeadership(frame: Frame): string {
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders
-  if (leader === undefined) return t(/* id: statusNoLeader */ 'There is no leader.')
+  if (leader === undefined)
+    return findRunningVoterShortage(frame) === null && !canElectLeader(frame)
+      ? t('There is no leader, and no server can reach a majority.')
+      : t(/* id: statusNoLeader */ 'There is no leader.')
+  if (leaders.length > 1 && !leaders.some((other) => canServerReachQuorum(frame, other)))
+    return t('{servers} each think they lead, but cannot reach a majority.', nameServers(leaders))
   if (leaders.length > 1)
     return t(/* id: statusRivals */ '{servers} each think they are the leader.', nameServers(leaders))
   const server = formatNodeName(leader.id)
@@ -143,7 +149,6 @@ function describeLackOfLeader(cluster: Cluster): Problem {
 
 function suggestWayToMajority(frame: Frame): string {
   const shortage = findRunningVoterShortage(frame)
-  const canElect = frame.servers.some((server) => canServerReachQuorum(frame, server))
   const hasLeader = runningLeaders(frame.servers).length > 0
   if (shortage !== null) {
     const count = shortage.needed - shortage.count
@@ -156,7 +161,7 @@ function suggestWayToMajority(frame: Frame): string {
         )
       : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
   }
-  if (frame.cuts.length > 0 && (hasLeader || !canElect))
+  if (frame.cuts.length > 0 && (hasLeader || !canElectLeader(frame)))
     return t(/* id: healForMajority */ 'Heal the network to reconnect a majority.')
   // A bug may do without a majority.
   if (frame.safety.hasHadUnsafeSetting) return ''
@@ -166,14 +171,8 @@ function suggestWayToMajority(frame: Frame): string {
 }
 
 /** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */
-function describeFutileElections({ frame, members }: Cluster): string[] {
-  const stranded = members.filter(
-    (server) =>
-      server.state === 'up' &&
-      isVoter(server.members, server.id) &&
-      !canServerReachQuorum(frame, server) &&
-      !runningLeaders(frame.servers).some(({ id }) => canSendMessage(frame, id, server.id)),
-  )
+function describeFutileElections({ frame }: Cluster): string[] {
+  const stranded = listVotersWithoutLeader(frame).filter((server) => !canServerReachQuorum(frame, server))
   if (stranded.every(({ role }) => role === 'follower')) return []
   return [
     t(
@@ -235,7 +234,7 @@ function describeStrayEntries(strays: EntrySet, { id }: ServerViewModel): Proble
             /* id: statusStray */ '{leader} leads, but {commands} {count, plural, one {is} other {are}} still on {servers}.',
             values,
           ),
-    findings: [t('A follower keeps an uncommitted entry until one conflicts with it.')],
+    findings: [t('A follower deletes only entries that conflict.')],
     commands: strays.commands,
     remedy: t(
       /* id: nextCommandReplaces */ 'The next command will replace {count, plural, one {it} other {them}}.',
@@ -250,12 +249,12 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
   const commands = uncommitted ?? nameEntries(leader, leader.commitIndex, leader.lastIndex)
   if (commands === null) return []
   const values = { ...nameCommands(commands), leader: formatNodeName(leader.id) }
-  const findings = [t('A leader counts replicas only for entries from its own term.')]
   if (uncommitted === null) {
     const headline = t(
       '{leader} leads, but does not know that {count, plural, =0 {its last entry is} one {{commands} is} other {{commands} are}} committed.',
       values,
     )
+    const findings = [t('A leader counts replicas only for entries from its own term.')]
     return [{ headline, findings, remedy: t('It will find out with the next command.') }]
   }
   const headline = t(
@@ -266,7 +265,7 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
     /* id: nextCommandCommits */ 'The next command will commit {count, plural, one {it} other {them}} too.',
     values,
   )
-  return [{ headline, findings, commands, remedy }]
+  return [{ headline, findings: [t('An entry from an earlier term must wait.')], commands, remedy }]
 }
 
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
@@ -357,18 +356,27 @@ function describeMissing(entries: EntrySet): string {
     : t(/* id: statusMissing */ '{servers} {count, plural, one {lacks} other {lack}} {commands}.', values)
 }
 
-/** A missing reply is a finding of the problem that holds up its command. Any other is a problem of its own. */
+/** A missing reply is told with the problem that holds up its command if there is room, and otherwise by itself. */
 function addMissingReplies(problems: readonly Problem[], { frame, reference, isSound }: Cluster): Problem[] {
   const unanswered = listUnansweredCommands(frame)
   const findProblem = (command: ClientCommand) =>
-    problems.find(({ commands = [] }) => commands.some((other) => dequal(other, command)))
+    problems.find(
+      ({ findings = [], commands = [] }) =>
+        findings.length < FINDINGS_PER_CAPTION && commands.some((other) => dequal(other, command)),
+    )
   const extended = problems.map((problem) => {
     const commands = unanswered
       .map(({ command }) => command)
       .filter((command) => findProblem(command) === problem)
     return commands.length === 0
       ? problem
-      : { ...problem, findings: [...(problem.findings ?? []), describeNoReply(commands)] }
+      : {
+          ...problem,
+          remedy: joinSentences(
+            problem.remedy,
+            t('{client} has no reply for {commands} and may retry.', nameCommands(commands)),
+          ),
+        }
   })
   const byFate = groups(
     unanswered.filter(({ command }) => findProblem(command) === undefined),
@@ -407,6 +415,14 @@ function describeFate(fate: CommandFate, commands: readonly ClientCommand[]): Pr
         ),
         remedy: t('Raft protects only committed entries, so it is up to the client to retry.'),
       }
+    case 'undelivered':
+      return {
+        headline: t(
+          /* id: statusUndelivered */ '{commands} {count, plural, one {has} other {have}} not reached a leader, so {client} has no reply.',
+          values,
+        ),
+        remedy: t('It is up to the client to retry.'),
+      }
     case 'retrying':
       return {
         headline: describeNoReply(commands),
@@ -415,7 +431,7 @@ function describeFate(fate: CommandFate, commands: readonly ClientCommand[]): Pr
     case 'unknown':
       return {
         headline: describeNoReply(commands),
-        remedy: t('It cannot tell what happened, so all it can do is retry.'),
+        remedy: t('It cannot tell what happened, so it can only wait or retry.'),
       }
   }
 }

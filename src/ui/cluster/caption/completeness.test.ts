@@ -74,7 +74,7 @@ describe('the oracle', () => {
 
   test('wants a remedy with an explanation', async () => {
     const viewing = await watch([CRASH, SEND])
-    const explanation = 'S3 is down and lacks x←1.'
+    const explanation = 'S3 lacks x←1.'
     expect(listOmittedKinds(viewing, () => explanation)).toContain('suggestRestart')
     expect(listOmittedKinds(viewing, () => `${explanation} Restart it.`)).not.toContain('suggestRestart')
   })

@@ -1,9 +1,11 @@
-// What is still open in a frame: where the logs differ, and which of the user's commands have no reply.
+// What is still open in a frame: where the logs differ, who is about to time out, and which of the user's commands have no reply.
 
 import { groups } from 'd3-array'
 import { dequal } from 'dequal'
+import { canSendMessage, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
+import { isVoter } from '#core/raft/model/configuration.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
@@ -72,6 +74,15 @@ function countMatchingEntries(a: ServerViewModel, b: ServerViewModel): number {
 const findTermAt = ({ tail, lastIndex }: ServerViewModel, index: number): number | undefined =>
   tail[tail.length - 1 - (lastIndex - index)]
 
+/** Lists the running voters that no leader's heartbeats reach, and whose election timers will therefore run out. */
+export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
+  frame.servers.filter(
+    ({ id, state, members }) =>
+      state === 'up' &&
+      isVoter(members, id) &&
+      !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
+  )
+
 /** Lists the user's commands that have no reply, except those that the user has retried, or has given up and moved on from. */
 export function listUnansweredCommands({ clients: [client] }: Frame): ClientOperation[] {
   const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
@@ -88,7 +99,7 @@ export function listUnansweredCommands({ clients: [client] }: Frame): ClientOper
 }
 
 /** What the simulator knows about a command that has no reply. */
-export type CommandFate = 'committed' | 'lost' | 'retrying' | 'unknown'
+export type CommandFate = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
 
 /** Returns a command's fate. `reference` must have all the committed entries. */
 export function getCommandFate(
@@ -99,5 +110,7 @@ export function getCommandFate(
   if (lostIn !== undefined) return 'lost'
   if (entry && entry.index <= committed && findTermAt(reference, entry.index) === entry.term)
     return 'committed'
-  return once || state === 'given up' ? 'unknown' : 'retrying'
+  const willResend = once ? state === 'backing off' : state !== 'given up'
+  if (willResend) return 'retrying'
+  return once && entry === undefined ? 'undelivered' : 'unknown'
 }
