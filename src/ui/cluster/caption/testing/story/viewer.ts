@@ -25,7 +25,7 @@ export interface CaptionSample {
   readonly eventCount: number
   /** The headline and the detail. Empty before the first key event. */
   readonly text: string
-  /** Whether one of the user's actions takes effect at the end of this sample. */
+  /** Whether this is the instant just before one of the user's actions takes effect. */
   readonly isInterrupted: boolean
 }
 
@@ -51,8 +51,10 @@ export class Viewer {
     this.run = new Run(scenario)
     this.run.start(createDirectPort)
     this.run.state.subscribe((state, before) => {
-      const last = state.scenario === before.scenario ? undefined : this.samples.pop()
-      if (last !== undefined) this.samples.push({ ...last, isInterrupted: true })
+      if (state.scenario === before.scenario) return
+      const eventCount = before.frame?.eventCount ?? 0
+      const text = this.samples.at(-1)?.text ?? ''
+      this.samples.push({ atMs: this.nowMs, durationMs: 0, eventCount, text, isInterrupted: true })
     })
   }
 
