@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
-import { listIsolatedTestFiles } from './src/tooling/test-sizes/test-files.mjs'
+import { listIsolatedTestFiles, listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
@@ -19,6 +19,8 @@ import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts
 const isolatedTests = listIsolatedTestFiles()
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
+// The tag filter alone would still import these files, and Vitest's `--exclude` does not reach its projects.
+const otherSizeTests = process.env['WHITEWATER_SIZE'] === 'quick' ? listSlowTestFiles() : []
 
 // Workbox is in the service worker, which is built afterward.
 const licenses = createLicensePlugins([...FONT_PACKAGES, 'workbox-precaching', 'workbox-routing'])
@@ -88,9 +90,14 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'shared', include: ['src/**/*.test.{ts,tsx}'], exclude: isolatedTests, isolate: false },
+        test: {
+          name: 'shared',
+          include: ['src/**/*.test.{ts,tsx}'],
+          exclude: [...isolatedTests, ...otherSizeTests],
+          isolate: false,
+        },
       },
-      { extends: true, test: { name: 'isolated', include: isolatedTests } },
+      { extends: true, test: { name: 'isolated', include: isolatedTests, exclude: otherSizeTests } },
     ],
   },
 })

@@ -3,12 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import {
-  LONG_TEST_PARTS,
-  listLongTestFiles,
-  listSlowTestFiles,
-  listTestFilesWithSize,
-} from './test-files.mjs'
+import { LONG_TEST_PARTS, listLongTestFiles, listTestFilesWithSize } from './test-files.mjs'
 
 const VITEST = fileURLToPath(new URL('vitest.mjs', import.meta.resolve('vitest/package.json')))
 const REPORTER = fileURLToPath(new URL('reporter.mjs', import.meta.url))
@@ -21,9 +16,7 @@ else if (size === 'long') runLong()
 else exitWithUsage()
 
 function runQuick() {
-  // The tag filter alone would still import these files.
-  const exclusions = listSlowTestFiles().map((file) => `--exclude=${file}`)
-  runVitest([...exclusions, '--tags-filter=not slow', ...args])
+  runVitest(['--tags-filter=not slow', ...args])
 }
 
 function runFull() {
