@@ -27,8 +27,8 @@ export const CAPTION_UPDATES = {
   ),
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
-  serverLacksMajority: (server: ServerId) =>
-    claim('serverLacksMajority', 'But {server} cannot exchange messages with a majority.', { server }),
+  leaderLacksMajority: (server: ServerId) =>
+    claim('leaderLacksMajority', 'But {server} cannot exchange messages with a majority.', { server }),
   entryAwaitsDisk: claim('entryAwaitsDisk', 'The entry is waiting to be written to disk.'),
   entryAwaitsStalledDisk: claim(
     'entryAwaitsStalledDisk',

@@ -66,6 +66,15 @@ export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 /** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
 
+/** The topics of an election that has not been won yet. */
+export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
+  'timeout',
+  'voteGranted',
+  'voteRefused',
+  'concession',
+  'splitVote',
+]
+
 /** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
 export const isFaultTopic = (topic: KeyEventTopic): boolean =>
   topic === 'serverFault' || topic === 'environment'

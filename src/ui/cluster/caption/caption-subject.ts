@@ -1,10 +1,11 @@
+import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
-import { isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
+import { ELECTION_TOPICS, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
@@ -21,8 +22,8 @@ export interface CaptionSubject {
   readonly record: FactRecord | DisplayedEvent
   /** The facts of all of those events so far. */
   readonly neighbors: readonly FactRecord[]
-  /** Set if `record` is only a sample of the routine work that has followed this group. */
-  readonly routineSince?: KeyEventGroup
+  /** Set if `record` is one of many like it: for how much viewing time such routine work has been going on. */
+  readonly routineMs?: number
 }
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
@@ -42,11 +43,35 @@ export function findCaptionSubject(
   moment: PlaybackMoment,
   { schedule, isPaused }: SubjectOptions,
 ): CaptionSubject | null {
-  const group = schedule.findKeyEventGroup(moment.frame.eventCount)
-  const latest = group ? (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment)) : null
+  const latest = findLatestSubject(moment, schedule)
   const step = isPaused ? findEventJustShown(moment) : null
-  if (step !== null && step.event !== latest?.record.event) return findSubjectOfStep(step, moment)
+  if (step !== null && (step.event !== latest?.record.event || latest.routineMs !== undefined))
+    return findSubjectOfStep(step, moment)
   return latest ?? findSubjectWithoutKeyEvent(moment)
+}
+
+function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): CaptionSubject | null {
+  const group = schedule.findKeyEventGroup(moment.frame.eventCount)
+  const subject = group && (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment))
+  const repeat = findFirstFutileRepeat(moment.frame, schedule)
+  return subject && repeat
+    ? { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
+    : subject
+}
+
+/** If the latest key events are all elections that no majority can hear, returns the start of the second one. */
+function findFirstFutileRepeat(frame: Frame, schedule: PlaybackSchedule): KeyEventGroup | undefined {
+  const isFutile = ({ topic, facts: [first] }: KeyEventGroup) => {
+    const server = first && 'server' in first.fact ? frame.servers[first.fact.server - 1] : undefined
+    return ELECTION_TOPICS.includes(topic) && server !== undefined && !canServerReachQuorum(frame, server)
+  }
+  const timeouts: KeyEventGroup[] = []
+  let group = schedule.findKeyEventGroup(frame.eventCount)
+  while (group !== null && isFutile(group)) {
+    if (group.topic === 'timeout') timeouts.push(group)
+    group = schedule.findKeyEventGroup(group.event)
+  }
+  return timeouts.findLast(({ term = 0 }) => term > (timeouts.at(-1)?.term ?? 0))
 }
 
 /** Returns the last event if its transition has finished and no simulated time has passed since. */
@@ -77,7 +102,12 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
   const count = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
   const record = findCaptionFact({ facts, factsUpTo: () => Math.min(count, factCount) }, frame.eventCount)
   if (record === null || groupAgeMs - moment.ageOf(record) < ROUTINE_INTERVAL_MS) return null
-  return { firstEvent: group.event, record, neighbors: [record], routineSince: group }
+  return {
+    firstEvent: group.event,
+    record,
+    neighbors: [record],
+    routineMs: groupAgeMs - 2 * ROUTINE_INTERVAL_MS,
+  }
 }
 
 function findSubjectOfGroup(

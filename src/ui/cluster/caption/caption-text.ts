@@ -13,7 +13,11 @@ import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { findKeyEventSubject, type KeyEventTopic } from '#engine/client/schedule/key-event-topics.ts'
+import {
+  ELECTION_TOPICS,
+  findKeyEventSubject,
+  type KeyEventTopic,
+} from '#engine/client/schedule/key-event-topics.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeClusterStatus } from './cluster-status.ts'
 import { listCurrentClaims } from './describe-caption.ts'
@@ -51,8 +55,13 @@ const LIFETIME_BEFORE_ELECTION_MS = 12_000
 const STATUS_TURN_MS = 8000
 /** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */
 const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
-  ...(['timeout', 'voteGranted', 'voteRefused', 'concession', 'splitVote'] as const),
-  ...(['append', 'commit', 'catchUp', 'reply', 'retry', 'gaveUp'] as const),
+  ...ELECTION_TOPICS,
+  'append',
+  'commit',
+  'catchUp',
+  'reply',
+  'retry',
+  'gaveUp',
 ]
 
 /**
@@ -83,11 +92,11 @@ export function buildCaptionText(
 /** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */
 function measureRest(
   record: FactRecord,
-  { neighbors, routineSince }: CaptionSubject,
+  { neighbors, routineMs }: CaptionSubject,
   moment: PlaybackMoment,
 ): number {
-  if (routineSince && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
-    return moment.ageOf(routineSince) - LIFETIME_MS.current
+  if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
+    return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
   if (listVotersWithoutLeader(moment.frame).length > 0) return ageMs - LIFETIME_BEFORE_ELECTION_MS
   const isCurrent = listCurrentClaims(record, moment.frame).length > 0

@@ -55,10 +55,6 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
       // What becomes of the entry follows from Log Matching, which an edit may have broken.
       if (frame.safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
       return describeReplication(fact, frame)
-    case 'BecameCandidate':
-      return fact.again && !canServerReachQuorum(frame, findServer(frame, fact.server) as ServerViewModel)
-        ? CAPTION_UPDATES.serverLacksMajority(fact.server)
-        : null
     case 'CommitHeld':
       return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
         ? CAPTION_UPDATES.nobodyKnowsCommit
@@ -97,7 +93,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   if (hasLaterLeader)
     return canServerReachQuorum(frame, leader)
       ? CAPTION_UPDATES.leaderWasSuperseded(id)
-      : CAPTION_UPDATES.serverLacksMajority(id)
+      : CAPTION_UPDATES.leaderLacksMajority(id)
   if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
     return stalledUntil === null ? CAPTION_UPDATES.entryAwaitsDisk : CAPTION_UPDATES.entryAwaitsStalledDisk
   if (frame.violation?.kind === 'LogMatching') return CAPTION_UPDATES.entryIsUncommitted

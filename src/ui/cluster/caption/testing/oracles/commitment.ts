@@ -175,7 +175,7 @@ export const NEW_ENTRY_ORACLES: Oracles = {
     ),
   entryAwaitsDisk: (e) => !stores(e, e.hostNow, newIndex(e)) && e.hostNow.writing.stall === null,
   entryAwaitsStalledDisk: (e) => !stores(e, e.hostNow, newIndex(e)) && e.hostNow.writing.stall !== null,
-  serverLacksMajority: ({ now, id, current }) =>
+  leaderLacksMajority: ({ now, id, current }) =>
     !isMajority(
       current,
       (peer) => isRunning(hostIn(now, peer)) && !now.network.isCut(id, peer) && !now.network.isCut(peer, id),

@@ -14,7 +14,7 @@ export interface Statement {
  */
 const WORDINGS: Readonly<Record<Statement['kind'], readonly RegExp[]>> = {
   // Changes
-  candidacy: [/SERVER (starts? …elections?|became a candidate|compete for)/],
+  candidacy: [/SERVER (starts? …elections?|became a candidate|compete for|keeps? timing out)/],
   victory: [/SERVER (is now the leader|was elected|has won)/],
   stepDown: [/SERVER (sees? … and )?(steps?|stepped) down/],
   withdrawal: [/SERVER (abandon|became a follower|go back to being followers)/],
