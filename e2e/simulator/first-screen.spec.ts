@@ -98,16 +98,18 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
   await openApp(page, steady)
   await speedUp(page)
   const button = (name: string) => page.getByRole('button', { name }).first()
+  const crashPlace = await button('Crash the leader').boundingBox()
   for (const [action, result] of [
     ['Send a command', 'Client C1, 0'],
     ['Crash the leader', 'Restart S3'],
-    ['Restart S3', 'Crash the leader'],
+    ['Restart S3', 'S3, follower'],
     ['Split the network', 'Heal the network'],
   ] as const) {
     await page.getByRole('button', { name: 'Play', exact: true }).press('Enter')
     await quickActions(page).getByRole('button', { name: action }).press('Enter')
     await runClockUntilVisible(page, button(result))
     await expect(quickActions(page).locator(':focus')).toHaveCount(1)
+    expect(await button('Crash the leader').boundingBox()).toEqual(crashPlace)
     await button('Pause').press('Enter')
     await settled(page)
     const [controls, marks] = [await listControls(page), await episodeMarks(page).count()]

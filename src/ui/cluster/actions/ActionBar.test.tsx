@@ -95,8 +95,8 @@ test('another click adds a waiting command, and cancels any other action unless 
   expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'sendToMajority', 'heal'])
   await click('Healing after the write…')
   expect(getWaitingActionsStore(run).getState().actions).toEqual(['sendToMajority', 'sendToMajority'])
-  await click('Waiting to send 2…')
-  expect(labels()).toContain('Waiting to send 3…')
+  await click('2 queued')
+  expect(labels()).toContain('3 queued')
 })
 
 test('a write that a deposed leader still holds can be retried', async () => {

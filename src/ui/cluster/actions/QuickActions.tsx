@@ -29,15 +29,20 @@ const REPLAY_OFFER_MS = 12_000
  */
 export function QuickActions() {
   const buttons = useBarButtons()
+  const restart = buttons.find(({ kind }) => kind === 'restart')
   const senders = buttons.filter((button) => isSendButton(button) || button.kind === 'retry')
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
       <div className="quick-actions-group">
         {senders.map((button, i) => (
           // Keyed by position, so that the focus stays when a label changes.
-          <ActionButton key={String(i)} button={button} />
+          <ActionButton
+            key={String(i)}
+            button={button}
+            isNarrow={senders.length > 1 && restart !== undefined}
+          />
         ))}
-        <RestartButton button={buttons.find(({ kind }) => kind === 'restart')} />
+        <RestartButton button={restart} />
       </div>
       <CrashButton />
       <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} />
@@ -71,10 +76,14 @@ function RestartButton({ button }: { readonly button: BarButton | undefined }) {
     const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
     return edited && act?.kind === 'Restart' ? act.server : null
   })
-  if (button !== undefined) return <ActionButton button={button} />
+  if (button !== undefined) return <ActionButton className="restart" button={button} />
   if (restarted === null) return null
   return (
-    <ActionButton button={{ kind: 'restart', server: restarted }} disabledReason={t('No server is down.')} />
+    <ActionButton
+      className="restart"
+      button={{ kind: 'restart', server: restarted }}
+      disabledReason={t('No server is down.')}
+    />
   )
 }
 
@@ -136,10 +145,18 @@ function useWaitingActions(kind: BarButton['kind']) {
 interface ActionButtonProps extends Partial<ButtonProps> {
   /** Supplies the label and the action, unless `children` and `onClick` replace them. */
   readonly button: BarButton
+  /** Whether it has room for only two short words. */
+  readonly isNarrow?: boolean
 }
 
 /** A button of the bar. While its action waits, the label says so, and a click adds a command or else cancels it. */
-function ActionButton({ button, disabledReason = null, children, ...props }: ActionButtonProps) {
+function ActionButton({
+  button,
+  isNarrow = false,
+  disabledReason = null,
+  children,
+  ...props
+}: ActionButtonProps) {
   const run = useRun()
   const presses = useWaitingActions(button.kind)
   const [waiting] = presses
@@ -156,20 +173,20 @@ function ActionButton({ button, disabledReason = null, children, ...props }: Act
       {...props}
       {...(waiting !== undefined && {
         className: 'waiting',
-        title: isSend
-          ? t('Select it again to send another, or press Esc to cancel')
-          : t('Select it again to cancel'),
+        title: isSend ? t('Waiting for a leader. Press Esc to cancel.') : t('Select it again to cancel'),
       })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
     >
-      {waiting === undefined ? (children ?? formatLabel(button)) : formatWaitingLabel(button, presses.length)}
+      {waiting === undefined
+        ? (children ?? formatLabel(button))
+        : formatWaitingLabel(button, presses.length, isNarrow)}
     </Button>
   )
 }
 
-function formatWaitingLabel({ kind }: BarButton, count: number): string {
+function formatWaitingLabel({ kind }: BarButton, count: number, isNarrow: boolean): string {
   if (kind === 'heal') return t('Healing after the write…')
-  return count === 1 ? t('Waiting for a leader…') : t('Waiting to send {count}…', { count })
+  return count > 1 || isNarrow ? t('{count} queued', { count }) : t('Waiting for a leader…')
 }
 
 function formatLabel(button: BarButton): string {
