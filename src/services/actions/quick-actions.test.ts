@@ -81,7 +81,9 @@ async function open(changes: Partial<Scenario> = {}) {
     jump: (ms: number) => act(() => seekToTime(run, run.player.now + millis(ms))),
     logs: () =>
       frame().servers.map(({ entries }) =>
-        entries.map(({ command }) => formatCommandAsInLog(command)).join(' '),
+        entries
+          .map(({ command }) => (command.kind === 'Put' ? formatCommandAsInLog(command) : command.kind))
+          .join(' '),
       ),
     wait(ms: number) {
       const end = run.player.now + millis(ms)
