@@ -9,8 +9,10 @@ import {
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { listRandomDecisions } from '#analysis/decisions/testing/random-decisions.ts'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
+import { logIndex, term } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { buildBoard, listOptions } from './board.ts'
+import { findVerdict } from './verdict.ts'
 
 const build = (decision: Decision, isRevealed: boolean) =>
   buildBoard(decision, { chosen: undefined, isRevealed, isPlain: false })
@@ -85,4 +87,18 @@ test('in random runs, the verdict agrees with the answer, and an open board does
     JSON.stringify(build(decision, false)) !==
     JSON.stringify(build({ ...decision, answer: 99, after: decision.server, evaluations: [] }, false))
   expect(decisions.find(isTelling)).toBeUndefined()
+})
+
+test.for([2, 3])('a vote says that the log of S%i is empty, and compares no lengths', (id) => {
+  const vote = generatePracticeQuestion('vote', 0).decision ?? expect.unreachable()
+  const empty = { index: logIndex(0), term: term(0) }
+  const evaluations = vote.evaluations.map((evaluation) =>
+    evaluation.rule === 'requestVote.upToDate'
+      ? {
+          ...evaluation,
+          values: { ...evaluation.values, [id === vote.server.id ? 'own' : 'candidate']: empty },
+        }
+      : evaluation,
+  )
+  expect(findVerdict({ ...vote, evaluations }).checks).toEqual([[`S${id}’s log`, 'empty']])
 })

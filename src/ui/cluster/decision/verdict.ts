@@ -82,23 +82,26 @@ function explainVote(decision: Decision): Verdict {
       reason: t('You have voted for no one else in this term'),
       isPassed: true,
     }
-  const terms = [t('last term'), compare(candidate.term, own.term)] as const
-  const lengths = [t('length'), compare(candidate.index, own.index)] as const
   const isPassed = findEvaluation(decision, 'requestVote.grant') !== undefined
   const names = { candidate: formatNodeName(candidateId) }
   return {
-    // An empty log has no last term.
-    checks:
-      own.index === 0 || candidate.index === 0
-        ? [lengths]
-        : own.term === candidate.term
-          ? [terms, lengths]
-          : [terms],
+    checks: compareLogs(decision),
     reason: isPassed ? t('{candidate}’s log is not behind', names) : t('{candidate}’s log is behind', names),
     isPassed,
     senderIndex: candidate.index,
     ownIndex: own.index,
   }
+}
+
+/** Compares the last terms and, only if those are equal, the lengths (§5.4.1). An empty log has no last term. */
+function compareLogs(decision: Decision): Verdict['checks'] {
+  const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
+  if (own.index === 0 || candidate.index === 0) {
+    const server = formatNodeName(own.index === 0 ? decision.server.id : decision.message.from)
+    return [[t('{server}’s log', { server }), t('empty')]]
+  }
+  const terms = [t('last term'), compare(candidate.term, own.term)] as const
+  return own.term === candidate.term ? [terms, [t('length'), compare(candidate.index, own.index)]] : [terms]
 }
 
 function compareEntries(index: number, term: number, ownTerm: number | null): Verdict {

@@ -156,6 +156,10 @@ function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason 
   const results = isBehind({ theirs, mine })
     ? [t('{candidate}’s log is behind', { candidate })]
     : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
+  // An empty log has no last term, and comparing the lengths alone would suggest that they come first.
+  if (theirs.index === 0)
+    return { comparison: [words(t('{server}’s log is empty', { server: candidate }))], results }
+  if (mine.index === 0) return { comparison: [words(t('my log is empty'))], results }
   const heading = [words(t('{candidate}’s log vs. mine', { candidate }))]
   const terms = comparisonRow(
     t('last term'),
@@ -164,8 +168,6 @@ function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason 
     termChip(mine.term),
   )
   const lengths = compareLengths({ theirs, mine })
-  // An empty log has no last term.
-  if (theirs.index === 0 || mine.index === 0) return { comparison: lengths, preambles: [[heading]], results }
   return theirs.term === mine.term
     ? { comparison: lengths, preambles: [[heading, terms], [heading]], results }
     : { comparison: terms, preambles: [[heading]], results }

@@ -65,12 +65,14 @@ function decide(voter: Server, request: RequestVote | PreVote, { voteInOldTerm, 
   const kind = order === 0 ? 'as up-to-date' : DIFFERENCES[isByTerm ? 'term' : 'index'][order < 0 ? 0 : 1]
   const terms = `last term [${lastLogTerm}] ${isByTerm ? '<=>'[order + 1] : '='} [${lastTerm(log)}]`
   const lengths = `length ${lastLogIndex} ${'<=>'[order + 1]} ${lastIndex(log)}`
-  const rows = isByTerm ? [terms] : lastLogIndex > 0 && lastIndex(log) > 0 ? [terms, lengths] : [lengths]
+  const compared = `S${from}’s log vs. mine ${isByTerm ? terms : `${terms} ${lengths}`}`
+  const reason =
+    lastLogIndex === 0 ? `S${from}’s log is empty` : lastIndex(log) === 0 ? 'my log is empty' : compared
   const verdict = `S${from}’s log is ${order < 0 ? 'behind' : 'up-to-date'}`
   const card =
     lastLogIndex + lastIndex(log) === 0
       ? `no other vote in term ${Math.max(term, currentTerm)} can vote for S${from}`
-      : [`S${from}’s log vs. mine`, ...rows, verdict].join(' ')
+      : `${reason} ${verdict}`
   return { kind, card, reply: order < 0 ? verdict : null }
 }
 
