@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import { logIndex, micros, NEVER, term } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { crashServer, expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { stepThrough } from '../testing/ring-runs.ts'
 import { buildRingScene } from './ring-scene.ts'
-import { listTimers } from './servers.ts'
+import { listServerStandings, listTimers } from './servers.ts'
 
 const leaderState = { ...IDLE_LEADER_STATE, leaseUntil: micros(375_000), quorumDue: micros(450_000) }
 const writing = {
@@ -55,3 +56,18 @@ test.for([
     for (const { disc } of ring.servers) expect(disc.lines[1]?.text).toMatch(/^term \d$/)
   },
 )
+
+test.for([
+  ['starts another election', expireElectionTimer(1)],
+  ['crashes', crashServer(1)],
+] as const)('a vote stays until the term ends if its candidate %s', ([, act]) => {
+  const settings = { ...DEFAULT_SCENARIO.settings, latencyMin: micros(10_000), latencyMax: micros(10_000) }
+  const script = [scriptItemAtMs(1, expireElectionTimer(1)), scriptItemAtMs(15, act)]
+  const standings = [...stepThrough({ ...DEFAULT_SCENARIO, settings, script }, 60)].map(({ frame }) =>
+    listServerStandings(frame).slice(1),
+  )
+  const bound = standings.flat().filter(({ server }) => server.currentTerm === 1)
+  expect(new Set(bound.map(({ vote }) => vote))).toEqual(new Set([1]))
+  // The next election has a winner.
+  expect(standings.at(-1)?.map(({ vote }) => vote)).toEqual([null, null, null, null])
+})

@@ -1,5 +1,5 @@
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
-import type { ServerId } from '#core/base/ids.ts'
+import type { ServerId, Term } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -36,16 +36,25 @@ export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
     vote: findVoteInUndecidedElection(server, servers),
   }))
 
-/** Returns the server that a follower voted for if it is still a candidate in the same term, otherwise `null`. */
+/**
+ * Returns the other server that a follower voted for, while that one is still campaigning or the term has no winner.
+ * The vote binds the follower for its whole term, even if the candidate crashes or moves on to the next (§5.2).
+ */
 function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['servers']): ServerId | null {
-  if (voter.role !== 'follower' || voter.state === 'down' || voter.votedFor === null) return null
-  const candidate = servers[voter.votedFor - 1]
-  const isOpen =
-    candidate?.role === 'candidate' &&
-    candidate.state !== 'down' &&
-    candidate.currentTerm === voter.currentTerm
-  return isOpen ? voter.votedFor : null
+  const { id, role, state, votedFor, currentTerm } = voter
+  if (role !== 'follower' || state === 'down' || votedFor === null || votedFor === id) return null
+  const candidate = servers[votedFor - 1]
+  const isCampaigning =
+    candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
+  // A trace does not show who knows of a leader, so a term whose leader is gone would seem undecided.
+  const isUndecided =
+    voter.unknown === undefined && !servers.some((server) => knowsOfLeader(server, currentTerm))
+  return isCampaigning || isUndecided ? votedFor : null
 }
+
+/** Whether a server leads a term, follows its leader, or has a recent entry from it. */
+const knowsOfLeader = ({ role, leaderId, currentTerm, tail }: ServerViewModel, term: Term): boolean =>
+  (currentTerm === term && (role === 'leader' || leaderId !== null)) || tail.includes(term)
 
 type DiscSize = Pick<RingLayout, 'radius' | 'minFontSize'>
 
