@@ -9,6 +9,7 @@ import {
   lerp,
   lerpPoint,
 } from '../../scene/geometry.ts'
+import { getChipsBox, moveClearOfChips } from './chips.ts'
 import {
   type CenteredBox,
   CROWN_RADII,
@@ -23,10 +24,12 @@ import { cornerAt } from './polygon.ts'
 export interface PaneSize extends Size {
   /** No text is smaller than this. */
   readonly minFontSize: number
+  /** The size of the status chips, if there are any. */
+  readonly chips?: Size | null
 }
 
 /** The positions and sizes of everything that stands still on the ring, in CSS pixels. */
-export interface RingLayout extends PaneSize {
+export interface RingLayout extends Omit<PaneSize, 'chips'> {
   /** Server centers, indexed by ID − 1. */
   readonly servers: readonly Point[]
   /** The boxes of clients C1 and C2. */
@@ -159,8 +162,13 @@ const ELLIPSE_STRETCH = { maxVertical: 1.2, horizontal: 1.15 } as const
 /** The horizontal radius that the ring takes if there is room, however low the pane is. */
 const RADIUS_X_EM = { pair: 16, upToFive: 15, perServer: 2.6 } as const
 
+function placeServers(count: number, pane: PaneSize, radius: number, em: number): Point[] {
+  const servers = placeOnEllipse(count, pane, radius, em)
+  return pane.chips ? moveClearOfChips(servers, radius, getChipsBox(pane, pane.chips)) : servers
+}
+
 /** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
-function placeServers(count: number, { width, height }: Size, radius: number, em: number): Point[] {
+function placeOnEllipse(count: number, { width, height }: Size, radius: number, em: number): Point[] {
   const belowEm = height > TALL_PANE_EM * em ? LABEL_ROOM_EM.belowIfTall : LABEL_ROOM_EM.below
   const besideEm = count > 6 ? LABEL_ROOM_EM.besideIfCrowded : LABEL_ROOM_EM.beside
   const top = CROWN_RADII.top * radius + EDGE_MARGIN_PX.top

@@ -99,17 +99,6 @@ export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   height: 3 * fontSize,
 })
 
-/** The chips' distance from the top and right edges of the ring's pane, at most. Must match `status-chips.css`. */
-const CHIP_INSET_PX = 10
-
-/** Returns the corner that the status chips cover when together they have the given size. */
-export const getChipsBox = ({ width }: RingLayout, chips: Size): Box => ({
-  x: width - CHIP_INSET_PX - chips.width,
-  y: 0,
-  width: CHIP_INSET_PX + chips.width,
-  height: CHIP_INSET_PX + chips.height,
-})
-
 const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
   x: Math.sin(angle),
   y: Math.cos(angle),

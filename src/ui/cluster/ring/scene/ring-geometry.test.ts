@@ -14,9 +14,9 @@ import {
   distanceToBox,
   lerp,
 } from '../../scene/geometry.ts'
+import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
-import { getNodePosition } from '../layout/ring-layout.ts'
-import { getChipsBox } from '../layout/spots.ts'
+import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'
 import { findWallCrossing } from '../layout/wall.ts'
 import { createRandomScenario, getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { findMessageAtPoint, listFrontMessages } from './messages.ts'
@@ -164,9 +164,7 @@ test.for([3, 5, 9])(
         expect
           .soft(boxesOverlap(box, getChipsBox(scene.layout, chips)), `chip on S${id}, ${name}`)
           .toBe(false)
-        // In the smallest pane, the only other spot for S2 of nine is under the chip.
-        const unavoidable = servers === 9 && id === 2 && pane.width < 310 ? 1 : 0
-        expect.soft(crossed, `S${id}, ${name}`).toHaveLength(unavoidable)
+        expect.soft(crossed, `S${id}, ${name}`).toEqual([])
       }
     }
   },
@@ -291,6 +289,23 @@ test.for([3, 5, 9])('below two chips, each of %i candidates still has a tally', 
         .soft(findDefects(buildRingScene(moment, { ...pane, chips: measureChips(2, pane) })), name)
         .toEqual([])
   }
+})
+
+test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('the chips cover none of %i servers or their crowns', (count) => {
+  for (const [name, pane] of Object.entries({ ...PANES, 'lesson on a phone': { width: 360, height: 200 } })) {
+    const chips = measureChips(2, pane)
+    const box = getChipsBox(pane, chips)
+    const { servers, radius } = computeRingLayout(count, { minFontSize: 11, ...pane, chips })
+    const covered = servers.filter(
+      (at) => distanceToBox(at, box) < radius || boxesOverlap(getCrownBox(at, radius), box),
+    )
+    expect.soft(covered, name).toEqual([])
+  }
+})
+
+test('chips that cover nothing do not move the servers', () => {
+  const pane = { ...LAPTOP, minFontSize: 11 }
+  expect(computeRingLayout(5, { ...pane, chips: measureChips(2, pane) })).toEqual(computeRingLayout(5, pane))
 })
 
 test('no label lies under the chips', () => {

@@ -9,6 +9,7 @@ import type { Size } from '../../scene/geometry.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
   getNodePosition,
@@ -16,7 +17,6 @@ import {
   type PaneSize,
   type RingLayout,
 } from '../layout/ring-layout.ts'
-import { getChipsBox } from '../layout/spots.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
 import type { Wall } from '../layout/wall.ts'
 import { getClientOpacity, listClients, type SceneClient } from './clients.ts'
@@ -55,7 +55,7 @@ export interface RingOptions extends Size {
   readonly showsClient?: boolean
   /** The selected server. If its log is being repaired, that exchange is followed. */
   readonly selected?: number | null
-  /** The size of the status chips, which lie over the top right corner. Labels keep out from under them. */
+  /** The size of the status chips, which lie over the top right corner. Servers and labels keep out from under them. */
   readonly chips?: Size | null
 }
 
@@ -102,7 +102,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const isAboutMessage = given.isExclusive && given.messages.length > 0
   const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
-  const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize })
+  const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize, chips })
   const recent = listMarkedFacts(moment)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
