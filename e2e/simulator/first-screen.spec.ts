@@ -190,6 +190,12 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
   await press(page, 'Escape')
   await page.getByRole('button', { name: 'Why?' }).click()
   await expectBesideThePicture('Why this happened')
+  const pane = await page.locator('.workbench-causes').boundingBox()
+  const list = await dialogByTitle(page, 'Why this happened').boundingBox()
+  for (const key of ['x', 'y', 'width', 'height'] as const)
+    expect(Math.abs((list?.[key] ?? 0) - (pane?.[key] ?? Infinity)), `the list’s ${key}`).toBeLessThanOrEqual(
+      1,
+    )
   await expectNoAxeViolations(page, 'the list of causes', '[role=dialog]')
   await press(page, 'Escape')
   await expect(page.getByRole('button', { name: 'Why?' })).toBeFocused()

@@ -17,6 +17,7 @@ import {
   selectSidePanelTab,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
+import { CausePaneContext } from '../cluster/caption/cause-pane-context.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
@@ -165,14 +166,18 @@ function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps):
 function PictureLayout({ parts }: { parts: WorkbenchParts }) {
   const { ring, logs, actions, caption, playback, timeline } = parts
   const hasCauses = useHasCauses()
+  const hasSideDialog = useHasSideDialog()
+  const hasCausePane = hasCauses && !hasSideDialog
+  const [causePane, setCausePane] = useState<HTMLElement | null>(null)
   return (
-    <div className="workbench-center" data-causes={hasCauses || undefined}>
+    <div className="workbench-center" data-causes={hasCausePane || undefined}>
       <div className="workbench-picture" data-ring={logs ? 'normal' : 'alone'}>
         {ring}
         {logs}
         {actions}
       </div>
-      {caption}
+      {hasCausePane && <div className="workbench-causes" ref={setCausePane} />}
+      <CausePaneContext value={causePane}>{caption}</CausePaneContext>
       {playback}
       {timeline}
     </div>

@@ -1,6 +1,6 @@
 import { Popover } from '@base-ui/react/popover'
 import { X } from 'lucide-react'
-import { type RefObject, useLayoutEffect, useState } from 'react'
+import { type RefObject, useContext, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { CauseTopic } from '#engine/protocol/protocol.ts'
@@ -9,6 +9,7 @@ import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CausalChainItem, useCausalChain } from '../causes/CausalChainList.tsx'
+import { CausePaneContext } from './cause-pane-context.ts'
 import { useCauseList } from './use-cause-list.ts'
 import './why.css'
 
@@ -19,8 +20,9 @@ interface CauseListPopoverProps {
   readonly onClose: () => void
 }
 
-/** The open list of causes as a popover, in the font size of its button. */
+/** The open list of causes in the font size of its button. It fills the layout's pane for it, or else floats. */
 export function CauseListPopover({ trigger, list: { event, topic }, onClose }: CauseListPopoverProps) {
+  const pane = useContext(CausePaneContext)
   const [fontSize, setFontSize] = useState<string>()
   useLayoutEffect(() => {
     // The list is rendered at the end of the page, where it cannot inherit the size.
@@ -37,14 +39,14 @@ export function CauseListPopover({ trigger, list: { event, topic }, onClose }: C
       <Popover.Portal>
         <Popover.Positioner
           className="why-positioner"
-          anchor={() => trigger.current && atWindowEdge(trigger.current)}
           positionMethod="fixed"
-          side="top"
-          align="end"
-          sideOffset={8}
-          collisionPadding={8}
+          {...(pane === null ? placeAboveButton(trigger) : placeOverPane(pane))}
         >
-          <Popover.Popup className="why-popup why-list" style={{ fontSize }} finalFocus={trigger}>
+          <Popover.Popup
+            className={`why-list ${pane === null ? 'why-popup' : 'why-pane'}`}
+            style={{ fontSize }}
+            finalFocus={trigger}
+          >
             <div className="why-header">
               <Popover.Title>{t('Why this happened')}</Popover.Title>
               <ReturnButton />
@@ -63,6 +65,21 @@ export function CauseListPopover({ trigger, list: { event, topic }, onClose }: C
     </Popover.Root>
   )
 }
+
+const placeOverPane = (pane: HTMLElement): Popover.Positioner.Props => ({
+  anchor: pane,
+  side: 'bottom',
+  sideOffset: ({ anchor }) => -anchor.height,
+  collisionAvoidance: { side: 'none', align: 'none' },
+})
+
+const placeAboveButton = (button: CauseListPopoverProps['trigger']): Popover.Positioner.Props => ({
+  anchor: () => button.current && atWindowEdge(button.current),
+  side: 'top',
+  align: 'end',
+  sideOffset: 8,
+  collisionPadding: 8,
+})
 
 /**
  * Returns an anchor at the right edge of the window, level with the top of the button's bar. A list above it
