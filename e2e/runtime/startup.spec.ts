@@ -84,6 +84,21 @@ test('the page is not settled while a dialog loads', async ({ page }) => {
   expect(await dialogByTitle(page, 'Command palette').isVisible()).toBe(true)
 })
 
+test('the palette and the clock get what is typed while they load', async ({ page }) => {
+  await openPaused(page)
+  const releasePalette = await delayChunks(page, 'PaletteDialog')
+  const releaseClock = await delayChunks(page, 'DebuggerLayout')
+  await page.keyboard.press('Control+k')
+  await page.keyboard.type('go to')
+  releasePalette()
+  await page.keyboard.type(' time', { delay: 30 })
+  await expect(page.locator('input:focus')).toHaveValue('go to time')
+  await page.keyboard.press('Enter')
+  await page.keyboard.type('250')
+  releaseClock()
+  await expect(page.locator('input:focus')).toHaveValue('250')
+})
+
 test('Escape cancels a dialog that is still loading', async ({ page }) => {
   await openPaused(page)
   await delayChunks(page, 'PaletteDialog')

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
+import { startTypeAhead } from '#services/ui-state/type-ahead.ts'
 import { closeDialog, openDialog, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
 import { ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
@@ -25,9 +26,23 @@ export function CommandPalette() {
     addEventListener('keydown', onKeyDown, true)
     return () => removeEventListener('keydown', onKeyDown, true)
   }, [])
+  useEffect(keepEarlyTyping, [])
   return isOpen ? (
     <ToastErrorBoundary onError={closeDialog}>
       <PaletteDialog />
     </ToastErrorBoundary>
   ) : null
+}
+
+/**
+ * Keeps what is typed between each opening of the palette and the moment its field gets the focus. It watches the store,
+ * so as to get the keys before the loading dialog blocks them. Returns a function that unsubscribes.
+ */
+function keepEarlyTyping(): () => void {
+  let stopTypeAhead: (() => void) | null = null
+  return uiStore.subscribe(({ dialog }, before) => {
+    if (dialog === before.dialog) return
+    stopTypeAhead?.()
+    stopTypeAhead = dialog === 'palette' ? startTypeAhead() : null
+  })
 }

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla'
+import { startTypeAhead } from './type-ahead.ts'
 
 /** Identifies a value that a command can open for editing. */
 export type RequestableField = 'time' | 'variables' | 'log' | 'timer' | 'message'
@@ -8,5 +9,12 @@ export const fieldRequestStore = createStore<{ readonly field: RequestableField 
   field: null,
 }))
 
-/** Asks a field to open for editing as soon as it is on the page. */
-export const requestFieldEdit = (field: RequestableField): void => fieldRequestStore.setState({ field })
+/** After this long, the keys are shortcuts again, because the field's code may have failed to load. */
+const MAX_TYPE_AHEAD_MS = 5000
+
+/** Asks a field to open for editing as soon as it is on the page. It gets what is typed until then. */
+export function requestFieldEdit(field: RequestableField): void {
+  const stopTypeAhead = startTypeAhead()
+  setTimeout(stopTypeAhead, MAX_TYPE_AHEAD_MS)
+  fieldRequestStore.setState({ field })
+}
