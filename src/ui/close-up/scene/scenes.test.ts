@@ -86,6 +86,20 @@ test('the pointers are the leaderâ€™s nextIndex and matchIndex, and each serverâ
   ])
 })
 
+test.for(Object.entries(SIZES))('on a %s, the label of a pointer at index 0 ends before it', ([, size]) => {
+  const { options } = load(290, fields('nextIndex', 'matchIndex'), size)
+  const servers = options.servers.map((server) => ({
+    ...server,
+    peers: server.peers.map((peer) => ({ ...peer, matchIndex: logIndex(0) })),
+  }))
+  const scene = buildVariablesScene({ ...options, servers, serversAtStep: servers })
+  const { box } = listTexts(scene).find(({ text }) => text === 'matchIndex[S2] = 0') ?? expect.unreachable()
+  const [pointer = ''] = scene.shapes.flatMap((shape) =>
+    shape.kind === 'path' && shape.style === 'pointer' ? [shape.d] : [],
+  )
+  expect(box.x + box.width).toBeLessThan(Number.parseFloat(pointer.slice(1)))
+})
+
 test('a crash wipes out only what is in memory', () => {
   const { options } = load(410, [
     { kind: 'server', server: serverId(3) },

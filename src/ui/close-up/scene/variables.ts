@@ -136,8 +136,6 @@ const MIN_AFTER_EM = 6.6
 const STAGGERED_HEADING_SHARE = 0.65
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
-/** The room for a label that ends at index 0. */
-const POINTER_LABEL_EM = 9.5
 /** How far a label can reach beyond the last column. */
 const POINTER_OVERHANG_EM = 8
 /** The height of a line of pointers. */
@@ -152,10 +150,9 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
   }
   const [before, after] = [contents.before.map(measure), contents.after.map(measure)]
   const withGaps = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
-  const hasPair = contents.pointerLines.some((line) => line.length > 1)
   const left = Math.max(
     NAME_WIDTH_EM + withGaps(before) + INDEX_ZERO_WIDTH_EM,
-    hasPair ? POINTER_LABEL_EM : 0,
+    ...servers.flatMap((server) => contents.pointerLines.map((line) => measureLeftLabel(line, server))),
   )
   const right = Math.max(
     after.length > 0 ? Math.max(MIN_AFTER_EM, withGaps(after) + BOX_GAP_EM) : 0,
@@ -165,6 +162,12 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
   const longest = Math.max(...servers.map(({ lastIndex }) => lastIndex))
   const count = Math.max(2, longest + (hasNext ? 1 : 0), ...contents.indexes)
   return { before, after, left, right, count }
+}
+
+/** Returns the room that a line of pointers needs left of the log, in ems. The first of a pair may point at index 0. */
+function measureLeftLabel([name, other]: readonly PointerName[], server: ServerViewModel): number {
+  if (name === undefined || other === undefined) return 0
+  return estimateLabelWidth(formatPointer(server, name, 0), 1) + POINTER_EM.labelX + INDEX_ZERO_WIDTH_EM / 2
 }
 
 /** Returns the width that rows would like to have, in ems. */
@@ -316,8 +319,12 @@ interface Pointer {
 
 function describePointer(options: CloseUpOptions, server: ServerViewModel, name: PointerName): Pointer {
   const index = isBlank(options, name) ? null : (readPointer(options, server, name) ?? 0)
+  return { text: formatPointer(server, name, index), index }
+}
+
+function formatPointer(server: ServerViewModel, name: PointerName, index: number | null): string {
   const owner = isLeaderVariable(name) ? `[${formatServerName(server.id)}]` : ''
-  return { text: `${name}${owner} = ${index ?? BLANK_TEXT}`, index }
+  return `${name}${owner} = ${index ?? BLANK_TEXT}`
 }
 
 /** Puts a pointer's tip at `y`, and its label to the left (−1) or right (1) `side`. */
