@@ -14,6 +14,7 @@ import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
+import { useGlobalShortcuts } from '#ui/keyboard/use-keyboard-commands.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
@@ -121,6 +122,7 @@ function AppRouter() {
     [],
   )
   useFullscreenWhilePresenting()
+  useGlobalShortcuts()
   const { player } = useRun()
   // The simulator's clock is stopped while another page is shown.
   useLayoutEffect(() => {

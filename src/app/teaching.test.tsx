@@ -339,3 +339,12 @@ describe('a presented lesson', () => {
     expect(readSlide()).toBe(before)
   })
 })
+
+test.for([`#/learn/${INTRODUCTION}/1`, `#/learn/${INTRODUCTION}/5`, '#/learn', '#/teach'])(
+  '? shows the keyboard shortcuts at %s',
+  async (link) => {
+    await renderApp(link)
+    await press('?')
+    await expectText(() => screen.queryByRole('dialog', { name: 'Help' }), 'Single-key shortcuts')
+  },
+)

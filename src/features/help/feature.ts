@@ -13,6 +13,7 @@ export const helpFeatureModule: FeatureModule = {
     },
     {
       ...createDialogCommand('shortcuts', t('Show keyboard shortcuts'), { key: '?', order: 60 }),
+      hasGlobalKeys: true,
       enabled: () => true,
     },
   ],

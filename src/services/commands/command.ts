@@ -53,6 +53,8 @@ export interface UiCommand {
   readonly helpKeys?: readonly Shortcut[]
   /** Set if the command makes sense only as a key press, which keeps it out of the command palette. */
   readonly keyboardOnly?: true
+  /** Set if the command's shortcuts work on every page, whichever others a view turns off. */
+  readonly hasGlobalKeys?: true
   /** Whether the command can run now. If omitted, the command is always enabled. */
   readonly enabled?: (run: Run) => boolean
   /**
@@ -90,7 +92,11 @@ export function resolveUiCommandsForView(
   })
   const defaults = table
     .filter(({ run }) => run !== undefined)
-    .map((command) => (only === undefined || only.includes(command.id) ? command : { ...command, keys: [] }))
+    .map((command) =>
+      only === undefined || command.hasGlobalKeys || only.includes(command.id)
+        ? command
+        : { ...command, keys: [] },
+    )
   return [...bound, ...defaults]
 }
 

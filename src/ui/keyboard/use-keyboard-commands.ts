@@ -1,11 +1,16 @@
 import { useLayoutEffect } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ViewCommandOverrides } from '#services/commands/command.ts'
-import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
+import { type Shortcut, shortcutFromKeyEvent } from '#services/commands/keys.ts'
 
 import { isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
 
-import { activateViewCommandOverrides, executeShortcut } from '../extensions/command-table.ts'
+import {
+  activateViewCommandOverrides,
+  executeShortcut,
+  getActiveViewRun,
+  listUiCommands,
+} from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { wasFocusedByPointer } from './focus.ts'
 
@@ -49,6 +54,25 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Keyboard
     }
   }, [run, focusOwnsKey])
 }
+
+/** Listens for the global shortcuts on the pages that do not call `useKeyboardCommands`. Call it once per app. */
+export function useGlobalShortcuts(): void {
+  const run = useRun()
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (getActiveViewRun() !== null || event.defaultPrevented || isModalOpen() || controlOwnsKey(event))
+        return
+      const shortcut = shortcutFromKeyEvent(event)
+      if (shortcut !== null && isGlobalShortcut(shortcut) && executeShortcut(run, shortcut))
+        event.preventDefault()
+    }
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  }, [run])
+}
+
+const isGlobalShortcut = (shortcut: Shortcut): boolean =>
+  listUiCommands().some(({ hasGlobalKeys, keys }) => hasGlobalKeys && keys?.includes(shortcut))
 
 function isModalOpen(): boolean {
   const { dialog } = uiStore.getState()
