@@ -185,15 +185,17 @@ test('a message changes its label only a few times on its way', () => {
   expect(Math.max(...Array.from(widths.values(), ({ length }) => length))).toBeLessThanOrEqual(5)
 })
 
-test('a click on a label picks its message', () => {
+test('a click on a label picks its message, or a mark that is drawn over it', () => {
   const moments = playMoments(getLibraryScenario('split-vote'), { stepMs: 500, until: millis(200) })
   const scenes = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).messages)
   const clicks = scenes.flatMap((messages) =>
     messages
       .filter(({ isShape }) => !isShape)
-      .map(
-        ({ flight, box }) => findMessageAtPoint(messages, { ...centerOf(box), x: box.x + 1 }, 16) === flight,
-      ),
+      .map((labeled) => {
+        const point = { ...centerOf(labeled.box), x: labeled.box.x + 1 }
+        const mark = messages.find(({ isRaised, box }) => isRaised && distanceToBox(point, box) === 0)
+        return findMessageAtPoint(messages, point, 16) === (mark ?? labeled).flight
+      }),
   )
   expect(new Set(clicks)).toEqual(new Set([true]))
 })
