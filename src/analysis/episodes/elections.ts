@@ -28,6 +28,9 @@ export function findElectionEpisodes(facts: readonly FactRecord[]): Episode[] {
       case 'VoteDenied':
         elections.onVote(fact.term, toEpisodeBoundary(record))
         break
+      case 'VoteSplit':
+        elections.onSplit(fact.term)
+        break
       case 'BecameLeader':
         elections.onVictory(fact, toEpisodeBoundary(record))
         break
@@ -44,6 +47,7 @@ class ElectionTracker {
   /** The candidacies since the last victory, oldest first, except those for a term that was already won. */
   private undecided: Candidacy[] = []
   private readonly wonTerms = new Set<Term>()
+  private readonly splitTerms = new Set<Term>()
   private readonly latestPreVotes = new Map<ServerId, EpisodeBoundary>()
   private readonly latestCandidacies = new Map<ServerId, Candidacy>()
   private readonly latestActivity = new Map<Term, EpisodeBoundary>()
@@ -61,8 +65,13 @@ class ElectionTracker {
     this.latestActivity.set(term, now)
   }
 
+  /** The replies that follow a split vote decide nothing. */
   onVote(term: Term, now: EpisodeBoundary): void {
-    this.latestActivity.set(term, now)
+    if (!this.splitTerms.has(term)) this.latestActivity.set(term, now)
+  }
+
+  onSplit(term: Term): void {
+    this.splitTerms.add(term)
   }
 
   onVictory({ server: winner, term }: FactOfKind<'BecameLeader'>, end: EpisodeBoundary): void {
@@ -83,8 +92,19 @@ class ElectionTracker {
     const [first] = candidacies
     const last = candidacies.at(-1)
     if (first === undefined || last === undefined) return []
+    const split = candidacies.find(({ term }) => this.splitTerms.has(term))
     const end = this.latestActivity.get(last.term) ?? last.start
-    return [{ kind: 'election', winner: null, term: last.term, start: first.start, end, isComplete: false }]
+    return [
+      {
+        kind: 'election',
+        winner: null,
+        term: last.term,
+        ...(split && { splitTerm: split.term }),
+        start: first.start,
+        end,
+        isComplete: false,
+      },
+    ]
   }
 }
 

@@ -20,21 +20,31 @@ export type Episode = {
       readonly winner: ServerId | null
       /** The term that was won, or else the latest that was contested. */
       readonly term: Term
+      /** In a series that nobody has won, the first term whose vote was split, if any. */
+      readonly splitTerm?: Term
     }
   | {
-      /** From a client's request to its outcome. A trace has no clients, so there it is from append to commit. */
+      /** From a client's request to its fate. A trace has no clients, so there it is from append to commit. */
       readonly kind: 'command' | 'membership'
       /** A trace has only the text of a command, which may be empty. */
       readonly command: ClientCommand | string
+      /** Absent while the client waits and the command is neither committed nor lost, and in a trace. */
+      readonly fate?: CommandEpisodeFate
     }
   | {
-      /** A leader brings followers up to date, by backtracking (§5.3) or with a snapshot (§7). */
-      readonly kind: 'repair' | 'snapshot'
+      /**
+       * A leader brings followers up to date: by simply sending what they missed, by backtracking or overwriting (§5.3),
+       * or with a snapshot (§7).
+       */
+      readonly kind: 'catchUp' | 'repair' | 'snapshot'
       readonly leader: ServerId
       /** In ascending order. */
       readonly followers: readonly ServerId[]
     }
 )
+
+/** What became of a command. Only if it is `answered` does the client know. It has given up on one that is `abandoned`. */
+export type CommandEpisodeFate = 'answered' | 'committed' | 'lost' | 'abandoned'
 
 /** Returns the index and time of a record's event. */
 export const toEpisodeBoundary = ({ event, at }: EpisodeBoundary): EpisodeBoundary => ({ event, at })

@@ -23,7 +23,8 @@ const RANDOM_EVENTS = byTestSize({ quick: 3_000, full: 30_000, long: 800_000 })
 interface Observations {
   readonly wins: { winner: number; term: number; event: number; stoodIn: number }[]
   readonly stepDowns: number[]
-  readonly outcomes: number[]
+  /** For each request that its client or the simulator has settled, how and in which event. */
+  readonly outcomes: Map<string, { fate: string; event: number }>
   readonly mismatches: { follower: number; leader: number; event: number; sentIn: number }[]
   readonly installations: { follower: number; event: number }[]
   /** For each event, the server that stored something new from a leader. */
@@ -36,7 +37,7 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
   const seen: Observations = {
     wins: [],
     stepDowns: [],
-    outcomes: [],
+    outcomes: new Map(),
     mismatches: [],
     installations: [],
     refills: new Map(),
@@ -70,20 +71,24 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
       const flight = before.network.find(what.item.act.message)
       if (flight) observeArrival(seen, { event, flight: { ...flight, cause: event }, before, after })
     }
-    for (const [i, client] of after.clients.entries()) {
-      const earlier = listSettledSerials(before.clients[i])
-      for (const serial of listSettledSerials(client))
-        if (!earlier.includes(serial)) seen.outcomes.push(event)
-    }
+    for (const client of after.clients) observeOutcomes(seen, client, event)
     before = after
   }
   return { seen, episodes: findEpisodes(history.recording), eventCount: world.eventCount }
 }
 
-const listSettledSerials = (client: WorldState['clients'][number] | undefined): number[] =>
-  [...(client?.done ?? []), ...(client?.open ?? []).filter(({ lostIn }) => lostIn !== undefined)]
-    .filter(({ command, attempt }) => command.kind !== 'OpenSession' && attempt > 0)
-    .map(({ serial }) => serial)
+function observeOutcomes(
+  { outcomes }: Observations,
+  { id, open, done }: WorldState['clients'][number],
+  event: number,
+): void {
+  for (const { serial, command, attempt, state, lostIn } of [...open, ...done]) {
+    const fate = lostIn === undefined ? state : 'lost'
+    const key = `${id} ${serial}`
+    const isNew = ['answered', 'lost', 'given up'].includes(fate) && outcomes.get(key)?.fate !== fate
+    if (isNew && command.kind !== 'OpenSession' && attempt > 0) outcomes.set(key, { fate, event })
+  }
+}
 
 function observeArrival(
   seen: Observations,
@@ -132,8 +137,15 @@ function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): voi
   for (const { event, stoodIn } of seen.wins)
     expect(won.find(({ end }) => end.event === event)?.start.event).toBeLessThanOrEqual(stoodIn)
 
-  const finished = episodes.filter((episode) => 'command' in episode && episode.isComplete)
-  expect(finished.map(({ end }) => end.event).sort()).toEqual(seen.outcomes.sort())
+  const listEnds = (fate: string) =>
+    episodes.flatMap((it) => ('fate' in it && it.fate === fate ? it.end.event : [])).sort()
+  const listOutcomes = (fate: string) =>
+    [...seen.outcomes.values()].flatMap((it) => (it.fate === fate ? it.event : [])).sort()
+  for (const fate of ['answered', 'lost']) expect(listEnds(fate)).toEqual(listOutcomes(fate))
+  // Each request that a client has given up is marked as that, unless its command is committed.
+  const unmarkedCount = listOutcomes('given up').length - listEnds('abandoned').length
+  expect(unmarkedCount).toBeGreaterThanOrEqual(0)
+  expect(unmarkedCount).toBeLessThanOrEqual(listEnds('committed').length)
 
   const catchUps = episodes.flatMap((episode) => ('followers' in episode ? episode : []))
   const find = (kind: Episode['kind'], follower: number, event: number) =>

@@ -5,8 +5,8 @@ import type { Episode } from './episode.ts'
 import { findRepairEpisodes, findSnapshotEpisodes } from './repairs.ts'
 
 /**
- * Divides a simulated run or a trace into elections, commands, repairs, snapshot transfers and membership changes,
- * ordered by their first event. Both lists are in event order, and may lack the beginning of the run.
+ * Divides a simulated run or a trace into elections, commands, catch-ups, repairs, snapshot transfers and membership
+ * changes, ordered by their first event. Both lists are in event order, and may lack the beginning of the run.
  */
 export function findEpisodes(records: {
   readonly facts: readonly FactRecord[]

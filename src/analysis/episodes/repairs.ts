@@ -3,8 +3,11 @@ import type { ServerId } from '#core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
 
+type CatchUpEpisode = Extract<Episode, { readonly followers: unknown }>
+
 /** A leader's effort to bring one follower up to date. */
 interface CatchUp {
+  kind: CatchUpEpisode['kind']
   readonly leader: ServerId
   readonly follower: ServerId
   readonly start: EpisodeBoundary
@@ -17,13 +20,14 @@ interface CatchUp {
 /**
  * Finds the log repairs (§5.3). One starts when the leader sends the first AppendEntries that a follower rejects or
  * that erases entries, or earlier if that follower had just stepped down. It ends when the follower has the entry
- * that it was missing. Repairs by one leader that overlap are one episode.
+ * that it was missing. A follower that accepts what it missed right away has a catch-up instead. Those by one leader
+ * that overlap are one episode.
  */
 export function findRepairEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
-  const repairs = new CatchUpTracker()
+  const repairs = new CatchUpTracker('catchUp')
   const stepDowns = new Map<ServerId, EpisodeBoundary>()
   const advance = (record: FactRecord, { server, leader }: { server: ServerId; leader: ServerId }) => {
     const sending = findSending(record, messages)
@@ -49,25 +53,29 @@ export function findRepairEpisodes(
         if (why.kind === 'StaleTerm') break
         const repair = advance(record, fact)
         const index = why.kind === 'LogTooShort' ? why.prevLogIndex : why.index
+        repair.kind = 'repair'
         repair.missingIndex = Math.max(repair.missingIndex, index)
         break
       }
       case 'EntriesErased':
-        advance(record, fact)
+        advance(record, fact).kind = 'repair'
         break
       case 'EntriesAppended':
-      case 'SnapshotInstalled': {
+        if (fact.catchUp !== undefined || repairs.isUnderWay(fact.leader, fact.server)) {
+          const repair = advance(record, fact)
+          repair.isComplete = fact.catchUp !== 'partial' && fact.last >= repair.missingIndex
+        }
         stepDowns.delete(fact.server)
-        if (!repairs.isUnderWay(fact.leader, fact.server)) break
-        const repair = advance(record, fact)
-        repair.isComplete = fact.kind === 'SnapshotInstalled' || fact.last >= repair.missingIndex
         break
-      }
+      case 'SnapshotInstalled':
+        if (repairs.isUnderWay(fact.leader, fact.server)) advance(record, fact).isComplete = true
+        stepDowns.delete(fact.server)
+        break
       default:
         break
     }
   }
-  return joinOverlapping('repair', repairs.all)
+  return joinOverlapping(repairs.all)
 }
 
 /** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
@@ -75,7 +83,7 @@ export function findSnapshotEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
-  const transfers = new CatchUpTracker()
+  const transfers = new CatchUpTracker('snapshot')
   for (const record of facts) {
     const { fact } = record
     transfers.endIfInterrupted(record)
@@ -84,13 +92,18 @@ export function findSnapshotEpisodes(
     const transfer = transfers.advance(record, servers, findSending(record, messages))
     transfer.isComplete = fact.kind === 'SnapshotInstalled'
   }
-  return joinOverlapping('snapshot', transfers.all)
+  return joinOverlapping(transfers.all)
 }
 
 /** Keeps track of the catch-up that is under way for each follower. */
 class CatchUpTracker {
   readonly all: CatchUp[] = []
   private readonly latest = new Map<ServerId, CatchUp>()
+  private readonly initialKind: CatchUp['kind']
+
+  constructor(initialKind: CatchUp['kind']) {
+    this.initialKind = initialKind
+  }
 
   isUnderWay(leader: ServerId, follower: ServerId): boolean {
     const latest = this.latest.get(follower)
@@ -109,7 +122,7 @@ class CatchUpTracker {
       latest.end = end
       return latest
     }
-    const catchUp = { ...servers, start, end, isComplete: false, missingIndex: 0 }
+    const catchUp = { kind: this.initialKind, ...servers, start, end, isComplete: false, missingIndex: 0 }
     this.all.push(catchUp)
     this.latest.set(servers.follower, catchUp)
     return catchUp
@@ -130,16 +143,17 @@ function findSending(record: FactRecord, messages: readonly MessageRecord[]): Ep
     : toEpisodeBoundary(record)
 }
 
-function joinOverlapping(kind: 'repair' | 'snapshot', catchUps: readonly CatchUp[]): Episode[] {
-  const episodes: Extract<Episode, { kind: typeof kind }>[] = []
+function joinOverlapping(catchUps: readonly CatchUp[]): Episode[] {
+  const episodes: CatchUpEpisode[] = []
   const ordered = [...catchUps].sort((a, b) => a.start.event - b.start.event)
-  for (const { leader, follower, start, end, isComplete } of ordered) {
+  for (const { kind, leader, follower, start, end, isComplete } of ordered) {
     const last = episodes.at(-1)
     if (last?.leader !== leader || last.end.event < start.event)
       episodes.push({ kind, leader, followers: [follower], start, end, isComplete })
     else
       episodes[episodes.length - 1] = {
         ...last,
+        kind: kind === 'catchUp' ? last.kind : kind,
         followers: [...new Set([...last.followers, follower])].sort((a, b) => a - b),
         end: end.event > last.end.event ? end : last.end,
         isComplete: isComplete && last.isComplete,

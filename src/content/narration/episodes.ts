@@ -9,11 +9,13 @@ import { formatNodeList } from './sentence.ts'
 export function formatEpisodeLabel(episode: Episode, othersInMark: number): string {
   switch (episode.kind) {
     case 'election':
-      return t('Election')
+      return episode.splitTerm === undefined ? t('Election') : t('Split vote')
     case 'command':
-      return othersInMark > 0 ? t('Commands') : formatCommand(episode.command) || t('Command')
+      return othersInMark > 0 ? t('Commands') : formatCommand(episode) || t('Command')
     case 'membership':
       return t('Membership')
+    case 'catchUp':
+      return t('Catch-up')
     case 'repair':
       return t('Repair')
     case 'snapshot':
@@ -29,19 +31,14 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
       ? t('Replay {count} commands', { count: othersInMark + 1 })
       : t('Replay {count} episodes ({label} and more)', { count: othersInMark + 1, label })
   switch (episode.kind) {
-    case 'election': {
-      const { winner } = episode
-      const term = displayTerm(episode.term)
-      return winner === null
-        ? t('Replay the undecided election in term {term}', { term })
-        : t('Replay the election of {server} in term {term}', { server: formatNodeName(winner), term })
-    }
+    case 'election':
+      return describeElection(episode)
     case 'command':
-      return episode.command === ''
-        ? t('Replay this command')
-        : t('Replay the command {command}', { command: label })
+      return describeCommand(episode)
     case 'membership':
       return t('Replay the membership change')
+    case 'catchUp':
+      return t('Replay the catch-up of {servers}', { servers: formatNodeList(episode.followers) })
     case 'repair':
       return t('Replay the log repair on {servers}', { servers: formatNodeList(episode.followers) })
     case 'snapshot':
@@ -49,5 +46,32 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
   }
 }
 
-const formatCommand = (command: Extract<Episode, { command: unknown }>['command']): string =>
+function describeElection({ winner, term, splitTerm }: Extract<Episode, { kind: 'election' }>): string {
+  if (winner !== null)
+    return t('Replay the election of {server} in term {term}', {
+      server: formatNodeName(winner),
+      term: displayTerm(term),
+    })
+  return splitTerm === undefined
+    ? t('Replay the undecided election in term {term}', { term: displayTerm(term) })
+    : t('Replay the split vote in term {term}', { term: displayTerm(splitTerm) })
+}
+
+type CommandEpisode = Extract<Episode, { command: unknown }>
+
+function describeCommand(episode: CommandEpisode): string {
+  const command = formatCommand(episode)
+  switch (episode.fate) {
+    case 'lost':
+      return t('Replay the command {command} (lost)', { command })
+    case 'committed':
+      return t('Replay the command {command} (committed, no reply)', { command })
+    case 'abandoned':
+      return t('Replay the command {command} (the client gave up)', { command })
+    default:
+      return command === '' ? t('Replay this command') : t('Replay the command {command}', { command })
+  }
+}
+
+const formatCommand = ({ command }: CommandEpisode): string =>
   typeof command === 'string' ? command : formatCommandAsInLog(command)

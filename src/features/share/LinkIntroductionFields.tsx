@@ -9,6 +9,7 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 const LEAD_IN_LABELS: Readonly<Record<Episode['kind'], string>> = {
   election: t('Start before the election and play up to now'),
   command: t('Start before the command and play up to now'),
+  catchUp: t('Start before the catch-up and play up to now'),
   repair: t('Start before the repair and play up to now'),
   snapshot: t('Start before the snapshot transfer and play up to now'),
   membership: t('Start before the membership change and play up to now'),

@@ -1,4 +1,14 @@
-import { Camera, Crown, type LucideIcon, SendHorizontal, Users, Vote, Wrench } from 'lucide-react'
+import {
+  Camera,
+  ChevronsRight,
+  Crown,
+  type LucideIcon,
+  SendHorizontal,
+  Users,
+  Vote,
+  Wrench,
+  X,
+} from 'lucide-react'
 import { type KeyboardEvent, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { describeEpisode, formatEpisodeLabel } from '#content/narration/episodes.ts'
@@ -78,7 +88,7 @@ interface MarkButtonProps {
 function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButtonProps) {
   const run = useRun()
   const { episode, count, left, right } = mark
-  const Icon = episode.kind === 'election' && episode.winner === null ? Vote : ICONS[episode.kind]
+  const Icon = chooseIcon(mark)
   const name = describeEpisode(episode, count - 1)
   return (
     <button
@@ -105,9 +115,15 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButt
   )
 }
 
+function chooseIcon({ episode, count }: EpisodeMark): LucideIcon {
+  if (episode.kind === 'election' && episode.winner === null) return Vote
+  return episode.kind === 'command' && episode.fate === 'lost' && count === 1 ? X : ICONS[episode.kind]
+}
+
 const ICONS: Readonly<Record<Episode['kind'], LucideIcon>> = {
   election: Crown,
   command: SendHorizontal,
+  catchUp: ChevronsRight,
   repair: Wrench,
   snapshot: Camera,
   membership: Users,

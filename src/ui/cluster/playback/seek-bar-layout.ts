@@ -50,10 +50,11 @@ const NAMED_MARK_ASPECT_RATIO = 3.6
 
 const IMPORTANCE: Readonly<Record<Episode['kind'], number>> = {
   command: 0,
-  election: 1,
-  repair: 2,
-  snapshot: 3,
-  membership: 4,
+  catchUp: 1,
+  election: 2,
+  repair: 3,
+  snapshot: 4,
+  membership: 5,
 }
 
 /**
