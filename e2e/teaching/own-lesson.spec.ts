@@ -63,12 +63,17 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it @
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await use(page.getByRole('button', { name: 'Share' }))
   await use(button(page, 'Make a lesson from this run'))
-  await expect(thumbnails(page).first()).toHaveAccessibleName('1. S3 wins the election for term 1')
-  await expect(field(page, 'Text')).toHaveValue(/S3 is now the leader/)
+  await expect(thumbnails(page).first()).toHaveAccessibleName(/^1\. S3 .*leader/)
+  await expect(field(page, 'Text')).toHaveValue(/3 of 5 votes/)
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
-    expect.arrayContaining(['The network splits', 'A client sends x←1', 'The network heals']),
+    expect.arrayContaining(
+      [/partitioned/, /S3 appends x←1/, /reach each other again/, /steps down/].map((title) =>
+        expect.stringMatching(title),
+      ),
+    ),
   )
+  expect(episodes.at(-1)).toContain('x←1')
   await use(field(page, 'Title of the lesson'))
   await page.keyboard.type('Week 6')
 

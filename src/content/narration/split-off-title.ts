@@ -24,8 +24,11 @@ export function splitOffTitle(text: string): [title: string, rest: string] {
       .find((end) => stripMarkup(paragraph.slice(0, end)).length >= minLength && keepsMarkup(end)) ??
     paragraph.length
   const rest = [paragraph.slice(end), ...others.map((other) => formatTextBlock(other))]
-  return [paragraph.slice(0, end).replace(FINAL_PERIOD, ''), rest.join('\n\n').trim()]
+  return [toTitle(paragraph.slice(0, end)), rest.join('\n\n').trim()]
 }
+
+/** Returns a sentence without its final period. */
+export const toTitle = (sentence: string): string => sentence.replace(FINAL_PERIOD, '')
 
 const stripMarkup = (text: string): string =>
   parseMarkup(text)

@@ -13,7 +13,7 @@ export const lessonEditorFeatureModule: FeatureModule = {
       enabled: isStandaloneSimulator,
       run: (run) =>
         void trackWork(
-          import('./state/moments.ts').then(
+          import('./state/lesson-from-run.ts').then(
             ({ makeLessonFromRun }) => makeLessonFromRun(run),
             notifyChunkLoadError,
           ),

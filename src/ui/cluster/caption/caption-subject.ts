@@ -110,8 +110,9 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
   }
 }
 
-function findSubjectOfGroup(
-  group: KeyEventGroup,
+/** Returns the subject of a group's events up to a moment, or `null` if none of them has happened yet. */
+export function findSubjectOfGroup(
+  group: Omit<KeyEventGroup, 'at' | 'viewingMs'>,
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)

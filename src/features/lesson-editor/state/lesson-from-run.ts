@@ -1,0 +1,64 @@
+import { BLANK_LESSON, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
+import { addLesson } from '#services/lessons/saved-lessons.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { toScene } from './moments.ts'
+import { narrateRun, type Simulation } from './narrate-run.ts'
+
+/**
+ * Saves a lesson about the simulator's run, and opens it in the editor. It has the steps that explain the scenario or,
+ * if there are none, the run's key events and its outcome.
+ * @throws If the simulation fails.
+ */
+export async function makeLessonFromRun(run: Run): Promise<void> {
+  const { scenario } = run.state.getState()
+  const scene = toScene(scenario)
+  const explained = toLesson(scenario)
+  const steps =
+    explained.steps.length > 0
+      ? explained.steps.map((step) => ({ ...step, scene }))
+      : await narrateInWorker(scene, run.records.knownTo)
+  const lesson: Lesson = {
+    ...BLANK_LESSON,
+    title: scenario.name === FRESH_SCENARIO.name ? '' : explained.title,
+    steps: steps.map((step, i) => ({ ...step, id: `step-${i + 1}` })),
+  }
+  closeDialog()
+  navigate(lessonEditorUrlFragment(addLesson(formatLesson(lesson))))
+}
+
+/** Simulates the scene in a run of its own, so that the user's stays where it is. */
+async function narrateInWorker(scene: Scenario, watchedTo: number): Promise<readonly LessonStep[]> {
+  const replay = new Run(scene)
+  pausePlayback(replay)
+  replay.start()
+  const simulation: Simulation = {
+    records: replay.records,
+    async frameAt(position) {
+      const frame = await replay.frameAt(position, FROZEN_LOG_WINDOW)
+      if (frame === null) throw new Error('the simulation has failed')
+      return frame
+    },
+  }
+  try {
+    const { steps, omittedCount } = await narrateRun(scene, simulation, watchedTo)
+    if (omittedCount > 0)
+      showToast(
+        t(
+          'This run is long, so the lesson skips {count, plural, one {# step} other {# steps}} before the outcome.',
+          { count: omittedCount },
+        ),
+      )
+    return steps
+  } finally {
+    replay.close()
+  }
+}

@@ -1,0 +1,142 @@
+import { dequal } from 'dequal'
+import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
+import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
+import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
+import { toTitle } from '#content/narration/split-off-title.ts'
+import { micros } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
+import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import { type CaptionSubject, findSubjectOfGroup } from '#ui/cluster/caption/caption-subject.ts'
+import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
+import { describeClusterStatus } from '#ui/cluster/caption/cluster-status.ts'
+import { choosePanes } from './moments.ts'
+import { canAffectOutline, type OutlineItem, outlineRun } from './run-outline.ts'
+
+/** A scenario that can be simulated to any position. `records` then covers the events that led up to it. */
+export interface Simulation {
+  readonly records: RunRecordsCache
+  frameAt(position: Position): Frame | Promise<Frame>
+}
+
+/** Including the outcome. */
+const MAX_STEPS = 40
+/** How many of the longest election timeouts a cluster gets to come to rest. It allows for several split votes. */
+const SETTLING_TIMEOUTS = 10
+/** Few enough that their records are read before any is evicted. */
+const EVENTS_PER_BATCH = 500
+
+/**
+ * Tells a run as steps, in the words of its captions: its key events in order, and then the state in which it comes to
+ * rest. `omittedCount` is the number of steps that a long run loses before that last one.
+ * @param watchedTo How far the user has played the run, in µs. The whole script is told in any case.
+ */
+export async function narrateRun(
+  scene: Scenario,
+  simulation: Simulation,
+  watchedTo: number,
+): Promise<{ readonly steps: readonly LessonStep[]; readonly omittedCount: number }> {
+  const scriptEnd = scene.script.at(-1)?.at ?? 0
+  const { settings } = await simulation.frameAt(toPosition(scriptEnd))
+  const until = Math.max(watchedTo, scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax)
+  const outline = outlineRun(await collectFacts(simulation, until))
+
+  const steps: LessonStep[] = []
+  for (const items of outline.slice(0, MAX_STEPS - 1)) {
+    const { event } = (items.at(-1) as OutlineItem).record
+    const frame = await simulation.frameAt({ kind: 'events', eventCount: event + 1 })
+    steps.push({ ...createStep(scene, frame), ...describeItems(items, toMoment(frame, simulation.records)) })
+  }
+
+  // Replies and commit indexes are still on their way after the last key event.
+  const restsAt = Math.max(scriptEnd, outline.flat().at(-1)?.record.at ?? 0) + settings.electionTimeoutMax
+  const last = await simulation.frameAt(toPosition(Math.min(restsAt, until)))
+  const outcome = { ...createStep(scene, last), ...describeOutcome(last) }
+  return { steps: [...steps, outcome], omittedCount: outline.length - steps.length }
+}
+
+const toPosition = (at: number): Position => ({ kind: 'time', at: micros(Math.floor(at)), skip: null })
+
+/** Simulates from the start to a time (µs) or the end of the run, and returns the facts that an outline needs. */
+async function collectFacts(simulation: Simulation, until: number): Promise<FactRecord[]> {
+  const { records } = simulation
+  const facts: FactRecord[] = []
+  for (let first = 0; ; first += EVENTS_PER_BATCH) {
+    const eventCount = first + EVENTS_PER_BATCH
+    const frame = await simulation.frameAt({ kind: 'events', eventCount })
+    const batch = records.facts.slice(records.factsUpTo(first), records.factsUpTo(eventCount))
+    facts.push(...batch.filter((record) => record.at <= until && canAffectOutline(record)))
+    if (frame.at > until || frame.eventCount < eventCount) return facts
+  }
+}
+
+const createStep = (scene: Scenario, frame: Frame): LessonStep => ({
+  ...BLANK_STEP,
+  scene,
+  at: frame.at,
+  skip: frame.eventCountNow,
+  shows: choosePanes(frame),
+})
+
+/** Returns the moment just after a frame's last event. All that a step tells is news, so nothing has aged. */
+const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
+  frame,
+  now: frame.at,
+  transition: 1,
+  facts: records.facts,
+  factCount: records.factsUpTo(frame.eventCount),
+  messages: records.messages,
+  statusChanges: records.statusChanges,
+  ageOf: () => 0,
+})
+
+/** The caption's headline becomes the title, and its technical line the speaker notes. */
+function describeItems(items: readonly OutlineItem[], moment: PlaybackMoment): Partial<LessonStep> {
+  const captions = items.map((item) => buildCaption(item, moment))
+  return {
+    ...toTitleAndText(captions.flatMap(({ headline, detail }) => [headline, detail])),
+    notes: captions.at(-1)?.event ?? '',
+    targets: listTargets(items),
+  }
+}
+
+function buildCaption(item: OutlineItem, moment: PlaybackMoment): CaptionText {
+  // A long run records its events anew after a seek, and captions compare records by identity.
+  const facts = item.facts.map(
+    (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
+  )
+  const subject = findSubjectOfGroup({ ...item, facts, event: item.record.event }, moment) as CaptionSubject
+  return buildCaptionText(subject, moment)
+}
+
+function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
+  return items
+    .flatMap(({ kind, facts }) => facts.filter(({ fact }) => fact.kind === kind))
+    .flatMap(({ fact }) => findHighlightTargetsForFact(fact))
+    .filter((target, i, all) => i === all.findIndex((other) => dequal(other, target)))
+    .slice(0, MAX_HIGHLIGHT_TARGETS)
+}
+
+/**
+ * A run ends with the violation that halts it, or else with who leads or what is still unsettled. A slide has room to
+ * explain one problem, so it only names the others, and the speaker notes explain them.
+ */
+function describeOutcome(frame: Frame): Partial<LessonStep> {
+  if (frame.violation !== null) return toTitleAndText(describeSafetyViolation(frame.violation))
+  const [main, ...others] = describeClusterStatus(frame)
+  if (main === undefined) return { title: t('The outcome') }
+  return {
+    ...toTitleAndText([main.headline, main.detail, ...others.map(({ headline }) => headline)]),
+    notes: joinSentences(...others.flatMap(({ headline, detail }) => [headline, detail])),
+  }
+}
+
+function toTitleAndText(sentences: readonly string[]): Pick<LessonStep, 'title' | 'text'> {
+  const [first = '', ...rest] = new Set(sentences)
+  return { title: toTitle(first), text: joinSentences(...rest) }
+}
