@@ -91,16 +91,3 @@ export function formatCommandInSentence(command: ClientCommand): string {
   const text = formatCommandAsInLog(command)
   return 'key' in command ? text : t('“{command}”', { command: text })
 }
-
-/** The most commands that a sentence names. */
-const MAX_LISTED_COMMANDS = 5
-
-/** Formats commands as `x←1, y←2 and x←3`. A long list names the latest, and counts the rest. A string is printed as it is. */
-export function formatCommandList(commands: readonly (ClientCommand | string)[]): string {
-  const names = commands.map((command) =>
-    typeof command === 'string' ? command : formatCommandInSentence(command),
-  )
-  if (names.length <= MAX_LISTED_COMMANDS) return formatList(names)
-  const listed = names.slice(1 - MAX_LISTED_COMMANDS)
-  return formatList([...listed, t('{count} earlier commands', { count: names.length - listed.length })])
-}

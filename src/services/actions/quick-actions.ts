@@ -159,7 +159,7 @@ function performNextWaitingAction(run: Run): void {
 /** The viewer gets to see the event that an action has waited for. Commands that waited together leave together. */
 function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
   const facts = lastEvent?.facts ?? []
-  if (sendsNewCommand(next) && facts.some(({ kind }) => kind === 'ClientSent')) return false
+  if (facts.some(({ kind }) => kind === 'ClientSent')) return !sendsNewCommand(next)
   return facts.some((fact) => factImportance(fact) === 'notable')
 }
 

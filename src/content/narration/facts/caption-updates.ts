@@ -35,7 +35,9 @@ export const CAPTION_UPDATES = {
     'The entry is waiting to be written, but the disk has stalled.',
   ),
   entryNeedsMajority: (server: ServerId) =>
-    claim('entryNeedsMajority', 'It is committed once {server} knows that a majority has it.', { server }),
+    claim('entryNeedsMajority', 'It will be committed once {server} knows that a majority has it.', {
+      server,
+    }),
   entryIsOnMajority: claim('entryIsOnMajority', 'It is now stored on a majority.'),
   entryCanBeLost: claim('entryCanBeLost', 'It can still be lost.'),
   entryIsUncommitted: claim('entryIsUncommitted', 'It is not committed yet.'),

@@ -11,12 +11,12 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
   describeDuration,
   formatCommandInSentence,
-  formatCommandList,
   formatEntryRange,
   formatNodeList,
   formatPartitionGroups,

@@ -13,7 +13,7 @@ import {
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
 import { combineSimultaneousFacts } from '#ui/cluster/caption/combine-facts.ts'
-import { canShareSentence } from '#ui/cluster/caption/group-facts.ts'
+import { canShareSentence } from '#ui/cluster/caption/similar-facts.ts'
 
 /** One key event, or several in a row that share a sentence. */
 export interface OutlineItem extends KeyEventSubject {

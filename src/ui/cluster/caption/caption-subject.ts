@@ -9,7 +9,7 @@ import { ELECTION_TOPICS, isFaultTopic } from '#engine/client/schedule/key-event
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
-import { canShareSentence } from './group-facts.ts'
+import { canShareSentence } from './similar-facts.ts'
 
 /** The event that has just run. */
 export type DisplayedEvent = NonNullable<Frame['lastEvent']>

@@ -22,7 +22,7 @@ import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeClusterStatus } from './cluster-status.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { describeSubject } from './describe-subject.ts'
-import { listVotersWithoutLeader } from './unsettled.ts'
+import { isElectionDue } from './unsettled.ts'
 
 /** The text of the caption below the ring. */
 export interface CaptionText {
@@ -98,7 +98,7 @@ function measureRest(
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
-  if (listVotersWithoutLeader(moment.frame).length > 0) return ageMs - LIFETIME_BEFORE_ELECTION_MS
+  if (isElectionDue(moment.frame)) return ageMs - LIFETIME_BEFORE_ELECTION_MS
   const isCurrent = listCurrentClaims(record, moment.frame).length > 0
   return ageMs - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
 }

@@ -11,9 +11,10 @@ import {
   listOneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { formatCommandList } from '#content/narration/command-list.ts'
 import { describeOneWayLinks } from '#content/narration/one-way-links.ts'
 import { describeRunningVoterShortage } from '#content/narration/quorum.ts'
-import { formatCommandList, formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -116,7 +117,7 @@ function describeLeadership(frame: Frame): string {
       ? t('There is no leader, and no server can reach a majority.')
       : t(/* id: statusNoLeader */ 'There is no leader.')
   if (leaders.length > 1 && !leaders.some((other) => canServerReachQuorum(frame, other)))
-    return t('{servers} each think they lead, but cannot reach a majority.', nameServers(leaders))
+    return t('{servers} each act as leader, but cannot reach a majority.', nameServers(leaders))
   if (leaders.length > 1)
     return t(/* id: statusRivals */ '{servers} each think they are the leader.', nameServers(leaders))
   const server = formatNodeName(leader.id)
@@ -162,7 +163,7 @@ function suggestWayToMajority(frame: Frame): string {
       : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
   }
   if (frame.cuts.length > 0 && (hasLeader || !canElectLeader(frame)))
-    return t(/* id: healForMajority */ 'Heal the network to reconnect a majority.')
+    return t(/* id: healForMajority */ 'Heal the network so that a majority can communicate.')
   // A bug may do without a majority.
   if (frame.safety.hasHadUnsafeSetting) return ''
   return hasLeader
@@ -249,12 +250,12 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
   const commands = uncommitted ?? nameEntries(leader, leader.commitIndex, leader.lastIndex)
   if (commands === null) return []
   const values = { ...nameCommands(commands), leader: formatNodeName(leader.id) }
+  const findings = [t('It needs an entry from its own term first.')]
   if (uncommitted === null) {
     const headline = t(
       '{leader} leads, but does not know that {count, plural, =0 {its last entry is} one {{commands} is} other {{commands} are}} committed.',
       values,
     )
-    const findings = [t('A leader counts replicas only for entries from its own term.')]
     return [{ headline, findings, remedy: t('It will find out with the next command.') }]
   }
   const headline = t(
@@ -262,10 +263,10 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
     values,
   )
   const remedy = t(
-    /* id: nextCommandCommits */ 'The next command will commit {count, plural, one {it} other {them}} too.',
+    /* id: nextCommandCommits */ 'The next command will commit {count, plural, one {{commands}} other {them}} too.',
     values,
   )
-  return [{ headline, findings: [t('An entry from an earlier term must wait.')], commands, remedy }]
+  return [{ headline, findings, commands, remedy }]
 }
 
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
@@ -277,7 +278,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   return [
     {
       headline: hasRival
-        ? t(/* id: statusRivalIsCutOff */ '{servers} each think they lead, but {leader} has the majority.', {
+        ? t(/* id: statusRivalIsCutOff */ '{servers} each act as leader, but only {leader} has a majority.', {
             ...values,
             ...nameServers(runningLeaders(frame.servers)),
           })
@@ -314,7 +315,7 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
   return [
     {
       headline: t(
-        /* id: statusServersStopped */ '{leader} leads while {servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
+        /* id: statusServersStopped */ '{leader} leads, and {servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
         values,
       ),
       ...describeLogs(servers, cluster, leader.lastIndex),

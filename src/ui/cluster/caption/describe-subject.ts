@@ -10,7 +10,8 @@ import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { isEssentialFact } from '#engine/client/schedule/key-event-topics.ts'
 import { listCurrentClaims } from './describe-caption.ts'
-import { canShareSentence, groupSimilarFacts } from './group-facts.ts'
+import { groupSimilarFacts } from './group-facts.ts'
+import { canShareSentence } from './similar-facts.ts'
 
 /** The sentences about the events that share a caption. */
 interface SubjectSentences {

@@ -3,9 +3,9 @@ import type { FactGroup } from '#content/narration/facts/groups.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import { canShareSentence, isCatchUp, isPlainCommit } from './similar-facts.ts'
 
 /** How many facts back to look for the command in an entry. */
 const MAX_LOOKBACK = 2000
@@ -35,64 +35,8 @@ export function groupSimilarFacts(
   }
 }
 
-const isCatchUp = (fact: Fact): boolean => fact.kind === 'EntriesAppended' && fact.catchUp === 'complete'
-
 const findCommonList = ([first = [], ...others]: readonly FactGroup['commands'][]): FactGroup['commands'] =>
   others.every((other) => dequal(other, first)) ? first : []
-
-/** Whether two records can share a sentence, such as two votes for the same candidate. */
-export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
-  if (a === b) return true
-  const key = a.fact.kind === b.fact.kind ? getGroupingKey(a.fact) : null
-  return key !== null && dequal(key, getGroupingKey(b.fact))
-}
-
-/** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */
-function getGroupingKey(fact: Fact): readonly unknown[] | null {
-  switch (fact.kind) {
-    case 'BecameCandidate':
-      return [fact.term]
-    case 'VoteGranted':
-      return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
-    case 'VoteRefused':
-      return [fact.candidate, fact.term, fact.why.kind]
-    case 'AppendRefused':
-      return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
-    case 'EntriesErased':
-      return fact.theirs === null ? null : [fact.leader]
-    case 'EntriesAppended':
-      return isCatchUp(fact) ? [fact.leader] : null
-    case 'TermAdopted':
-      return fact.role === 'candidate' ? [fact.term] : null
-    case 'YieldedToLeader':
-      return [fact.leader, fact.term]
-    default:
-      return getCommandGroupingKey(fact)
-  }
-}
-
-/** The user's commands share a sentence at each stage. Those of a steady workload would keep changing it. */
-function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
-  if (fact.kind === 'Committed') return fact.commands && isPlainCommit(fact) ? [fact.server] : null
-  if (!('command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command))) return null
-  switch (fact.kind) {
-    case 'ClientSent':
-      return fact.attempt === 1 ? [fact.server] : null
-    case 'CommandAppended':
-      return [fact.server]
-    case 'ClientAnswered':
-      return fact.result.kind === 'Done' ? [] : null
-    case 'ClientGaveUp':
-    case 'CommandLost':
-      return []
-    default:
-      return null
-  }
-}
-
-/** Whether a leader's commit is real, as opposed to the result of a wrong count or an edit. */
-const isPlainCommit = ({ lostBy, afterEdit, logsDiffer }: FactOfKind<'Committed'>): boolean =>
-  lostBy === undefined && !afterEdit && !logsDiffer
 
 /** Lists the commands that a fact is about, as far as they are known. */
 function listCommands(record: FactRecord, facts: readonly FactRecord[]): FactGroup['commands'] {

@@ -83,6 +83,12 @@ export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
       !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
   )
 
+/** Whether such a voter will time out within one election timeout. A slow clock can put that off. */
+export const isElectionDue = (frame: Frame): boolean =>
+  listVotersWithoutLeader(frame).some(
+    ({ electionDue }) => electionDue <= frame.at + frame.settings.electionTimeoutMax,
+  )
+
 /** Lists the user's commands that have no reply, except those that the user has retried, or has given up and moved on from. */
 export function listUnansweredCommands({ clients: [client] }: Frame): ClientOperation[] {
   const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)

@@ -30,7 +30,7 @@ const WORDINGS: Readonly<Record<Statement['kind'], readonly RegExp[]>> = {
 
   // What is unsettled at rest
   noMajority: [/cannot reach a majority/, /up; a quorum requires/, /no server can reach a majority/],
-  twoLeaders: [/each think they (lead|are the leader)/],
+  twoLeaders: [/each (act as|think they are the) leader/],
   missingEntries: [/SERVER lack/],
   strayEntry: [/COMMAND (is|are) (still )?on …SERVER/],
   uncommittedEntry: [/COMMAND (is|are) on …but not committed/, /cannot commit …COMMAND/],
@@ -43,7 +43,7 @@ const WORDINGS: Readonly<Record<Statement['kind'], readonly RegExp[]>> = {
   suggestRetry: [/retry\b/],
 }
 
-const REST_OF_LIST = String.raw`\b(?:(?:,| and) (?:S\d|\w←\d+))*`
+const REST_OF_LIST = String.raw`\b(?:(?:,| and) (?:S\d|(?:\d copies of )?\w←\d+))*`
 
 /** Returns the pattern of the captions that make a statement. */
 export function buildWordingPattern({ kind, server, command }: Statement): RegExp {
