@@ -105,7 +105,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   }),
   Healed: () => ({
     summary: [claim('isConnected', 'All servers can reach each other again.')],
-    statement: claim('noLinkIsCut', '<b>Network healed</b>: no links are cut.'),
+    statement: claim('noLinkIsCut', '<b>The network was healed</b>.'),
   }),
   NothingToDo: ({ why }) => ({ statement: describeNoEffect(why) }),
   TooManyMessages: ({ most }) => ({

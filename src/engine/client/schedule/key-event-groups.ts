@@ -53,13 +53,17 @@ export class KeyEventGrouper {
 
   /** Starts a group that collects its facts in `facts`. Returns false if the topic has worn off. */
   start(subject: KeyEventSubject, facts: FactRecord[], travelMs: number): boolean {
-    const { topic } = subject
+    const { topic, term } = subject
     // A fault starts a new story, in which everything is worth watching again.
     if (isFaultTopic(topic)) {
       this.repetitions.clear()
       this.open = []
     }
-    const hasWornOff = this.countRepetition(topic) > getKeyEventTraits(topic).allowance
+    // Another candidate or vote in an election that is being shown is no repetition.
+    const isSameElection =
+      term !== undefined &&
+      this.open.some((other) => isSimilar(other.subject, subject) && other.subject.term === term)
+    const hasWornOff = !isSameElection && this.countRepetition(topic) > getKeyEventTraits(topic).allowance
     if (hasWornOff && !facts.some(({ fact }) => isUserCommandMilestone(fact))) return false
     this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
     this.open.push({ subject, facts, travelMs })

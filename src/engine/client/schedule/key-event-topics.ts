@@ -221,6 +221,7 @@ export function isUserCommandMilestone(fact: Fact): boolean {
       return fact.client === MANUAL_CLIENT_ID && fact.attempt === 1
     case 'CommandAppended':
     case 'ReadAnswered':
+    case 'ClientAnswered':
     case 'ClientGaveUp':
       return fact.client === MANUAL_CLIENT_ID
     default:

@@ -3,9 +3,10 @@ import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
-import { ELECTION_TOPICS, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
+import { ELECTION_TOPICS, isEssentialFact, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
@@ -28,6 +29,8 @@ export interface CaptionSubject {
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
 const ROUTINE_INTERVAL_MS = 3000
+
+const COMMAND_FATES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
 interface SubjectOptions {
   readonly schedule: PlaybackSchedule
@@ -53,10 +56,24 @@ export function findCaptionSubject(
 function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): CaptionSubject | null {
   const group = schedule.findKeyEventGroup(moment.frame.eventCount)
   const subject = group && (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment))
+  if (!group || !subject) return null
   const repeat = findFirstFutileRepeat(moment.frame, schedule)
-  return subject && repeat
-    ? { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
-    : subject
+  if (repeat) return { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
+  if (subject.routineMs !== undefined) return subject
+  return { ...subject, neighbors: [...subject.neighbors, ...listInterruptedFates(group, moment)] }
+}
+
+/**
+ * The user's action takes the caption at once, even while playback holds at the fate of an earlier command. Returns the
+ * fates from that instant, so that they can still be read.
+ */
+function listInterruptedFates({ topic, event, at }: KeyEventGroup, { facts }: PlaybackMoment): FactRecord[] {
+  if (topic !== 'request' && !isFaultTopic(topic)) return []
+  const first = countLeadingMatches(facts, (record) => record.at < at)
+  const end = countLeadingMatches(facts, (record) => record.event < event)
+  return facts
+    .slice(first, end)
+    .filter(({ fact }) => COMMAND_FATES.includes(fact.kind) && isEssentialFact(fact))
 }
 
 /** If the latest key events are all elections that no majority can hear, returns the start of the second one. */
@@ -65,13 +82,13 @@ function findFirstFutileRepeat(frame: Frame, schedule: PlaybackSchedule): KeyEve
     const server = first && 'server' in first.fact ? frame.servers[first.fact.server - 1] : undefined
     return ELECTION_TOPICS.includes(topic) && server !== undefined && !canServerReachQuorum(frame, server)
   }
-  const timeouts: KeyEventGroup[] = []
+  const newestFirst: KeyEventGroup[] = []
   let group = schedule.findKeyEventGroup(frame.eventCount)
   while (group !== null && isFutile(group)) {
-    if (group.topic === 'timeout') timeouts.push(group)
+    if (group.term !== undefined) newestFirst.push(group)
     group = schedule.findKeyEventGroup(group.event)
   }
-  return timeouts.findLast(({ term = 0 }) => term > (timeouts.at(-1)?.term ?? 0))
+  return newestFirst.findLast(({ term = 0 }) => term > (newestFirst.at(-1)?.term ?? 0))
 }
 
 /** Returns the last event if its transition has finished and no simulated time has passed since. */

@@ -21,6 +21,8 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
     viewingMs,
     frame: moment.frame,
     id: subject?.firstEvent,
+    event: subject?.record.event,
+    isAtEvent: moment.now === moment.frame.at && moment.transition === 1,
     text: subject && buildCaptionText(subject, moment),
   }
 }
@@ -78,9 +80,15 @@ test.for(SCENARIO_IDS)(
     expect(changes.length).toBeGreaterThan(1)
     for (const [i, { viewingMs }] of changes.slice(1).entries())
       expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_SUBJECT_MS - STEP_MS)
-    // Time 0 can be exactly at an event, which counts as a step to it.
-    for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 1).reverse())
-      expect(captionAt(playback, viewingMs, true).text, `at ${viewingMs} ms`).toEqual(text)
+    // Pausing exactly at an event that playback passes over or sums up counts as a step to it.
+    for (const { viewingMs, text, event, frame, isAtEvent } of shown
+      .filter((_, i) => i % 5 === 1)
+      .reverse()) {
+      const paused = captionAt(playback, viewingMs, true)
+      const isStep = isAtEvent && (text?.isStatus || event !== frame.eventCount - 1)
+      if (isStep) expect([paused.event, paused.text?.isStatus]).toEqual([frame.eventCount - 1, undefined])
+      else expect(paused.text, `at ${viewingMs} ms`).toEqual(text)
+    }
     for (const { text, frame } of shown) checkLeadership(text?.headline ?? '', frame)
   },
 )

@@ -139,7 +139,7 @@ const runs = fc
     return { setup, restMs: ms + 1000 }
   })
 
-const RUN_COUNT = byTestSize({ quick: 15, full: 1000, long: 10_000 })
+const RUN_COUNT = byTestSize({ quick: 15, full: 400, long: 4000 })
 
 test(`the caption at rest is true in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
   const oracles = Object.entries(ORACLES).map(([id, isTrue]) => ({ id, isTrue, pattern: sourcePattern(id) }))

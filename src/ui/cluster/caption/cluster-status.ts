@@ -150,25 +150,29 @@ function describeLackOfLeader(cluster: Cluster): Problem {
 
 function suggestWayToMajority(frame: Frame): string {
   const shortage = findRunningVoterShortage(frame)
+  if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
   const hasLeader = runningLeaders(frame.servers).length > 0
-  if (shortage !== null) {
-    const count = shortage.needed - shortage.count
-    if (frame.servers.some(({ state }) => state === 'paused'))
-      return t('Resume or restart servers to restore the majority.')
-    return frame.cuts.length === 0
-      ? t(
-          /* id: restartForMajority */ 'Restart {count, plural, one {a server} other {# servers}} to restore the majority.',
-          { count },
-        )
-      : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
-  }
-  if (frame.cuts.length > 0 && (hasLeader || !canElectLeader(frame)))
-    return t(/* id: healForMajority */ 'Heal the network so that a majority can communicate.')
+  if (frame.cuts.length > 0 && (hasLeader || !canElectLeader(frame))) return suggestHealing(frame)
   // A bug may do without a majority.
   if (frame.safety.hasHadUnsafeSetting) return ''
   return hasLeader
     ? t('A leader needs a majority to commit a command.')
     : t('Elections repeat until a candidate gets the votes of a majority.')
+}
+
+function suggestRestarting(count: number, { servers, cuts }: Frame): string {
+  if (servers.some(({ state }) => state === 'paused'))
+    return t('Resume or restart servers to restore the majority.')
+  return cuts.length === 0
+    ? t('Restart {count, plural, one {a server} other {# servers}} to restore the majority.', { count })
+    : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
+}
+
+function suggestHealing({ servers }: Frame): string {
+  const down = servers.filter(({ state }) => state === 'down')
+  return down.length === 0
+    ? t(/* id: healForMajority */ 'Heal the network so that a majority can communicate.')
+    : t('Heal the network, and restart {servers}.', nameServers(down))
 }
 
 /** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */

@@ -110,6 +110,15 @@ test('one message that deposes a leader, erases its entries and loses them is to
   )
 })
 
+test('a commit is still told if the user acts at that very moment', () => {
+  const { script, ...setup } = shortRun({}, ELECT_S1, [100, send(1, 1)], [130, crash(1)])
+  const run = {
+    ...setup,
+    script: script.map((item) => (item.act.kind === 'Crash' ? { ...item, skip: 1 } : item)),
+  }
+  expect(captionAt(run, 131).detail).toBe(sourceText('commandIsCommitted', { command: 'x←1' }))
+})
+
 test('a stray entry is explained at rest', () => {
   const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, send(1, 1), timeOut(2)], [200, { kind: 'Heal' }])
   const { headline, detail } = captionAt(run, 2000)
