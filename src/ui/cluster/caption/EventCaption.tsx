@@ -4,6 +4,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
+import { estimateTextWidthEm } from '../../components/text-width.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -13,13 +14,16 @@ import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
 
 const SESSIONS_LESSON_ID = 'carried-out-twice'
+const LETTER_WIDTH_EM = 0.5
+/** A longer caption may not fit on a phone at the usual size. */
+const LONG_CAPTION_EM = 52
 
 interface Props {
   /** Replaces the button that lists the causes in a popup. */
   readonly whyButton?: ReactNode
   /** Whether to add the technical line. By default, it comes with the workbench's debugger. */
   readonly isDetailed?: boolean
-  /** Whether the view has the controls to act on a cluster in which nothing is happening. */
+  /** Whether the view has the controls to act on a cluster in which nothing is happening, and may link to a lesson. */
   readonly invitesAction?: boolean
   /** False if the view shows `useEventHeadline` elsewhere. */
   readonly hasHeadline?: boolean
@@ -52,10 +56,13 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
       ? t('Its heartbeats (gray dots) reset the election timers (rings). Try sending a command.')
       : text.detail
   return (
-    <div className="live-caption-text">
+    <div
+      className="live-caption-text"
+      data-long={estimateTextWidthEm(headline + detail, LETTER_WIDTH_EM) > LONG_CAPTION_EM}
+    >
       <p>
         {hasHeadline && <b>{headline}</b>} <span>{detail}</span>
-        {text.namesDuplicate && (
+        {text.namesDuplicate && invitesAction && (
           <>
             {' '}
             <a href={lessonUrlFragment(SESSIONS_LESSON_ID)}>{t('Learn about sessions')}</a>

@@ -10,6 +10,7 @@ import { describeDuration, type EventSentence, formatSentenceParts } from '#cont
 import type { Micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -53,6 +54,8 @@ const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
 const LIFETIME_BEFORE_ELECTION_MS = 12_000
 /** If several things are unsettled, they take turns of this much viewing time. */
 const STATUS_TURN_MS = 8000
+/** How many facts back to look for the latest commit. */
+const MAX_LOOKBACK = 100
 /** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */
 const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   ...ELECTION_TOPICS,
@@ -79,7 +82,7 @@ export function buildCaptionText(
   if (!('fact' in record))
     return { ...describeRoutineEvent(record), detail: formatNoQuorumWarning(moment.frame) ?? '' }
   const restMs = isTrace ? 0 : measureRest(record, subject, moment)
-  const turns = restMs > 0 ? describeClusterStatus(moment.frame, { hasProgram }) : []
+  const turns = restMs > 0 ? listCaptionsAtRest(moment, hasProgram) : []
   const status = turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
   return {
     ...(status
@@ -87,6 +90,16 @@ export function buildCaptionText(
       : describeEvents(record, neighbors, moment, !isTrace && !hasProgram)),
     ...formatTechnicalLine(record.at, describeFact(record.fact)),
   }
+}
+
+/** The user's duplicate stays in the caption until the next commit, so that there is time to follow its link. */
+function listCaptionsAtRest(moment: PlaybackMoment, hasProgram: boolean): CaptionSentences[] {
+  const statuses = describeClusterStatus(moment.frame, { hasProgram })
+  const latest = moment.facts
+    .slice(Math.max(0, moment.factCount - MAX_LOOKBACK), moment.factCount)
+    .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
+  if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
+  return [describeEvents(latest, [latest], moment, !hasProgram), ...statuses.filter(({ isIdle }) => !isIdle)]
 }
 
 /** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */

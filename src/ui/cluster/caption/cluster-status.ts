@@ -48,7 +48,7 @@ export interface ClusterStatus {
 /** Something unsettled, its consequences, and what would settle it. */
 interface Problem extends Pick<ClusterStatus, 'headline' | 'isCutOff'> {
   readonly findings?: readonly string[]
-  /** The uncommitted commands that it names. */
+  /** The commands that it holds up. */
   readonly commands?: readonly ClientCommand[]
   readonly remedy: string
 }
@@ -140,7 +140,7 @@ function describeLackOfLeader(cluster: Cluster): Problem {
       ...describeFutileElections(cluster),
       ...logs.findings,
     ],
-    commands: logs.commands,
+    commands: listUnansweredCommands(frame).map(({ command }) => command),
     remedy: suggestWayToMajority(frame),
     isCutOff:
       oneWay.length > 0 ||
@@ -361,28 +361,17 @@ function describeMissing(entries: EntrySet): string {
     : t(/* id: statusMissing */ '{servers} {count, plural, one {lacks} other {lack}} {commands}.', values)
 }
 
-/** A missing reply is told with the problem that holds up its command if there is room, and otherwise by itself. */
+/** A missing reply is told with the problem that holds up its command, if there is one, and otherwise by itself. */
 function addMissingReplies(problems: readonly Problem[], { frame, reference, isSound }: Cluster): Problem[] {
   const unanswered = listUnansweredCommands(frame)
   const findProblem = (command: ClientCommand) =>
-    problems.find(
-      ({ findings = [], commands = [] }) =>
-        findings.length < FINDINGS_PER_CAPTION && commands.some((other) => dequal(other, command)),
-    )
-  const extended = problems.map((problem) => {
-    const commands = unanswered
-      .map(({ command }) => command)
-      .filter((command) => findProblem(command) === problem)
-    return commands.length === 0
-      ? problem
-      : {
-          ...problem,
-          remedy: joinSentences(
-            problem.remedy,
-            t('{client} has no reply for {commands} and may retry.', nameCommands(commands)),
-          ),
-        }
-  })
+    problems.find(({ commands = [] }) => commands.some((other) => dequal(other, command)))
+  const extended = problems.map((problem) =>
+    addWaitingClient(
+      problem,
+      unanswered.map(({ command }) => command).filter((command) => findProblem(command) === problem),
+    ),
+  )
   const byFate = groups(
     unanswered.filter(({ command }) => findProblem(command) === undefined),
     (operation) => (isSound || !operation.once ? getCommandFate(operation, reference, frame) : 'unknown'),
@@ -398,8 +387,21 @@ function addMissingReplies(problems: readonly Problem[], { frame, reference, isS
   ]
 }
 
+function addWaitingClient(problem: Problem, commands: readonly ClientCommand[]): Problem {
+  if (commands.length === 0) return problem
+  const { findings = [], remedy } = problem
+  const sentence = t(
+    /* id: statusNoReply */ '{client} has no reply for {commands} and may retry.',
+    nameCommands(commands),
+  )
+  // In a single caption it comes last, so that it does not part the remedy from what that refers to.
+  return findings.length < FINDINGS_PER_CAPTION
+    ? { ...problem, remedy: joinSentences(remedy, sentence) }
+    : { ...problem, findings: [...findings, sentence] }
+}
+
 const describeNoReply = (commands: readonly ClientCommand[]): string =>
-  t(/* id: statusNoReply */ '{client} has no reply for {commands}.', nameCommands(commands))
+  t('{client} has no reply for {commands}.', nameCommands(commands))
 
 function describeFate(fate: CommandFate, commands: readonly ClientCommand[]): Problem {
   const values = nameCommands(commands)

@@ -73,12 +73,13 @@ test.for([
     'the user',
     shortRun({}, ELECT_S1, [100, send(1, 1)], [111, crash(1)], [200, timeOut(2)], [350, send(2, 1)]),
   ],
-] as const)('a retry by %s is named as a duplicate', ([, run]) => {
-  expect(captionAt(run, 381)).toMatchObject({
-    headline: sourceText('isCommittedTwice', { command: 'x←1', copyCount: 2 }),
-    detail: sourceText('duplicateLacksSession'),
-    namesDuplicate: true,
-  })
+] as const)('a retry by %s is named as a duplicate, and again at rest', ([, run]) => {
+  for (const ms of [381, 1500])
+    expect(captionAt(run, ms)).toMatchObject({
+      headline: sourceText('isCommittedTwice', { command: 'x←1', copyCount: 2 }),
+      detail: sourceText('duplicateLacksSession'),
+      namesDuplicate: true,
+    })
 })
 
 test('an equal command that follows the reply is no duplicate', () => {
