@@ -8,7 +8,7 @@ import { formatCommandInSentence } from './sentence.ts'
 const MAX_LISTED_COMMANDS = 5
 
 /**
- * Formats commands as `x←1, y←2 and 2 copies of x←3`. A long list names the latest, and counts the rest. A string is
+ * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list names the latest, and counts the rest. A string is
  * printed as it is.
  */
 export function formatCommandList(commands: readonly (ClientCommand | string)[]): string {
@@ -16,7 +16,7 @@ export function formatCommandList(commands: readonly (ClientCommand | string)[])
   const names = groups(listed, (command) =>
     typeof command === 'string' ? command : formatCommandInSentence(command),
   ).map(([command, { length: count }]) =>
-    count === 1 ? command : t('{count} copies of {command}', { count, command }),
+    count === 1 ? command : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command }),
   )
   const count = commands.length - listed.length
   return formatList(count === 0 ? names : [...names, t('{count} earlier commands', { count })])

@@ -84,7 +84,7 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
     if (!mustWait(frame, actions, isPaused)) return perform(run, frame)
-    // A retry goes first, because a new command would withdraw the offer.
+    // A retry goes first, because a new command can withdraw the offer.
     store.setState({
       actions: action === 'retry' ? [action, ...actions] : [...actions, action],
       since: frame.eventCount,

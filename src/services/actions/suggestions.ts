@@ -1,9 +1,8 @@
 // What the one-click actions suggest in a given state: which command to send and to whom, which servers to cut
 // off, which server to restart, and which repair to replay.
 
-import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
-import { isWriteStranded } from '#analysis/queries/clients.ts'
+import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   type ClusterSummary,
   canSendMessage,
@@ -152,19 +151,11 @@ export function findServerToRestart({ servers, scriptDone }: Frame, { script }: 
 }
 
 /**
- * Returns the oldest write that was sent once and has had no reply, or `null`. Its entry may have survived, in which
- * case a retry applies it twice (§8). It is no longer offered once the user has retried it or has moved on to a new
- * command, except that its loss renews the offer.
+ * Returns the oldest of the unanswered commands that was sent once and has no reply in sight, or `null`. Its entry may
+ * have survived, in which case a retry applies it twice (§8).
  */
 export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
-  const [client] = frame.clients
-  const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
-  const failed = operations.filter((operation) => needsRetry(operation, frame))
-  const isNewCommand = (operation: ClientOperation) =>
-    !failed.includes(operation) && !operations.some((other) => repeats(operation, other))
-  const supersedes = (later: ClientOperation, write: ClientOperation) =>
-    repeats(later, write) || (later.issuedIn > (write.lostIn ?? write.issuedIn) && isNewCommand(later))
-  const offered = failed.find((write) => !operations.some((later) => supersedes(later, write)))
+  const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
 }
 
@@ -175,6 +166,3 @@ function needsRetry(operation: ClientOperation, frame: Frame): boolean {
   if (!once || session !== null) return false
   return state === 'given up' || isWriteStranded(operation, frame)
 }
-
-const repeats = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
-  serial > earlier.serial && dequal(command, earlier.command)

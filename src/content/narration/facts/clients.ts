@@ -211,13 +211,21 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
       ),
     ],
   }),
-  CommandLost: ({ command, index, term }, client) => ({
-    summary: [
-      claim('commandWasLost', 'The command {command} is lost.', { command }),
-      claim('commandWasLost', 'It was never committed, and {client} got no reply.', {
-        client,
-      }),
-    ],
+  CommandLost: ({ command, index, term, hasOtherAttempt }, client) => ({
+    summary: hasOtherAttempt
+      ? [
+          claim(
+            'commandWasLost',
+            /* id: attemptIsLost */ 'One of {client}’s attempts at {command} is lost.',
+            { client, command },
+          ),
+        ]
+      : [
+          claim('commandWasLost', 'The command {command} is lost.', { command }),
+          claim('commandWasLost', 'It was never committed, and {client} got no reply.', {
+            client,
+          }),
+        ],
     statement: claim('commandWasLost', '{client} <b>lost its command {command}</b>.', { client, command }),
     explanation: [
       claim('commandWasLost', 'No server has its entry (index {index}, term {term}) anymore.', {

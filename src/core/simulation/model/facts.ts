@@ -57,6 +57,8 @@ export type SimulatorFact =
       readonly command: ClientCommand
       readonly index: LogIndex
       readonly term: Term
+      /** Set if the user has also sent an equal command that is not lost, as with *Retry*. */
+      readonly hasOtherAttempt?: true
     }
   /**
    * A write has been committed again at `index`, because its request was repeated (§8). `copyCount` includes this entry.

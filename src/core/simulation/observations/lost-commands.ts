@@ -1,6 +1,7 @@
 // A client that gets no reply cannot tell whether its command took effect. The simulator can, so it follows the
 // entry of each command that was sent only once, and reports when that command is lost for good.
 
+import { dequal } from 'dequal'
 import type { LogIndex } from '../../base/ids.ts'
 import { type EntryId, entriesBetween, type Log, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
@@ -27,8 +28,22 @@ function track(world: SimulationEventContext, before: ClientOperation): ClientOp
   const isGone = (id: EntryId) => isOverruled(world, id) && !hasCopy(world, id.index, serial)
   if (!isGone(entry) || !duplicateEntries.every(isGone) || canBeAppendedAgain(world, operation))
     return operation
-  world.fact({ kind: 'CommandLost', client: MANUAL_CLIENT_ID, serial, command, ...entry })
+  world.fact({
+    kind: 'CommandLost',
+    client: MANUAL_CLIENT_ID,
+    serial,
+    command,
+    ...entry,
+    ...(hasOtherAttempt(world, operation) && { hasOtherAttempt: true }),
+  })
   return { ...operation, lostIn: world.event }
+}
+
+function hasOtherAttempt(world: SimulationEventContext, { serial, command }: ClientOperation): boolean {
+  const { open, done } = world.client(MANUAL_CLIENT_ID)
+  return [...open, ...done].some(
+    (other) => other.serial !== serial && other.lostIn === undefined && dequal(other.command, command),
+  )
 }
 
 /** Adds the entry that a leader has just appended for the command, if any. */

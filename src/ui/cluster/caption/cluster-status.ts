@@ -2,6 +2,7 @@
 
 import { greatest, groups, range } from 'd3-array'
 import { dequal } from 'dequal'
+import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   areConnected,
   canServerReachQuorum,
@@ -14,7 +15,7 @@ import {
 import { formatCommandList } from '#content/narration/command-list.ts'
 import { describeOneWayLinks } from '#content/narration/one-way-links.ts'
 import { describeRunningVoterShortage } from '#content/narration/quorum.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatCommandInSentence, formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -23,15 +24,15 @@ import { listMembers } from '#core/raft/model/configuration.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
+import { findCommandToRetry, listRivalRecipients } from '#services/actions/suggestions.ts'
 import {
   type CommandFate,
   type EntrySet,
   getCommandFate,
+  listEntriesToName,
   listExtraEntries,
   listMissingEntries,
-  listUnansweredCommands,
   listVotersWithoutLeader,
-  nameEntries,
 } from './unsettled.ts'
 
 /** One caption about the state of a cluster. */
@@ -97,7 +98,9 @@ const findUnchallengedLeader = (frame: Frame): ServerViewModel | undefined =>
       canServerReachQuorum(frame, leader) &&
       frame.servers.every(
         ({ id, currentTerm, lastTerm }) =>
-          (areConnected(frame, id, leader.id) ? currentTerm : lastTerm) <= leader.currentTerm,
+          (listMembers(leader.members).includes(id) && areConnected(frame, id, leader.id)
+            ? currentTerm
+            : lastTerm) <= leader.currentTerm,
       ),
   )
 
@@ -140,7 +143,7 @@ function describeLackOfLeader(cluster: Cluster): Problem {
       ...describeFutileElections(cluster),
       ...logs.findings,
     ],
-    commands: listUnansweredCommands(frame).map(({ command }) => command),
+    commands: listCommands(listUnansweredCommands(frame.clients)),
     remedy: suggestWayToMajority(frame),
     isCutOff:
       oneWay.length > 0 ||
@@ -218,19 +221,19 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
     (leader.lastTerm === leader.currentTerm && leader.commitIndex < leader.lastIndex)
   if (isSound && !isReplicating)
     return [
-      ...listExtraEntries(connected, leader).map((strays) => describeStrayEntries(strays, leader)),
+      ...listExtraEntries(connected, leader).map((strays) => describeStrayEntries(strays, cluster)),
       ...describeEntriesOfEarlierTerm(cluster),
     ]
-  const logs = describeLogs(connected, cluster, frame.committed)
-  const remedy = isSound
-    ? t('The leader keeps sending its entries until the followers acknowledge them.')
-    : ''
-  return logs.findings.length === 0 ? [] : [{ headline: describeLeadership(frame), ...logs, remedy }]
+  const headline = describeLeadership(frame)
+  const { findings, commands } = describeLogs(connected, cluster, frame.committed)
+  // Who has which entry changes too fast to be read.
+  if (isSound) return [{ headline, commands, remedy: t('It is still copying entries to its followers.') }]
+  return findings.length === 0 ? [] : [{ headline, findings, remedy: '' }]
 }
 
 /** A follower deletes an entry only when it conflicts with one of the leader's (§5.3), and this leader has none there. */
-function describeStrayEntries(strays: EntrySet, { id }: ServerViewModel): Problem {
-  const values = { ...nameEntrySet(strays), leader: formatNodeName(id) }
+function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
+  const values = { ...nameEntrySet(strays, frame), leader: formatNodeName(id) }
   return {
     headline:
       values.count === 0
@@ -240,7 +243,7 @@ function describeStrayEntries(strays: EntrySet, { id }: ServerViewModel): Proble
             values,
           ),
     findings: [t('A follower deletes only entries that conflict.')],
-    commands: strays.commands,
+    commands: listCommands(strays.entries),
     remedy: t(
       /* id: nextCommandReplaces */ 'The next command will replace {count, plural, one {it} other {them}}.',
       values,
@@ -250,10 +253,10 @@ function describeStrayEntries(strays: EntrySet, { id }: ServerViewModel): Proble
 
 /** A leader commits an entry from an earlier term only along with one of its own (§5.4.2). */
 function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Problem[] {
-  const uncommitted = nameEntries(leader, frame.committed, leader.lastIndex)
-  const commands = uncommitted ?? nameEntries(leader, leader.commitIndex, leader.lastIndex)
-  if (commands === null) return []
-  const values = { ...nameCommands(commands), leader: formatNodeName(leader.id) }
+  const uncommitted = listEntriesToName(leader, frame.committed, leader.lastIndex)
+  const entries = uncommitted ?? listEntriesToName(leader, leader.commitIndex, leader.lastIndex)
+  if (entries === null) return []
+  const values = { ...nameEntrySet({ servers: [], entries }, frame), leader: formatNodeName(leader.id) }
   const findings = [t('It needs an entry from its own term first.')]
   if (uncommitted === null) {
     const headline = t(
@@ -270,7 +273,7 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
     /* id: nextCommandCommits */ 'The next command will commit {count, plural, one {{commands}} other {them}} too.',
     values,
   )
-  return [{ headline, findings, commands, remedy }]
+  return [{ headline, findings, commands: listCommands(entries), remedy }]
 }
 
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
@@ -329,7 +332,11 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
 }
 
 /** Says how logs differ from the first `length` entries of the reference, which include all the committed ones. */
-function describeLogs(servers: readonly ServerViewModel[], { reference, isSound }: Cluster, length: number) {
+function describeLogs(
+  servers: readonly ServerViewModel[],
+  { frame, reference, isSound }: Cluster,
+  length: number,
+) {
   if (!isSound) {
     const differing = servers.filter((server) => compareLogRecency(server, reference) !== 0)
     const values = { ...nameServers(differing), server: formatNodeName(reference.id) }
@@ -339,61 +346,54 @@ function describeLogs(servers: readonly ServerViewModel[], { reference, isSound 
   const uncommitted = listExtraEntries(servers, reference, length)
   return {
     findings: [
-      ...uncommitted.map(describeUncommitted),
-      ...listMissingEntries(servers, reference, length).map(describeMissing),
+      ...uncommitted.map((set) => describeUncommitted(set, frame)),
+      ...listMissingEntries(servers, reference, length).map((set) => describeMissing(set, frame)),
     ],
-    commands: uncommitted.flatMap(({ commands }) => commands),
+    commands: uncommitted.flatMap(({ entries }) => listCommands(entries)),
   }
 }
 
-const describeUncommitted = (entries: EntrySet): string =>
-  entries.commands.length === 0
-    ? t('There are uncommitted entries on {servers}.', nameEntrySet(entries))
+const describeUncommitted = (set: EntrySet, frame: Frame): string =>
+  set.entries.length === 0
+    ? t('There are uncommitted entries on {servers}.', nameEntrySet(set, frame))
     : t(
         /* id: statusUncommitted */ '{commands} {count, plural, one {is} other {are}} on {servers}, but not committed.',
-        nameEntrySet(entries),
+        nameEntrySet(set, frame),
       )
 
-function describeMissing(entries: EntrySet): string {
-  const values = { ...nameEntrySet(entries), count: entries.servers.length }
-  return entries.commands.length === 0
+function describeMissing(set: EntrySet, frame: Frame): string {
+  const values = { ...nameEntrySet(set, frame), count: set.servers.length }
+  return set.entries.length === 0
     ? t('{servers} {count, plural, one {is} other {are}} missing entries.', values)
     : t(/* id: statusMissing */ '{servers} {count, plural, one {lacks} other {lack}} {commands}.', values)
 }
 
 /** A missing reply is told with the problem that holds up its command, if there is one, and otherwise by itself. */
 function addMissingReplies(problems: readonly Problem[], { frame, reference, isSound }: Cluster): Problem[] {
-  const unanswered = listUnansweredCommands(frame)
+  const unanswered = listUnansweredCommands(frame.clients)
   const findProblem = (command: ClientCommand) =>
     problems.find(({ commands = [] }) => commands.some((other) => dequal(other, command)))
   const extended = problems.map((problem) =>
     addWaitingClient(
       problem,
-      unanswered.map(({ command }) => command).filter((command) => findProblem(command) === problem),
+      listCommands(unanswered).filter((command) => findProblem(command) === problem),
+      frame,
     ),
   )
   const byFate = groups(
     unanswered.filter(({ command }) => findProblem(command) === undefined),
     (operation) => (isSound || !operation.once ? getCommandFate(operation, reference, frame) : 'unknown'),
   )
-  return [
-    ...extended,
-    ...byFate.map(([fate, operations]) =>
-      describeFate(
-        fate,
-        operations.map(({ command }) => command),
-      ),
-    ),
-  ]
+  return [...extended, ...byFate.map(([fate, operations]) => describeFate(fate, listCommands(operations)))]
 }
 
-function addWaitingClient(problem: Problem, commands: readonly ClientCommand[]): Problem {
+function addWaitingClient(problem: Problem, commands: readonly ClientCommand[], frame: Frame): Problem {
   if (commands.length === 0) return problem
   const { findings = [], remedy } = problem
-  const sentence = t(
-    /* id: statusNoReply */ '{client} has no reply for {commands} and may retry.',
-    nameCommands(commands),
-  )
+  const isRetryOffered = findCommandToRetry(frame) !== null && listRivalRecipients(frame).length === 0
+  const sentence = !isRetryOffered
+    ? describeNoReply(commands)
+    : t(/* id: statusNoReply */ '{client} has no reply for {commands} and may retry.', nameCommands(commands))
   // In a single caption it comes last, so that it does not part the remedy from what that refers to.
   return findings.length < FINDINGS_PER_CAPTION
     ? { ...problem, remedy: joinSentences(remedy, sentence) }
@@ -448,13 +448,28 @@ const nameServers = (servers: readonly ServerViewModel[]) => ({
   count: servers.length,
 })
 
-const nameCommands = (commands: readonly ClientCommand[]) => ({
+const nameCommands = (commands: readonly (ClientCommand | string)[]) => ({
   client: formatNodeName(MANUAL_CLIENT_ID),
   commands: formatCommandList(commands),
   count: commands.length,
 })
 
-const nameEntrySet = ({ servers, commands }: EntrySet) => ({
-  servers: formatNodeList(servers),
-  ...nameCommands(commands),
-})
+/** After a retry, several entries hold the same command, so it does not identify one of them by itself. */
+function nameEntrySet({ servers, entries }: EntrySet, frame: Frame) {
+  const others = frame.servers
+    .flatMap((server) => server.entries)
+    .filter((other) => !entries.some(({ index, term }) => index === other.index && term === other.term))
+  const names = entries.map(({ command, index, term }) =>
+    others.some((other) => dequal(other.command, command))
+      ? t(/* id: copyOfCommand */ '{command} (entry {index}, term {term})', {
+          command: formatCommandInSentence(command),
+          index,
+          term,
+        })
+      : command,
+  )
+  return { servers: formatNodeList(servers), ...nameCommands(names) }
+}
+
+const listCommands = (holders: readonly { readonly command: ClientCommand }[]): ClientCommand[] =>
+  holders.map(({ command }) => command)

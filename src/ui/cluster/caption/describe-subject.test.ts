@@ -82,6 +82,32 @@ test.for([
     })
 })
 
+test('once a retry is committed, the command is not called lost or uncommitted', () => {
+  const run = shortRun(
+    {},
+    ELECT_S1,
+    [50, ISOLATE_S1, send(1, 1), timeOut(2)],
+    [100, send(2, 1)],
+    [1600, { kind: 'Heal' }],
+  )
+  expect(captionAt(run, 1500).detail).toContain(
+    sourceText('copyOfCommand', { command: 'x←1', index: 1, term: 1 }),
+  )
+  expect(captionAt(run, 1700).detail).toContain(sourceText('attemptIsLost', { client: 'C1', command: 'x←1' }))
+})
+
+test('a command whose retry went astray is still known to be committed', () => {
+  const run = shortRun(
+    { settings: { noOp: true } },
+    ELECT_S1,
+    [100, send(1, 1)],
+    [111, crash(1)],
+    [130, send(1, 1), timeOut(2)],
+    [300, restart(1)],
+  )
+  expect(captionAt(run, 2000).headline).toMatch(sourcePattern('statusCommittedWithoutReply'))
+})
+
 test('an equal command that follows the reply is no duplicate', () => {
   const run = shortRun({}, ELECT_S1, [100, send(1, 1)], [200, send(1, 1)])
   expect(captionAt(run, 231).headline).toBe(sourceText('commandIsCommitted', { command: 'x←1' }))

@@ -47,8 +47,9 @@ function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'ClientAnswered':
       return fact.result.kind === 'Done' ? [] : null
     case 'ClientGaveUp':
-    case 'CommandLost':
       return []
+    case 'CommandLost':
+      return fact.hasOtherAttempt ? null : []
     default:
       return null
   }

@@ -1,11 +1,13 @@
-// What is still open in a frame: where the logs differ, who is about to time out, and which of the user's commands have no reply.
+// What is still open in a frame: where the logs differ, who is about to time out, and what became of commands without a reply.
 
 import { groups } from 'd3-array'
 import { dequal } from 'dequal'
+import { listUserOperations } from '#analysis/queries/clients.ts'
 import { canSendMessage, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isVoter } from '#core/raft/model/configuration.ts'
+import type { EntryId } from '#core/raft/model/log.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
@@ -13,7 +15,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 export interface EntrySet {
   readonly servers: readonly ServerId[]
   /** Empty if the entries are too many to name, hold no command, or lie outside the frame's window. */
-  readonly commands: readonly KeyValueCommand[]
+  readonly entries: readonly (EntryId & { readonly command: KeyValueCommand })[]
 }
 
 /** The most entries that are named by their commands. */
@@ -26,7 +28,7 @@ export const listExtraEntries = (
   length: number = reference.lastIndex,
 ): EntrySet[] =>
   collectEntries(servers, (server) =>
-    nameEntries(server, Math.min(length, countMatchingEntries(server, reference)), server.lastIndex),
+    listEntriesToName(server, Math.min(length, countMatchingEntries(server, reference)), server.lastIndex),
   )
 
 /** Lists what `servers` lack of the first `length` entries of `reference`. */
@@ -35,28 +37,32 @@ export const listMissingEntries = (
   reference: ServerViewModel,
   length: number = reference.lastIndex,
 ): EntrySet[] =>
-  collectEntries(servers, (server) => nameEntries(reference, countMatchingEntries(server, reference), length))
+  collectEntries(servers, (server) =>
+    listEntriesToName(reference, countMatchingEntries(server, reference), length),
+  )
 
 /** Groups the servers that have equal results, and leaves out those with none. */
 function collectEntries(
   servers: readonly ServerViewModel[],
-  findEntries: (server: ServerViewModel) => EntrySet['commands'] | null,
+  findEntries: (server: ServerViewModel) => EntrySet['entries'] | null,
 ): EntrySet[] {
   return groups(servers, (server) => JSON.stringify(findEntries(server))).flatMap(([, alike]) => {
-    const commands = findEntries(alike[0] as ServerViewModel)
-    return commands === null ? [] : { servers: alike.map(({ id }) => id), commands }
+    const entries = findEntries(alike[0] as ServerViewModel)
+    return entries === null ? [] : { servers: alike.map(({ id }) => id), entries }
   })
 }
 
-/** Returns `EntrySet.commands` for a server's entries after index `after` through `last`, or `null` if there are none. */
-export function nameEntries(
+/** Returns `EntrySet.entries` for a server's entries after index `after` through `last`, or `null` if there are none. */
+export function listEntriesToName(
   { entries }: ServerViewModel,
   after: number,
   last: number,
-): EntrySet['commands'] | null {
+): EntrySet['entries'] | null {
   if (last <= after) return null
-  const known = entries.filter(({ index }) => index > after && index <= last).map(({ command }) => command)
-  const commands = known.filter(isKeyValueCommand)
+  const known = entries.filter(({ index }) => index > after && index <= last)
+  const commands = known.flatMap(({ index, term, command }) =>
+    isKeyValueCommand(command) ? { index, term, command } : [],
+  )
   return known.length === last - after && commands.length <= MAX_NAMED_ENTRIES ? commands : []
 }
 
@@ -89,34 +95,24 @@ export const isElectionDue = (frame: Frame): boolean =>
     ({ electionDue }) => electionDue <= frame.at + frame.settings.electionTimeoutMax,
   )
 
-/** Lists the user's commands that have no reply, except those that the user has retried, or has given up and moved on from. */
-export function listUnansweredCommands({ clients: [client] }: Frame): ClientOperation[] {
-  const operations = [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
-  const isSuperseded = ({ serial, command, state, cause }: ClientOperation) =>
-    operations.some(
-      (later) =>
-        later.serial > serial &&
-        (dequal(later.command, command) || (state === 'given up' && later.issuedIn > cause)),
-    )
-  return operations.filter(
-    (operation) =>
-      operation.result === null && isKeyValueCommand(operation.command) && !isSuperseded(operation),
-  )
-}
-
 /** What the simulator knows about a command that has no reply. */
 export type CommandFate = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
 
-/** Returns a command's fate. `reference` must have all the committed entries. */
+/** Returns the fate of a command, over all the attempts at it. `reference` must have all the committed entries. */
 export function getCommandFate(
-  { entry, lostIn, once, state }: ClientOperation,
+  { command, once, state }: ClientOperation,
   reference: ServerViewModel,
-  { committed }: Frame,
+  { committed, clients }: Frame,
 ): CommandFate {
-  if (lostIn !== undefined) return 'lost'
-  if (entry && entry.index <= committed && findTermAt(reference, entry.index) === entry.term)
+  if (once ? state === 'backing off' : state !== 'given up') return 'retrying'
+  const appended = listUserOperations(clients).flatMap(({ entry, lostIn, ...attempt }) =>
+    entry && attempt.result === null && dequal(attempt.command, command)
+      ? { ...entry, isLost: lostIn !== undefined }
+      : [],
+  )
+  if (appended.some(({ index, term }) => index <= committed && findTermAt(reference, index) === term))
     return 'committed'
-  const willResend = once ? state === 'backing off' : state !== 'given up'
-  if (willResend) return 'retrying'
-  return once && entry === undefined ? 'undelivered' : 'unknown'
+  // The simulator follows the entries of only those commands that are sent once.
+  if (!once || appended.some(({ isLost }) => !isLost)) return 'unknown'
+  return appended.length === 0 ? 'undelivered' : 'lost'
 }

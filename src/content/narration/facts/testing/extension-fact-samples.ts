@@ -46,7 +46,10 @@ export const CLIENT_FACT_SAMPLES = {
   ClientNeedsSession: [c1],
   ClientLostSession: [c1],
   ClientTimedOut: [{ ...c1, waited: 250_000 }],
-  CommandLost: [{ ...c1, serial: 1, index: 2, term: 1 }],
+  CommandLost: [
+    { ...c1, serial: 1, index: 2, term: 1 },
+    { ...c1, serial: 1, index: 2, term: 1, hasOtherAttempt: true },
+  ],
   CommandDuplicated: [
     { ...c1, index: 2, copyCount: 2, hasSession: true },
     { ...c1, index: 3, copyCount: 3, hasSession: false },

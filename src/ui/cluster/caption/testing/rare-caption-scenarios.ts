@@ -183,10 +183,10 @@ const REPLICATION = {
 }
 
 const CLIENTS = {
-  'two commands are given up and lost together': shortRun(
+  'commands are given up and lost together': shortRun(
     { settings: { noOp: true, clientPatience: millis(50) } },
     ELECT_S1,
-    [50, { kind: 'Partition', groups: [[1], [2], [3]] }, putOnce('1'), putOnce('2')],
+    [50, { kind: 'Partition', groups: [[1], [2], [3]] }, putOnce('1'), putOnce('2'), putOnce('2')],
     [70, restore(2, 3), restore(3, 2), timeOut(2)],
     [130, { kind: 'Heal' }],
   ),

@@ -66,8 +66,10 @@ function listMissingReplies(
     const losses = changes.filter((change) => change.kind === 'loss' && change.command === command)
     return requests.some(({ isAnswered }) => isAnswered) || losses.length === requests.length
   }
-  const remedies: Remedy[] =
-    leader === undefined ? ['suggestRetry', ...listWaysToMajority(cluster)] : ['suggestRetry']
+  const remedies: Remedy[] = ['suggestRetry']
+  if (leader === undefined) remedies.push(...listWaysToMajority(cluster))
+  // The bar offers Retry only once a single leader is left.
+  if (cluster.servers.filter(({ role }) => role === 'leader').length > 1) remedies.push('suggestHeal')
   return [...new Set(cluster.requests.map(({ command }) => command))]
     .filter((command) => !isSettled(command))
     .map((command) => ({ kind: 'noReply', command, remedies }))

@@ -43,7 +43,7 @@ const WORDINGS: Readonly<Record<Statement['kind'], readonly RegExp[]>> = {
   suggestRetry: [/retry\b/],
 }
 
-const REST_OF_LIST = String.raw`\b(?:(?:,| and) (?:S\d|(?:\d copies of )?\w←\d+))*`
+const REST_OF_LIST = String.raw`\b(?: \([^)]*\)|(?:,| and) (?:S\d|\w←\d+))*`
 
 /** Returns the pattern of the captions that make a statement. */
 export function buildWordingPattern({ kind, server, command }: Statement): RegExp {
