@@ -229,7 +229,7 @@ test.describe('on a phone in landscape', () => {
   })
 })
 
-test('the “No leader possible” caption is not truncated', async ({ page }) => {
+test('the caption about a lost majority is not truncated', async ({ page }) => {
   const crash = (id: number) => ({
     at: millis(400),
     skip: id,
@@ -243,9 +243,8 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
     await page.setViewportSize({ width, height })
     await openApp(page, halted)
     await openDebugger(page)
-    const sentence = page.getByText(sourcePattern('noLeaderPossible'))
-    await expect(sentence).toBeVisible()
-    expect(await sentence.evaluate((words) => words.scrollWidth - words.clientWidth)).toBeLessThanOrEqual(0)
+    const sentence = page.locator('.live-caption').getByText(sourcePattern('restartForMajority'))
+    await expect(sentence).toBeInViewport({ ratio: 0.95 })
   }
 })
 

@@ -167,7 +167,10 @@ function suggestRestarting(count: number, { servers, cuts }: Frame): string {
   if (servers.some(({ state }) => state === 'paused'))
     return t('Resume or restart servers to restore the majority.')
   return cuts.length === 0
-    ? t('Restart {count, plural, one {a server} other {# servers}} to restore the majority.', { count })
+    ? t(
+        /* id: restartForMajority */ 'Restart {count, plural, one {a server} other {# servers}} to restore the majority.',
+        { count },
+      )
     : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
 }
 
@@ -175,7 +178,7 @@ function suggestHealing({ servers }: Frame): string {
   const down = servers.filter(({ state }) => state === 'down')
   return down.length === 0
     ? t(/* id: healForMajority */ 'Heal the network so that a majority can communicate.')
-    : t('Heal the network, and restart {servers}.', nameServers(down))
+    : t(/* id: healAndRestart */ 'Heal the network, and restart {servers}.', nameServers(down))
 }
 
 /** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */
@@ -309,16 +312,6 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
   )
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: formatNodeName(leader.id), state }
-  const remedy =
-    listMissingEntries(servers, leader).length > 0
-      ? t(
-          '{state, select, down {Restart} other {Resume}} {servers} to let {count, plural, one {it} other {them}} catch up.',
-          values,
-        )
-      : t(
-          'Send a command and {state, select, down {restart} other {resume}} {servers} to make the logs match.',
-          values,
-        )
   return [
     {
       headline: t(
@@ -326,9 +319,28 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
         values,
       ),
       ...describeLogs(servers, cluster, leader.lastIndex),
-      remedy: isSound ? remedy : '',
+      remedy: isSound ? suggestBringingBack(servers, state, cluster) : '',
     },
   ]
+}
+
+function suggestBringingBack(
+  servers: readonly ServerViewModel[],
+  state: 'down' | 'paused',
+  { frame, reference: leader }: Cluster,
+): string {
+  const isCutOff = frame.cuts.some(([from, to]) => from === leader.id && servers.some(({ id }) => id === to))
+  if (isCutOff && state === 'down') return suggestHealing(frame)
+  const values = { ...nameServers(servers), state }
+  return listMissingEntries(servers, leader).length > 0
+    ? t(
+        '{state, select, down {Restart} other {Resume}} {servers} to let {count, plural, one {it} other {them}} catch up.',
+        values,
+      )
+    : t(
+        'Send a command and {state, select, down {restart} other {resume}} {servers} to make the logs match.',
+        values,
+      )
 }
 
 /** Says how logs differ from the first `length` entries of the reference, which include all the committed ones. */

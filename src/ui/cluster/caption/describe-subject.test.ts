@@ -153,6 +153,11 @@ test('a stray entry is explained at rest', () => {
   expect(detail).toContain(sourceText('nextCommandReplaces', { count: 1 }))
 })
 
+test('a server that is down and cut off needs more than a restart', () => {
+  const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, crash(1), timeOut(2)], [100, send(2, 1)])
+  expect(captionAt(run, 2000).detail).toContain(sourceText('healAndRestart', { servers: 'S1' }))
+})
+
 test('steady load is summarized, but a command of the user’s is still followed to its commit', () => {
   const run = shortRun({ settings: { clientRate: 20 } }, ELECT_S1, [2025, send(1, 77)])
   for (const ms of [1500, 1725, 1910])
