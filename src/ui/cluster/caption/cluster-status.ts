@@ -1,6 +1,6 @@
 // When nothing new happens, the caption explains what is still unsettled, and what would settle it.
 
-import { greatest, groups, range } from 'd3-array'
+import { greatest, groups, least, range } from 'd3-array'
 import { dequal } from 'dequal'
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
@@ -380,11 +380,14 @@ function describeMissing(set: EntrySet, frame: Frame): string {
     : t(/* id: statusMissing */ '{servers} {count, plural, one {lacks} other {lack}} {commands}.', values)
 }
 
-/** A missing reply is told with the problem that holds up its command, if there is one, and otherwise by itself. */
+/** A missing reply is told with the shortest problem that holds up its command, or else by itself. */
 function addMissingReplies(problems: readonly Problem[], { frame, reference, isSound }: Cluster): Problem[] {
   const unanswered = listUnansweredCommands(frame.clients)
   const findProblem = (command: ClientCommand) =>
-    problems.find(({ commands = [] }) => commands.some((other) => dequal(other, command)))
+    least(
+      problems.filter(({ commands = [] }) => commands.some((other) => dequal(other, command))),
+      ({ findings = [] }) => findings.length,
+    )
   const extended = problems.map((problem) =>
     addWaitingClient(
       problem,
