@@ -14,7 +14,7 @@ import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { type CaptionSubject, findSubjectOfGroup } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
-import { describeClusterStatus } from '#ui/cluster/caption/cluster-status.ts'
+import { describeClusterStatus } from '#ui/cluster/caption/status/cluster-status.ts'
 import { choosePanes } from './moments.ts'
 import { canAffectOutline, type OutlineItem, outlineRun } from './run-outline.ts'
 

@@ -12,7 +12,7 @@ import { type Act, crash, restart, shortRun } from '#core/simulation/testing/sho
 import { World } from '#core/simulation/world.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
-import { describeClusterStatus } from './cluster-status.ts'
+import { describeClusterStatus } from './status/cluster-status.ts'
 
 /** A sentence's servers and commands in the order in which it names them, and the run at that time. */
 interface Evidence {

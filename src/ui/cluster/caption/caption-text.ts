@@ -20,10 +20,10 @@ import {
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
-import { describeClusterStatus } from './cluster-status.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { describeSubject } from './describe-subject.ts'
-import { isElectionDue } from './unsettled.ts'
+import { describeClusterStatus } from './status/cluster-status.ts'
+import { isElectionDue } from './status/unsettled.ts'
 
 /** The text of the caption below the ring. */
 export interface CaptionText {
