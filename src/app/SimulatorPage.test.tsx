@@ -280,7 +280,7 @@ describe('scenarios', () => {
     expect(readTexts('[data-status-of="1"], [data-status-of="3"]')).toEqual(['voted for S5', 'voted for S2'])
     expect(readTexts('.ring-pane .tally')).toHaveLength(3)
     expect(readTexts('.ring-pane .tally.reached')).toEqual([])
-    await expectText(caption, sourceText('votesFor', { server: 'S3', candidate: 'S2' }))
+    await expectText(caption, sourceText('voteIsSplit', { servers: 'S2, S4 and S5', tallies: '2 to 1 to 2' }))
     const { href, target, rel } = within(caption()).getByRole<HTMLAnchorElement>('link', {
       name: /^§5\.2.*leader election/,
     })

@@ -82,7 +82,7 @@ describe('the oracle', () => {
   test.each([
     ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
     ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
-    ['duplicate', 3, [SEND, RETRY]],
+    ['duplicate', 3, [CRASH, SPLIT, SEND, RETRY, HEAL, SEND]],
     ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
     ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
   ])('without captions, reports: %s', { tags: 'slow' }, async (kinds, servers, buttons) => {
