@@ -106,7 +106,7 @@ function describeItems(items: readonly OutlineItem[], moment: PlaybackMoment): P
 }
 
 function buildCaption(item: OutlineItem, moment: PlaybackMoment): CaptionText {
-  // A long run records its events anew after a seek, and captions compare records by identity.
+  // A long run records its events again after a seek, and captions compare records by identity.
   const facts = item.facts.map(
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )

@@ -61,15 +61,15 @@ describe('the oracle', () => {
     const viewing = await watch([CRASH])
     const crash = buildWordingPattern({ kind: 'crash', server: 'S3' })
     const told = viewing.samples.find(({ text }) => crash.test(text)) as CaptionSample
-    const tellOnly = (fromMs: number, toMs: number, sentence = told.text) =>
+    const listOmittedIfShown = (fromMs: number, toMs: number, sentence = told.text) =>
       listOmittedKinds(viewing, ({ atMs }) =>
         atMs >= told.atMs + fromMs && atMs < told.atMs + toMs ? sentence : '',
       )
-    expect(tellOnly(0, 2000)).not.toContain('crash')
-    expect(tellOnly(0, 2000, '')).toContain('crash')
-    expect(tellOnly(0, 600)).toContain('crash')
-    expect(tellOnly(6000, 8000)).toContain('crash')
-    expect(tellOnly(0, 2000, told.text.replace('S3', 'S1'))).toContain('crash')
+    expect(listOmittedIfShown(0, 2000)).not.toContain('crash')
+    expect(listOmittedIfShown(0, 2000, '')).toContain('crash')
+    expect(listOmittedIfShown(0, 600)).toContain('crash')
+    expect(listOmittedIfShown(6000, 8000)).toContain('crash')
+    expect(listOmittedIfShown(0, 2000, told.text.replace('S3', 'S1'))).toContain('crash')
   })
 
   test('wants a remedy with an explanation', async () => {
