@@ -9,6 +9,8 @@ export const describeCopying = (server: ServerId, command: ClientCommand): Claim
 /** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
 export const CAPTION_UPDATES = {
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
+  onlyCopyIsOnDisk: (command: ClientCommand) =>
+    claim('onlyCopyIsOnDisk', 'Its entry {command} stays on disk, but no other server has it.', { command }),
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),
   guaranteeExcludesForcing: claim(

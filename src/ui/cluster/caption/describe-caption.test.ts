@@ -59,7 +59,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     0,
     millis(untilMs),
     true,
-    { first: 'head', columns: 1 },
+    { first: 'head', columns: 4 },
     {} as RunRecordsDelta,
   )
   const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.eventCount) as FactRecord
@@ -84,6 +84,14 @@ test('once its leader is cut off, a command can be lost unless a majority has st
 
 test('a command that half of the servers have stored cannot be lost', () => {
   expect(describeCutOffCommand(115, 2)).toContain(sourceText('entryIsUncommitted'))
+})
+
+test('a crash names the command that only the crashed server has', () => {
+  const crash = scriptItemAt(115, { kind: 'Crash', server: 1 })
+  const onlyCopy = sourceText('onlyCopyIsOnDisk', { command: 'x←1' })
+  expect(play(115, 3, scriptItemAt(105, { kind: 'Isolate', server: 1 }), crash).caption).toContain(onlyCopy)
+  // The entry is on its way to the followers, and then they have it.
+  for (const ms of [115, 125]) expect(play(ms, 3, crash).caption).toContain(sourceText('stateStaysOnDisk'))
 })
 
 test('a caption that no longer holds is put in the past tense', () => {

@@ -9,6 +9,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -62,9 +63,26 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
     case 'Committed':
       // A second sentence says what was wrong with the commit.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
+    case 'ServerCrashed':
+      return fact.unwritten === 0 ? describeOnlyCopy(fact.server, frame) : null
     default:
       return null
   }
+}
+
+/** Names a crashed server's last command if no other server has that entry, and none is about to get it. */
+function describeOnlyCopy(id: ServerId, { servers, inFlightMessages }: Frame): Claim | null {
+  const { entries, lastIndex, lastTerm } = servers[id - 1] as ServerViewModel
+  const command = entries.find(({ index }) => index === lastIndex)?.command
+  if (command === undefined || !isKeyValueCommand(command) || servers.length === 1) return null
+  const isElsewhere = servers.some(
+    (other) => other.id !== id && other.lastIndex >= lastIndex && other.lastTerm >= lastTerm,
+  )
+  const isOnItsWay = inFlightMessages.some(
+    ({ message, lost }) =>
+      lost === null && message.kind === 'AppendEntries' && message.entries.at(-1)?.index === lastIndex,
+  )
+  return isElsewhere || isOnItsWay ? null : CAPTION_UPDATES.onlyCopyIsOnDisk(command)
 }
 
 /** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */

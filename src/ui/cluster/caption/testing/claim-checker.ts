@@ -90,7 +90,7 @@ export class ClaimChecker {
         0,
         after.now,
         true,
-        { first: 'head', columns: 1 },
+        { first: 'head', columns: 4 },
         {} as RunRecordsDelta,
       )
       for (const caption of captions)

@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import { logIndex } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { entryAt } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import {
@@ -23,6 +24,13 @@ export const FAULT_ORACLES: Oracles = {
     disk.currentTerm === was.currentTerm &&
     disk.votedFor === was.votedFor &&
     disk.log.length === was.log.length && { log: was.log.length },
+  onlyCopyIsOnDisk(e) {
+    const { log } = e.hostNow.disk
+    const index = logIndex(log.length)
+    const command = index > log.base ? entryAt(log, index).command : undefined
+    const isAlone = e.now.hosts.every(({ id, server }) => id === e.id || !e.agree(server, e.current, index))
+    return isAlone && command !== undefined && isKeyValueCommand(command) && { command }
+  },
   lostUnwrittenEntries: (e) => e.hostBefore.writing.cache === null && countUnwritten(e),
   lostUnsyncedEntries: (e) => e.hostBefore.writing.cache !== null && countUnwritten(e),
   lostUnsyncedChanges: (e) => e.hostBefore.writing.cache !== null,
