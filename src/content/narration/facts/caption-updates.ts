@@ -6,11 +6,13 @@ import { type Claim, claim } from './claim.ts'
 export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
   claim('isCopyingCommand', '{server} is copying {command} to the followers.', { server, command })
 
+/** Follows a crash, if the server's last entry is in no other log. */
+export const describeOnlyCopy = (command: ClientCommand): Claim =>
+  claim('onlyCopyIsOnDisk', 'Its entry {command} stays on disk, but no other server has it.', { command })
+
 /** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
 export const CAPTION_UPDATES = {
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
-  onlyCopyIsOnDisk: (command: ClientCommand) =>
-    claim('onlyCopyIsOnDisk', 'Its entry {command} stays on disk, but no other server has it.', { command }),
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),
   guaranteeExcludesForcing: claim(

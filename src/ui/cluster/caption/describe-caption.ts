@@ -4,7 +4,11 @@ import {
   getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { CAPTION_UPDATES, describeCopying } from '#content/narration/facts/caption-updates.ts'
+import {
+  CAPTION_UPDATES,
+  describeCopying,
+  describeOnlyCopy,
+} from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
@@ -64,14 +68,14 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
       // A second sentence says what was wrong with the commit.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
     case 'ServerCrashed':
-      return fact.unwritten === 0 ? describeOnlyCopy(fact.server, frame) : null
+      return fact.unwritten === 0 ? describeEntryLeftBehind(fact.server, frame) : null
     default:
       return null
   }
 }
 
 /** Names a crashed server's last command if no other server has that entry, and none is about to get it. */
-function describeOnlyCopy(id: ServerId, { servers, inFlightMessages }: Frame): Claim | null {
+function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Frame): Claim | null {
   const { entries, lastIndex, lastTerm } = servers[id - 1] as ServerViewModel
   const command = entries.find(({ index }) => index === lastIndex)?.command
   if (command === undefined || !isKeyValueCommand(command) || servers.length === 1) return null
@@ -82,7 +86,7 @@ function describeOnlyCopy(id: ServerId, { servers, inFlightMessages }: Frame): C
     ({ message, lost }) =>
       lost === null && message.kind === 'AppendEntries' && message.entries.at(-1)?.index === lastIndex,
   )
-  return isElsewhere || isOnItsWay ? null : CAPTION_UPDATES.onlyCopyIsOnDisk(command)
+  return isElsewhere || isOnItsWay ? null : describeOnlyCopy(command)
 }
 
 /** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
