@@ -1,3 +1,4 @@
+import { MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -5,6 +6,7 @@ import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/i
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { isLectureFile } from '#services/compatibility/earlier-work.ts'
+import { saveImages, takeImages } from '#services/lessons/images.ts'
 import { addLesson, loadSavedLessons, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
@@ -30,6 +32,13 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     navigate(TRACE_CHECKER_URL_FRAGMENT)
     return true
   }
+  if (isLesson) return openLessonFile(file)
+  if (file.type.startsWith('image/')) {
+    showToast(
+      t(/* id: imageNeedsEditor */ 'To add an image to a lesson, drop it onto a slide in the lesson editor.'),
+    )
+    return false
+  }
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {
     const [size, maxSize] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
     showToast(
@@ -45,14 +54,6 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     return false
   }
   const text = await file.text().catch(() => null)
-  if (text !== null && isLesson) {
-    // The editor shows any mistake with its line.
-    const markdown = text.replace(/\r\n?/g, '\n')
-    await loadSavedLessons()
-    const same = savedLessonStore.getState().all?.find((saved) => saved.text === markdown)
-    navigate(lessonEditorUrlFragment(same?.id ?? addLesson(markdown)))
-    return true
-  }
   if (text !== null && isLectureFile(text)) return openAsLesson(text)
   if (text !== null && isExperimentFile(text)) return openExperiment(text)
   const checked = text === null ? null : parseScenarioFile(text)
@@ -67,6 +68,23 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     void openScenario(run, checked.scenario)
   } else showToast(checked?.sentence ?? t('This file could not be read.'), 'bad')
   return checked?.ok === true
+}
+
+/** The editor shows any mistake with its line. */
+async function openLessonFile(file: File): Promise<boolean> {
+  const content = file.size > MAX_LESSON_FILE_BYTES ? null : await file.text().catch(() => undefined)
+  const text = content && takeImages(content.replace(/\r\n?/g, '\n'))
+  if (text === null || text === undefined || text.length > MAX_SCENARIO_FILE_LENGTH) {
+    const tooLarge = t(/* id: lessonFileTooLarge */ 'This file is too large to be a lesson.')
+    showToast(text === undefined ? t('This file could not be read.') : tooLarge, 'bad')
+    return false
+  }
+  await loadSavedLessons()
+  const same = savedLessonStore.getState().all?.find((saved) => saved.text === text)
+  // The saved lesson may have come from a link, which had no room for the images.
+  if (same !== undefined) void saveImages(text)
+  navigate(lessonEditorUrlFragment(same?.id ?? addLesson(text)))
+  return true
 }
 
 async function openAsLesson(lectureFile: string): Promise<boolean> {

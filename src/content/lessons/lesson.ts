@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -27,6 +28,11 @@ export interface Lesson {
   readonly title: string
   /** A short subtitle for the lesson list. */
   readonly description: string
+  /** Who wrote or presents the lesson, and in which course. The title slide has a line for each. */
+  readonly author?: string
+  readonly course?: string
+  /** The picture on the title slide, such as a logo. */
+  readonly image?: LessonImage
   /** The course chapter that lists the lesson; `null` for the introductory lesson. Outages have their own page. */
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | 'Outages' | null
   /** Sorts the lessons of a chapter, lowest first. */
@@ -61,6 +67,18 @@ export interface Lesson {
   readonly sources?: readonly LessonSource[]
 }
 
+/** The names of what a lesson's title slide shows. */
+export const TITLE_SLIDE_FIELDS = ['title', 'description', 'author', 'course', 'image'] as const
+/** What a lesson's title slide shows. */
+export type TitleSlideFields = Pick<Lesson, (typeof TITLE_SLIDE_FIELDS)[number]>
+
+/** An image in a user's lesson. Its data is kept apart from the lesson; see image-text.ts. */
+export interface LessonImage {
+  readonly id: string
+  /** The alternative text, for those who cannot see the image. It may be empty. */
+  readonly alt: string
+}
+
 /** The kinds of report that a lesson can cite. */
 export const LESSON_SOURCE_KINDS = [
   'Postmortem',
@@ -81,13 +99,15 @@ export interface LessonSource {
   readonly url: string
 }
 
-/** A step of a lesson. It shows a moment of a run, an experiment, or only its text. */
+/** A step of a lesson. It shows a moment of a run, an experiment, or only its text and perhaps an image. */
 export interface LessonStep extends Step, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null
   /** The ID or encoding of the experiment that the step shows. */
   readonly experiment?: string
-  /** Set if the lesson includes a built-in step by reference. */
+  /** The image of a step that shows neither a run nor an experiment. */
+  readonly image?: LessonImage
+  /** Set if the lesson includes a built-in step by reference. The step may override some of its fields. */
   readonly origin?: StepOrigin
   /** Whether the run has been edited before this step's moment, and the author has not looked at the step since. */
   readonly needsReview?: boolean
@@ -189,6 +209,14 @@ export const BLANK_STEP: LessonStep = {
 export const listScenes = ({ steps }: Pick<Lesson, 'steps'>): Scenario[] => [
   ...new Set(steps.flatMap(({ scene }) => scene ?? [])),
 ]
+
+/** Lists a lesson's images, starting with that of the title slide. One that is shown twice is listed twice. */
+export const listImages = (lesson: Pick<Lesson, 'image' | 'steps'>): LessonImage[] =>
+  [lesson, ...lesson.steps].flatMap(({ image }) => image ?? [])
+
+/** Whether two scenes are the same run, wherever each was written. */
+export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null | undefined): boolean =>
+  a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
 /** Whether a step shows neither a run nor an experiment. */
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { BLANK_LESSON, haveSameOrigin, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, isSameScene, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -175,7 +175,7 @@ function createScenarioState(
     at === position.at && (skip ?? position.skip) === (position.skip ?? skip)
   const found = steps.findIndex((step, i) => i >= minIndex && isAtPosition(step))
   const first = found === -1 ? steps.findIndex(isAtPosition) : found
-  const index = first === -1 ? Math.max(0, findLastPassedIndex(lesson, scenario, position.at)) : first
+  const index = first === -1 ? Math.max(0, findLastPassedIndex({ lesson, index: 0 }, position.at)) : first
   return { ...NO_LESSON, lesson, opened: { scene: scenario, scenario }, index }
 }
 
@@ -279,12 +279,17 @@ export function getReachedStepIndex(run: Run, state: LessonState): number {
   const scene = getCurrentStep(state)?.scene
   return !scene || state.isAnimating || isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)
     ? state.index
-    : findLastPassedIndex(state.lesson, scene, run.player.now)
+    : findLastPassedIndex(state, run.player.now)
 }
 
-function findLastPassedIndex({ steps }: Lesson, scene: Scenario, now: number): number {
-  const passed = steps.findLastIndex((step) => step.scene === scene && step.at <= now)
-  return passed === -1 ? steps.findIndex((step) => step.scene === scene) - 1 : passed
+/** A run can appear in several places. This looks only at the stretch of steps around the current one. */
+function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: number): number {
+  const isOtherRun = ({ scene }: LessonStep) => scene !== null && !isSameScene(scene, steps[index]?.scene)
+  const start = steps.findLastIndex((step, i) => i < index && isOtherRun(step)) + 1
+  const end = steps.findIndex((step, i) => i > index && isOtherRun(step))
+  const stretch = steps.slice(start, end === -1 ? undefined : end)
+  const passed = stretch.findLastIndex(({ scene, at }) => scene !== null && at <= now)
+  return start + (passed === -1 ? stretch.findIndex(({ scene }) => scene !== null) - 1 : passed)
 }
 
 /** Plays to the next step (1) or jumps to the previous one (−1). Returns false if there is none. */
@@ -305,7 +310,7 @@ function goForward(run: Run, state: LessonState): boolean {
   const index = isAnimating ? current : current + 1
   const step = lesson.steps[index]
   if (step === undefined) return endDetour(run)
-  if (!isAnimating && leadsTo(run, lesson.steps[current], step)) void animateToStep(run, index)
+  if (!isAnimating && canPlayTo(run, step)) void animateToStep(run, index)
   else void jumpToStep(run, index)
   return true
 }
@@ -319,11 +324,13 @@ function goBack(run: Run, state: LessonState): boolean {
   return true
 }
 
-/** Whether playback can lead from one step to another. It cannot go backward, or between unrelated lessons. */
-function leadsTo(run: Run, from: LessonStep | undefined, to: LessonStep): boolean {
-  if (to.scene === null) return false
-  if (isSceneOpen(run, to)) return to.at >= Math.floor(run.player.now)
-  return from !== undefined && haveSameOrigin(from, to)
+/**
+ * Whether playback can lead to a step. That does not depend on where the step before it came from, so editing one slide
+ * never costs the next its animation. It cannot go backward, and an included lesson starts at its first step.
+ */
+function canPlayTo(run: Run, step: LessonStep): boolean {
+  if (step.scene === null) return false
+  return isSceneOpen(run, step) ? step.at >= Math.floor(run.player.now) : step.origin?.stepNumber !== 1
 }
 
 /** Seeks to step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */
@@ -360,7 +367,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   const step = lesson.steps[index]
   if (step === undefined) return
   // Having reached a goal, the user need not watch the scene's solution get there too.
-  const resumeAt = lesson.steps[index - 1]?.scene === step.scene ? attempt?.resumeAt : null
+  const resumeAt = isSameScene(lesson.steps[index - 1]?.scene, step.scene) ? attempt?.resumeAt : null
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
@@ -374,7 +381,7 @@ const isStillAt = (state: LessonState, { lesson, index }: LessonPosition): boole
 
 function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
   const { opened } = getLessonStore(run).getState()
-  return scene !== null && opened?.scene === scene && opened.scenario === run.state.getState().scenario
+  return isSameScene(opened?.scene, scene) && opened?.scenario === run.state.getState().scenario
 }
 
 /** Opens a step's scene at a position. A step without one leaves the run as it is. */

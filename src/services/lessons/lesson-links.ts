@@ -7,6 +7,7 @@ import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { isLectureLink } from '../compatibility/earlier-work.ts'
+import { takeImages } from './images.ts'
 import { describeIncludedChanges } from './included-changes.ts'
 import type { SavedLesson } from './lesson-repository.ts'
 import { findSavedLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
@@ -45,7 +46,7 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
-  const shared = new TextDecoder().decode(payload)
+  const shared = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
   const saved = savedLessonStore.getState().all?.find(({ text }) => removeSpeakerNotes(text) === shared)
   return { text: saved?.text ?? shared, saved }

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { downloadFile } from '../persistence/files.ts'
@@ -9,6 +10,7 @@ import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
+import { saveImages, takeImages, toLessonFile } from './images.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
   applyTextPatch,
@@ -46,8 +48,6 @@ export const savedLessonStore = createErrorIsolatingStore<SavedLessonsState>({
 const MAX_UNDO_STEPS = 100
 /** The undo stack is saved at every key press, so its older steps go once they have this many characters. */
 const MAX_UNDO_LENGTH = 300_000
-/** How long the user must stop typing for their next edit to start a new undo step. */
-const TYPING_PAUSE_MS = 2000
 
 /** A random ID that identifies this tab's writes in a lesson's version vector. */
 const writerId = createRandomId()
@@ -56,7 +56,7 @@ const writerId = createRandomId()
  * edits, a copy is saved under the spare ID.
  */
 const spareIds = new Map<string, string>()
-let lastEdit: { readonly result: SavedLesson; readonly field: string | undefined } | null = null
+let lastEdit: { readonly id: string; readonly text: string; readonly field: string | undefined } | null = null
 
 /** The conversion of earlier versions' work, which a page starts once. */
 let conversion: Promise<Conversion> | null = null
@@ -119,13 +119,21 @@ function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<S
 export const findSavedLesson = (id: string | null): SavedLesson | undefined =>
   savedLessonStore.getState().all?.find((entry) => entry.id === id)
 
-/** Saves a new lesson and returns its ID. */
-export const addLesson = (text: string): string =>
-  saveVersion({ id: `my-${createRandomId()}`, savedAt: 0, text, version: {}, undo: [], redo: [] }).id
+/** Saves a new lesson, with any images in its file, and returns its ID. */
+export const addLesson = (file: string): string =>
+  saveVersion({
+    id: `my-${createRandomId()}`,
+    savedAt: 0,
+    text: takeImages(file),
+    version: {},
+    undo: [],
+    redo: [],
+  }).id
 
 /**
  * Changes and saves a lesson's text, as an undoable edit.
- * @param options.field Names what is being typed in. Continuous typing in one field forms a single undo step.
+ * @param options.field Names what is being typed in. Successive edits of one field form a single undo step, however long
+ * the pauses between them are.
  */
 export function updateLesson(
   id: string,
@@ -135,16 +143,13 @@ export function updateLesson(
   const entry = findSavedLesson(id)
   if (entry === undefined) return
   if (text === entry.text) return void saveVersion({ ...entry, included })
-  const isTyping =
-    field !== undefined &&
-    lastEdit?.field === field &&
-    lastEdit.result === entry &&
-    Date.now() - entry.savedAt < TYPING_PAUSE_MS
+  const isTyping = field !== undefined && dequal(lastEdit, { id, text: entry.text, field })
   const joined = isTyping ? entry.undo.at(-1) : undefined
   const undo = joined
     ? entry.undo.with(-1, diffText(text, applyTextPatch(entry.text, joined)))
     : limitUndoStack([...entry.undo, diffText(text, entry.text)])
-  lastEdit = { result: saveVersion({ ...entry, text, included, undo, redo: [] }), field }
+  lastEdit = { id, text, field }
+  saveVersion({ ...entry, text, included, undo, redo: [] })
 }
 
 function limitUndoStack(stack: readonly TextPatch[]): readonly TextPatch[] {
@@ -162,6 +167,7 @@ export function undoOrRedoLesson(id: string, direction: 'undo' | 'redo'): void {
   const patch = entry?.[direction].at(-1)
   if (entry === undefined || patch === undefined) return
   const text = applyTextPatch(entry.text, patch)
+  lastEdit = null
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   saveVersion({
     ...entry,
@@ -198,20 +204,34 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
 export const peekLessonTitle = (text: string): string =>
   /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', ''))?.[2]?.trim() || t('Untitled lesson')
 
-/** Downloads a lesson as a `.md` file, including the speaker notes, and confirms with a toast. */
-export function downloadLesson(text: string): void {
+/** Downloads a lesson as a `.md` file, including the speaker notes and images, and confirms with a toast. */
+export async function downloadLesson(text: string): Promise<void> {
   const name = `${toFileNameStem(peekLessonTitle(text)) ?? 'lesson'}.md`
-  downloadFile(name, text, 'text/markdown')
+  downloadFile(name, await toLessonFile(text), 'text/markdown')
   showToast(t('Saved as {name}', { name }))
 }
 
 const without = (list: readonly SavedLesson[] | null, id: string) =>
   (list ?? []).filter((entry) => entry.id !== id)
 
-const watchSave = createSaveFailureNotifier(lessonRepository, (id) => {
+function downloadSavedLesson(id: string): void {
   const entry = findSavedLesson(id)
-  if (entry !== undefined) downloadLesson(entry.text)
-})
+  if (entry !== undefined) void downloadLesson(entry.text)
+}
+
+const watchSave = createSaveFailureNotifier(lessonRepository, downloadSavedLesson)
+
+/** An image can be too large for the room that is left, even if the text is not. */
+async function saveImagesOrWarn({ id, text }: SavedLesson): Promise<void> {
+  if (await saveImages(text)) return
+  showToast(
+    t(
+      /* id: imageNotStored */ 'This browser could not store an image. Save the lesson to a file before you leave.',
+    ),
+    'bad',
+    { label: t('Save to file'), run: () => downloadSavedLesson(id) },
+  )
+}
 
 /** Gives an edited lesson a new version, updates the store and starts saving. Returns the new entry. */
 function saveVersion(edited: SavedLesson): SavedLesson {
@@ -224,6 +244,7 @@ function saveVersion(edited: SavedLesson): SavedLesson {
     all: [entry, ...without(all, id)],
     unsaved: [...spareIds.keys()],
   }))
+  void saveImagesOrWarn(entry)
   void watchSave(id, lessonRepository.save(entry, copyId)).then((saved) => {
     // Only the latest of several overlapping saves settles the outcome.
     if (saved.problem !== null || findSavedLesson(id) !== entry) return

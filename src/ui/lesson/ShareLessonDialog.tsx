@@ -50,7 +50,11 @@ export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
           </>
         )}
         {text !== undefined && (
-          <Button variant={showsLink ? 'plain' : 'primary'} singleClick onClick={() => downloadLesson(text)}>
+          <Button
+            variant={showsLink ? 'plain' : 'primary'}
+            singleClick
+            onClick={() => void downloadLesson(text)}
+          >
             <Download aria-hidden="true" /> {t('Save to file')}
           </Button>
         )}

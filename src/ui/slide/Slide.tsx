@@ -2,7 +2,7 @@ import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
 import { type CSSProperties, type ReactNode, Suspense, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { isTextStep } from '#content/lessons/lesson.ts'
+import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepSources, isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
@@ -59,10 +59,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
       data-has-step={step !== undefined || undefined}
       data-animating={isPlaying || undefined}
       data-asking={isAsking || undefined}
-      data-title-only={
-        (!replacement && step && isTextStep(step) && shown.body + (step.question?.text ?? '') === '') ||
-        undefined
-      }
+      data-title-only={(!replacement && step && hasOnlyTitle(step)) || undefined}
     >
       <div className="slide-layout">
         <section
@@ -100,6 +97,9 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
   )
 }
 
+const hasOnlyTitle = (step: LessonStep): boolean =>
+  isTextStep(step) && step.image === undefined && step.text + (step.question?.text ?? '') === ''
+
 /** Returns the words to show, and those of the step's question before and after its answer. */
 function useSlideText(): { shown: SlideText; rings: readonly SlideText[] } {
   const { lesson, index, chosenAnswers, electionForecasts, isAnimating, isSettled } = useLessonState(
@@ -132,7 +132,7 @@ function Picture({ fontSize }: { readonly fontSize: number }) {
         <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
       </Suspense>
     )
-  if (step?.scene === null) return <TextSlide key={step.id} step={{ title: '', text: step.text }} />
+  if (step?.scene === null) return <TextSlide key={step.id} step={{ ...step, title: '' }} />
   return (
     <>
       <StepPicture isLesson={isRecorded} minFontSize={fontSize} hasAudience />

@@ -3,8 +3,9 @@
 
 import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens, type TokensList } from 'marked'
 import { t } from '#core/i18n/translate.ts'
+import { parseImage } from '../image-text.ts'
 import { MarkdownError } from './error.ts'
-import { STEP_FIELD_NAMES } from './fields.ts'
+import { rejectImage, STEP_FIELD_NAMES } from './fields.ts'
 
 /** A top-level block with its 1-based line in the file. It has no inline tokens. */
 export type Block = MarkedToken & { readonly line: number }
@@ -19,7 +20,7 @@ export const countLines = (text: string): number => text.split('\n').length - 1
 
 /**
  * Lists the blocks of a text that starts at `firstLine` of a file, without blank lines and rules.
- * @throws MarkdownError If it has HTML, an image or an unsafe link.
+ * @throws MarkdownError If it has HTML, an unsupported image or an unsafe link.
  */
 export function listBlocks(text: string, firstLine: number): Block[] {
   let line = firstLine
@@ -63,22 +64,22 @@ const INLINE_MARKUP = new RegExp(
     // Escapes and code hide what is in them.
     '\\\\.',
     '(?<!`)`+[^`]+`+',
-    String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->|!\[[^[\]]*\]\()`,
+    String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->)`,
+    String.raw`(?<image>!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])|^\[[^[\]]*\]: *<?data:)`,
     String.raw`(?<link>\[[^[\]]*\]\((?!https:)[a-z][\w+.-]*:)`,
   ].join('|'),
-  'gi',
+  'gim',
 )
 
 function rejectUnsupportedContent({ type, raw, line }: Block): void {
-  if (type === 'code' || (type === 'html' && COMMENT.test(raw.trim()))) return
+  if (type === 'code' || (type === 'html' && COMMENT.test(raw.trim())) || parseImage(raw) !== null) return
   const errorAt = (offset: number, sentence: string) =>
     new MarkdownError(line + countLines(raw.slice(0, offset)), sentence)
-  const noHtml = t(
-    /* id: noHtmlOrImages */ 'A lesson cannot contain HTML or images. Remove this, or write it as text.',
-  )
+  const noHtml = t(/* id: noHtml */ 'A lesson cannot contain HTML. Remove this, or write it as text.')
   if (type === 'html') throw errorAt(0, noHtml)
   for (const { groups, index } of raw.matchAll(INLINE_MARKUP)) {
     if (groups?.['html']) throw errorAt(index, noHtml)
+    if (groups?.['image']) rejectImage(line + countLines(raw.slice(0, index)))
     if (groups?.['link'])
       throw errorAt(
         index,

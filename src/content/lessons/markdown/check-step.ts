@@ -31,7 +31,7 @@ const EXCERPT_LENGTH = 30
  * @param section Where the step is written.
  * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
  */
-export function checkStep(base: Scenario, step: Step, section: Section): void {
+export function checkStep(base: Scenario, step: Step, section: Pick<Section, 'line' | 'fields'>): void {
   // Without a solution, only the number of servers matters, and a long script need not be checked at every step.
   const cluster =
     step.question?.kind === 'goal' ? base : { ...DEFAULT_SCENE, servers: countScenarioServers(base) }

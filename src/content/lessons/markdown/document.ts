@@ -10,6 +10,7 @@ import {
   parseTextBlocks,
   TABLE_DELIMITER_ROW,
 } from '../../narration/text-blocks.ts'
+import { formatImage, parseImage } from '../image-text.ts'
 import { type Block, COMMENT, countLines, listBlocks, UNQUOTED_FIELD } from './blocks.ts'
 import { MarkdownError } from './error.ts'
 import type { Section, SectionText } from './section.ts'
@@ -56,7 +57,7 @@ const EXPLICIT_ID = /\{#([^{}]*)\}$/
 
 /**
  * Parses a Markdown file.
- * @throws MarkdownError If it has HTML, an image or anything else that would be left out when it is shown.
+ * @throws MarkdownError If it has HTML or anything else that would be left out when it is shown.
  */
 export function parseMarkdownDocument(source: string): MarkdownDocument {
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
@@ -211,20 +212,26 @@ export const createSlug = (title: string): string =>
     .replace(/^[\d-]+/, '')
     .slice(0, 60)
 
-/** A section's text runs up to its question, which starts with a `###` heading or with options. Notes can be anywhere. */
+/** A section's text runs up to its question, which starts with a `###` heading or with options. Notes and an image can be anywhere. */
 function readSectionText(blocks: readonly Block[]): SectionText {
-  const shown = blocks.filter(({ type }) => type !== 'html')
+  const [image, excess] = blocks.filter(isImage)
+  if (excess !== undefined)
+    throw new MarkdownError(excess.line, t(/* id: secondImage */ 'A step can have only one image.'))
+  const shown = blocks.filter((block) => block.type !== 'html' && block !== image)
   const questionStart = shown.findIndex((block) => block.type === 'heading' || isOptionList(block))
   const textEnd = questionStart === -1 ? shown.length : questionStart
   return {
     paragraphs: shown.slice(0, textEnd).map(readTextBlock),
+    image: parseImage(image?.raw ?? ''),
     ...readQuestionText(shown.slice(textEnd)),
     notes: readNotes(blocks),
   }
 }
 
+const isImage = ({ type, raw }: Block): boolean => type === 'paragraph' && parseImage(raw) !== null
+
 /** Below the prompt, a list holds options or hints, and everything else is the reply. */
-function readQuestionText(blocks: readonly Block[]): Omit<SectionText, 'paragraphs' | 'notes'> {
+function readQuestionText(blocks: readonly Block[]): Omit<SectionText, 'paragraphs' | 'image' | 'notes'> {
   const [first, ...rest] = blocks
   const prompt = first?.type === 'heading' ? readInline(first.text) : null
   const body = prompt === null ? blocks : rest
@@ -366,6 +373,7 @@ export function formatSection(
     id,
     title,
     paragraphs = [],
+    image = null,
     prompt = null,
     options = [],
     hints = [],
@@ -377,6 +385,7 @@ export function formatSection(
   const heading = ['##', escapeOneLine(title), `{#${id}}`].filter(Boolean).join(' ')
   return [
     [heading, ...formatYamlFields(fields).map((line) => `> ${line}`)].join('\n'),
+    image === null ? '' : formatImage(image),
     ...paragraphs.map((paragraph) => escapeText(paragraph)),
     prompt === null ? '' : `### ${escapeOneLine(prompt)}`.trimEnd(),
     options.map(formatOption).join('\n'),

@@ -1,21 +1,25 @@
 // The fields of a lesson's front matter and of its steps. See docs/lessons.md.
 
 import type { StepPosition } from '#analysis/goals/attempt.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
 import { EXPERIMENT_SUMMARIES } from '../../experiments/experiment-summaries.ts'
+import { formatImage, parseImage } from '../image-text.ts'
 import {
   LESSON_CHAPTERS,
   LESSON_SOURCE_KINDS,
   type Lesson,
+  type LessonImage,
   type LessonSource,
   type LessonStepAssertions,
   OMITTABLE_DETAILS,
   type StepDetails,
 } from '../lesson.ts'
 import { claimsSyntax, conditionsSyntax } from './claims.ts'
+import { MarkdownError } from './error.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
 import {
   booleanSyntax,
@@ -38,6 +42,21 @@ const matching = (pattern: RegExp, example: string) =>
   patternSyntax(pattern, example, (text = '') => text, String)
 
 const lessonIdSyntax = matching(/^([\w-]{1,60})$/, 'two-leaders')
+
+const imageSyntax: Syntax<LessonImage> = {
+  read: (node) => parseImage(textSyntax.read(node)) ?? rejectImage(node.line),
+  write: formatImage,
+}
+
+/** @throws MarkdownError For an image whose data is not in the file, or is not usable. */
+export function rejectImage(line: number): never {
+  throw new MarkdownError(
+    line,
+    t(
+      /* id: unsupportedImage */ 'An image must be a PNG, JPEG or GIF of up to 1 MB that is stored in the lesson, on a line of its own. Remove this one, and paste or drop it onto the slide instead.',
+    ),
+  )
+}
 
 const sourceSyntax = objectSyntax<LessonSource>(
   {
@@ -68,6 +87,9 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
     formerIds: listSyntax(lessonIdSyntax),
     title: textSyntax,
     description: textSyntax,
+    author: textSyntax,
+    course: textSyntax,
+    image: imageSyntax,
     chapter: choiceSyntax([...LESSON_CHAPTERS, 'Outages']),
     order: integerSyntax,
     minutes: integerSyntax,

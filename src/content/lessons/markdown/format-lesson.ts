@@ -2,11 +2,18 @@ import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getWrittenSection } from '../include.ts'
-import { haveSameOrigin, isTextStep, type Lesson, type LessonStep } from '../lesson.ts'
+import {
+  haveSameOrigin,
+  isTextStep,
+  type Lesson,
+  type LessonStep,
+  TITLE_SLIDE_FIELDS,
+  type TitleSlideFields,
+} from '../lesson.ts'
 import { escapeOneLine, formatFrontMatter, formatSection } from './document.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
 import { omitSolution } from './goal.ts'
-import { formatInclude, hasOwnNotes } from './include.ts'
+import { formatInclude, isEdited } from './include.ts'
 import { carryComments, NO_ORIGINAL, type OriginalText } from './original-text.ts'
 import { writeQuestion } from './questions.ts'
 import { formatScene } from './scene.ts'
@@ -51,16 +58,17 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
 }
 
 function formatHead(lesson: Lesson, { head }: OriginalText): string {
-  const { title, description, misconception, sources } = lesson
-  if (head?.fields.title === title) return head.text
-  const fields = head?.fields ?? {
-    ...(description !== '' && { description }),
+  const { title, misconception, sources } = lesson
+  const isUnchanged = (name: keyof TitleSlideFields) => dequal(head?.fields[name] ?? '', lesson[name] ?? '')
+  if (head !== undefined && TITLE_SLIDE_FIELDS.every(isUnchanged)) return head.text
+  const others = head?.fields ?? {
     ...(misconception !== '' && { misconception }),
     ...(sources && { sources }),
   }
+  const shown = Object.fromEntries(TITLE_SLIDE_FIELDS.map((name) => [name, lesson[name] || undefined]))
   return carryComments(
     head?.text,
-    formatFrontMatter(frontMatterSyntax.write({ ...fields, title }), ['sources']),
+    formatFrontMatter(frontMatterSyntax.write({ ...others, ...shown, title }), ['sources']),
   )
 }
 
@@ -92,7 +100,8 @@ function groupIncludedSteps(steps: readonly LessonStep[], original: OriginalText
       group !== undefined &&
       haveSameOrigin(step, group[0]) &&
       step.section === group[0].section &&
-      !hasOwnNotes(step) &&
+      !isEdited(step) &&
+      !isEdited(group[0]) &&
       !original.steps.has(step.id)
     if (continues) group.push(step)
     else groups.push([step])
@@ -148,12 +157,12 @@ const formatSceneOnce = memoize(formatScene)
 
 const formatStep = memoize((step: LessonStep): string => {
   const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
-  const { scene, at, skip, text, targets, shows, question, notes } = step
+  const { scene, at, skip, text, targets, shows, question, notes, image = null } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const fields = stepFieldsSyntax.write({
     ...(scene !== null && { at: { at, skip } }),
     ...(shows.length > 0 && { focus: shows }),
-    ...(isTextStep(step) && { focus: 'text' }),
+    ...(isTextStep(step) && image === null && { focus: 'text' }),
     ...(experiment !== undefined && { experiment }),
     ...(targets.length > 0 && { highlight: targets }),
     ...(omits !== undefined && omits.length > 0 && { omit: omits }),
@@ -166,7 +175,7 @@ const formatStep = memoize((step: LessonStep): string => {
     ...(needsReview && { review: true }),
   })
   return formatSection(
-    { id, title, paragraphs: [text], prompt: question?.text ?? null, ...questionText, notes },
+    { id, title, paragraphs: [text], image, prompt: question?.text ?? null, ...questionText, notes },
     fields,
   )
 })

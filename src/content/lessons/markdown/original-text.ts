@@ -174,7 +174,7 @@ class SceneReader {
 /** Matches the YAML at the start of a piece, and captures what precedes it, the YAML, and what follows it. */
 const YAML_IN_PIECE = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)|^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
 /** Captures a line's code and its comment. A `#` in a message's name follows no space, and one in quotes is text. */
-const YAML_COMMENT = /^((?:"[^"]*"|[^"])*?)(?:^|[ >])(#.*)$/
+const YAML_COMMENT = /^((?:"(?:[^"\\]|\\.)*"|[^"])*?)(?:^|[ >])(#.*)$/
 
 /**
  * Copies the comments of a piece's former text into its new text. A YAML comment goes above the line that it was

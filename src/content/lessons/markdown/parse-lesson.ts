@@ -4,9 +4,10 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
+import { MAX_LESSON_IMAGES } from '../image-text.ts'
 import { makeUniqueStepId } from '../include.ts'
 import type { Lesson, LessonStep } from '../lesson.ts'
-import { BLANK_LESSON } from '../lesson.ts'
+import { BLANK_LESSON, listImages } from '../lesson.ts'
 import { checkStep } from './check-step.ts'
 import { createSlug, type MarkdownDocument, rejectUnusedScenario } from './document.ts'
 import { MarkdownError } from './error.ts'
@@ -84,6 +85,7 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
     recap: listRecapItems(sections),
     ...(missing.length > 0 && { notice: describeMissingIncludes(missing) }),
   }
+  rejectExcessImages(lesson)
   return { lesson, document, lines: placed.map(({ line }) => line), missing }
 }
 
@@ -94,6 +96,11 @@ function rejectExcessSteps(steps: readonly { readonly line: number }[]): void {
       excess.line,
       t('A lesson can have at most {limit} steps.', { limit: MAX_LESSON_STEPS }),
     )
+}
+
+function rejectExcessImages(lesson: Lesson): void {
+  if (new Set(listImages(lesson).map(({ id }) => id)).size > MAX_LESSON_IMAGES)
+    throw new MarkdownError(1, t('A lesson can have at most {limit} images.', { limit: MAX_LESSON_IMAGES }))
 }
 
 const MAX_LISTED_ADDRESSES = 5
@@ -136,14 +143,14 @@ function readSteps(sections: readonly Section[]): { line: number; step: LessonSt
   const read = sections.map(upgradeSection).map((section) => {
     for (const node of section.scenarios) open = { scenario: readScene(node, named) }
     const fields = stepFieldsSyntax.read(section.fields)
-    const hasCluster = fields.focus !== 'text' && fields.experiment === undefined
+    const hasCluster = fields.focus !== 'text' && fields.experiment === undefined && section.image === null
     unused = hasCluster ? [] : [...unused, ...section.scenarios]
     if (!hasCluster) rejectClusterFields(section, fields)
     const scene = hasCluster ? open : null
     return { section, fields, scene, step: readStep(section, fields, scene ?? { scenario: DEFAULT_SCENE }) }
   })
   rejectUnusedScenario(unused)
-  return read.map(({ section: { line, id, title, group }, fields, scene, step }) => {
+  return read.map(({ section: { line, id, title, group, image }, fields, scene, step }) => {
     const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
     const { omit: omits, deadEnd, experiment, review } = fields
     const details = { id, title, section: group, claims, rules, teaches, isPrediction }
@@ -151,6 +158,7 @@ function readSteps(sections: readonly Section[]): { line: number; step: LessonSt
       ...(omits && { omits }),
       ...(deadEnd && { deadEnd }),
       ...(experiment && { experiment }),
+      ...(image && { image }),
       ...(review && { needsReview: true }),
     }
     return { line, step: { ...step, ...details, ...optional, scene: scene?.scenario ?? null } }
@@ -160,9 +168,15 @@ function readSteps(sections: readonly Section[]): { line: number; step: LessonSt
 /** The fields of a step that make sense without a cluster. `answer` must be a number. */
 const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer', 'review']
 
-function rejectClusterFields({ fields: node }: Section, { answer }: StepFields): void {
+function rejectClusterFields({ fields: node, image }: Section, { answer, focus }: StepFields): void {
+  const isAllowed = (name: string): boolean => {
+    if (name === 'answer') return typeof answer === 'number'
+    if (image !== null && (name === 'experiment' || name === 'focus'))
+      return name === 'focus' && focus === 'text'
+    return TEXT_STEP_FIELDS.includes(name)
+  }
   for (const [name, { line }] of readMap(node))
-    if (!TEXT_STEP_FIELDS.includes(name) || (name === 'answer' && typeof answer !== 'number'))
+    if (!isAllowed(name))
       throw new MarkdownError(
         line,
         t(/* id: fieldNeedsCluster */ 'This step shows no cluster, so it cannot use “{name}”.', { name }),

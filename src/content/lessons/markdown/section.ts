@@ -1,9 +1,12 @@
+import type { LessonImage } from '../lesson.ts'
 import type { YamlNode } from './yaml.ts'
 
 /** The text of a section. */
 export interface SectionText {
   /** The paragraphs and plain lists before the prompt. */
   readonly paragraphs: readonly string[]
+  /** The paragraph that is only an image, if there is one. */
+  readonly image: LessonImage | null
   /** The `###` heading, which asks a question or sets a task, or `null`. */
   readonly prompt: string | null
   /** The items of a task list. The first line of an item is its text, and the rest is its reply. */

@@ -92,6 +92,7 @@ export const formatYamlLine = (data: YamlData): string =>
     flowCollectionPadding: false,
     aliasDuplicateObjects: false,
     blockQuote: false,
+    singleQuote: false,
     doubleQuotedAsJSON: true,
     lineWidth: 0,
   }).trimEnd()

@@ -4,6 +4,7 @@ import { dequal } from 'dequal'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import { canStayIncluded } from '#content/lessons/overrides.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type Step } from '#core/scenario/step.ts'
 
@@ -30,12 +31,11 @@ function copy(step: LessonStep): LessonStep {
   return origin === undefined ? step : { ...own, section: getWrittenSection(step) }
 }
 
-/** Changes the selected step. An included step becomes a copy, unless only its speaker notes change. */
+/** Changes the selected step. An included step stays a reference, unless its run, moment or answer changes. */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
-  const step = getSelected(draft)
-  const isOnlyNotes = Object.keys(change).every((name) => name === 'notes')
-  const changed = { ...(isOnlyNotes ? step : copy(step)), ...change }
-  return withSteps(draft, draft.lesson.steps.with(draft.index, changed), draft.index)
+  const changed = { ...getSelected(draft), ...change }
+  const steps = draft.lesson.steps.with(draft.index, canStayIncluded(changed) ? changed : copy(changed))
+  return withSteps(draft, steps, draft.index)
 }
 
 /** Inserts steps, by default after the selected one, and selects the first. They join the section that they are in. */

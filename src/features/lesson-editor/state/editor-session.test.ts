@@ -92,13 +92,14 @@ function describeStep({ id, scene, origin, needsReview = false, notes, ...step }
 
 const describeSteps = ({ steps }: Lesson) => steps.map(describeStep)
 
-/** Makes every step count as edited, and so a copy if it was included. */
+/** Makes every step count as edited, and as a copy if it was included. */
 function touchAll(session: EditorSession): void {
   session.edit((draft) => {
-    let { lesson } = draft
-    for (const [index, { title }] of lesson.steps.entries())
-      lesson = updateStep({ lesson, index }, { title }).lesson
-    return { ...draft, lesson }
+    const steps = draft.lesson.steps.map(({ origin, ...step }) => ({
+      ...step,
+      section: step.section === origin?.title ? '' : step.section,
+    }))
+    return { ...draft, lesson: { ...draft.lesson, steps } }
   })
 }
 
@@ -251,7 +252,7 @@ test('a run that another interrupts is still one run after a reload', () => {
   expect(getDraft().lesson.steps.filter((step) => step.needsReview)).toHaveLength(3)
 })
 
-test('dropping an included step keeps the others by reference, and editing one copies it', () => {
+test('dropping an included step keeps the others by reference, and only a new moment copies one', () => {
   const { session, getText, select } = open(SAMPLE_LESSON)
   const [first, second, third, ...rest] = getLesson('is-a-majority-enough').steps
   select(`is-a-majority-enough_${second?.id}`)
@@ -260,11 +261,13 @@ test('dropping an included step keeps the others by reference, and editing one c
   const listIncluded = () => parse(getText()).steps.flatMap(({ origin }) => origin?.step ?? [])
   expect(listIncluded()).toEqual([first, third, ...rest])
   session.edit((draft) => updateStep(draft, { title: 'Mine' }))
+  expect(listIncluded()).toEqual([first, third, ...rest])
+  session.edit((draft) => updateStep(draft, { at: millis(1) }))
   expect(listIncluded()).toEqual([first, ...rest])
   expect(parse(getText()).steps.find(({ title }) => title === 'Mine')).toMatchObject({
     text: third?.text,
     notes: 'Slowly.',
-    at: third?.at,
+    at: millis(1),
   })
 })
 

@@ -7,7 +7,7 @@ import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
 import { getRecapText } from '#ui/slide/slide-text.ts'
-import { TitleSlideView } from './TitleSlideView.tsx'
+import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 
 const END_TITLE = t('The end')
 
@@ -39,7 +39,7 @@ interface Props {
 export function PresentedSlide({ eventText, ...slide }: Props) {
   const state = useLessonState((state) => state)
   const isAway = !useShowsStep() && !state.isSeeking
-  if (state.isAtTitle) return <TitleSlideView {...state.lesson} />
+  if (state.isAtTitle) return <TitleSlide {...state.lesson} />
   if (isAtEnd(state)) return <EndSlide minFontSize={slide.minFontSize} />
   const replacement = isAway
     ? { title: <EventTitle />, text: eventText }
@@ -58,7 +58,7 @@ function EventTitle() {
 function EndSlide({ minFontSize }: Pick<Props, 'minFontSize'>) {
   const lesson = useLessonState((state) => state.lesson)
   const text = getRecapText(lesson)
-  if (text === '') return <TitleSlideView title={END_TITLE} description={lesson.title} />
+  if (text === '') return <TitleSlide title={END_TITLE} description={lesson.title} />
   return (
     <Slide
       minFontSize={minFontSize}

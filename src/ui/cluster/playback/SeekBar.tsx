@@ -1,4 +1,5 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { isSameScene } from '#content/lessons/lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
@@ -80,7 +81,7 @@ function useSpan(isFrozen: boolean): number {
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()
-  const stepTimes = lesson.steps.flatMap(({ scene, at }) => (scene === opened?.scene ? at : []))
+  const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, opened?.scene) ? at : []))
   const at = Math.max(records.knownTo, ...stepTimes)
   return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at }))
 }

@@ -1,5 +1,6 @@
 import { ZoomIn, ZoomOut } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { isSameScene } from '#content/lessons/lesson.ts'
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import type { NonFatalCheckerFinding } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -111,7 +112,7 @@ function useFitWholeRun(presenting: boolean): void {
     if (!presenting) return
     const { scenario, frame } = run.state.getState()
     const { lesson, opened } = getLessonStore(run).getState()
-    const steps = lesson.steps.filter(({ scene }) => scene === opened?.scene)
+    const steps = lesson.steps.filter(({ scene }) => isSameScene(scene, opened?.scene))
     const planned = [...scenario.script, ...steps].map(({ at }) => at)
     timelineCamera.startAutoFit(Math.max(MIN_FIT_MICROS, frame?.time ?? 0, ...planned))
     return () => timelineCamera.stopAutoFit()

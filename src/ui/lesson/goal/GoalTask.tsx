@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import { Lightbulb } from 'lucide-react'
 import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
+import { isSameScene } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type GoalQuestion, groupMovesByClick } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -75,7 +76,10 @@ export function GoalTask({ question, Reply }: Props) {
 /** Whether the user has reached the goal with other moves than those that the next step shows. */
 function willContinueDifferently(state: LessonState, { solution }: GoalQuestion): boolean {
   const { attempt, lesson, index } = state
-  if (attempt?.phase !== 'reached' || lesson.steps[index + 1]?.scene !== lesson.steps[index]?.scene)
+  if (
+    attempt?.phase !== 'reached' ||
+    !isSameScene(lesson.steps[index + 1]?.scene, lesson.steps[index]?.scene)
+  )
     return false
   return !dequal(
     listAttemptMoves(state),

@@ -1,0 +1,75 @@
+// A lesson shows an image with `![description][image-…]`, a reference-style image (CommonMark §6.4), whose label is
+// derived from the image's data. The file ends with the definitions of those labels, as data URLs. Everywhere else the
+// text does without them, so that it stays small enough to be parsed, saved and compared at every key press.
+
+import { Hasher } from '#core/base/hash.ts'
+import type { LessonImage } from './lesson.ts'
+
+/** The maximum length of an image's data URL, in characters. That is an image of about 1 MB. */
+export const MAX_IMAGE_URL_LENGTH = 1_400_000
+/** The maximum number of different images in a lesson. */
+export const MAX_LESSON_IMAGES = 50
+/** The maximum size of a lesson's file with its images, in bytes. */
+export const MAX_LESSON_FILE_BYTES = (MAX_LESSON_IMAGES + 1) * MAX_IMAGE_URL_LENGTH
+
+const ID = 'image-[0-9a-z]{1,20}'
+const ALT = String.raw`(?:[^\\[\]\n]|\\.){0,2000}`
+/** Only formats that cannot hold a script or load anything. */
+const DATA_URL = 'data:image/(?:png|jpeg|gif);base64,[A-Za-z0-9+/=]+'
+
+const IMAGE = new RegExp(String.raw`^!\[(${ALT})\]\[(${ID})\]$`)
+const DEFINITION = new RegExp(String.raw`(?:^\n)?^\[([\w -]{1,60})\]: *<?(${DATA_URL})>?[ \t]*$\n?`, 'gm')
+const INLINE_IMAGE = new RegExp(String.raw`\]\((${DATA_URL})\)`, 'g')
+const LABEL = /\]\[([\w -]{1,60})\]/g
+
+/** Formats an image as one line of Markdown. */
+export const formatImage = ({ id, alt }: LessonImage): string =>
+  `![${alt.replaceAll('\n', ' ').replace(/[\\[\]]/g, '\\$&')}][${id}]`
+
+/** Reverses `formatImage`. Returns `null` for any other text. */
+export function parseImage(text: string): LessonImage | null {
+  const [, alt = '', id] = IMAGE.exec(text.trim()) ?? []
+  return id === undefined ? null : { id, alt: alt.replace(/\\(.)/g, '$1') }
+}
+
+/** Returns the ID of the image with this data URL. It is the same in every lesson and browser. */
+export const createImageId = (url: string): string =>
+  `image-${new Hasher().string(url).value().toString(36)}${url.length.toString(36)}`
+
+/** Lists the IDs of the images that a lesson's text refers to, without parsing it. */
+export const listImageIds = (text: string): string[] => [
+  ...new Set(text.match(new RegExp(String.raw`(?<=\]\[)${ID}(?=\])`, 'g'))),
+]
+
+/**
+ * Takes the images out of a lesson's file, whether they are defined at its end or inline. One that is too large or in
+ * another format stays in the text, where the parser reports it.
+ * @returns The text, which refers to each image by its ID, and the data URLs by ID.
+ */
+export function extractImages(file: string): { text: string; images: ReadonlyMap<string, string> } {
+  const images = new Map<string, string>()
+  const idsByLabel = new Map<string, string>()
+  const take = (url: string): string => {
+    const id = createImageId(url)
+    images.set(id, url)
+    return id
+  }
+  const text = file
+    .replace(DEFINITION, (definition, label: string, url: string) => {
+      if (url.length > MAX_IMAGE_URL_LENGTH) return definition
+      idsByLabel.set(label, take(url))
+      return ''
+    })
+    .replace(LABEL, (_, label: string) => `][${idsByLabel.get(label) ?? label}]`)
+    .replace(INLINE_IMAGE, (inline, url: string) =>
+      url.length > MAX_IMAGE_URL_LENGTH ? inline : `][${take(url)}]`,
+    )
+  return { text, images }
+}
+
+/** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */
+export const embedImages = (text: string, findUrl: (id: string) => string | null | undefined): string =>
+  text +
+  listImageIds(text)
+    .map((id) => (findUrl(id) ? `\n[${id}]: ${findUrl(id)}\n` : ''))
+    .join('')

@@ -1,0 +1,86 @@
+// An included step stays a reference when its words or its view of the run change. The lesson stores only the difference.
+
+import { dequal } from 'dequal'
+import type { Question } from '#core/scenario/step.ts'
+import type { LessonStep } from './lesson.ts'
+
+/** The words of a multiple-choice option that differ from the original's. */
+export interface OptionOverrides {
+  readonly text?: string
+  readonly reply?: string
+}
+
+/** What a lesson changes in a step that it includes, apart from the speaker notes. The names are those of the Markdown. */
+export interface StepOverrides {
+  readonly title?: string
+  readonly text?: string
+  /** What the question asks. */
+  readonly question?: string
+  /** The explanation of a question that has no options. */
+  readonly reply?: string
+  /** The changed options of a multiple-choice question, by their 1-based numbers. */
+  readonly options?: readonly (readonly [number, OptionOverrides])[]
+  readonly focus?: LessonStep['shows']
+  readonly highlight?: LessonStep['targets']
+  readonly omit?: NonNullable<LessonStep['omits']>
+}
+
+/** Returns a step with overrides. Those of a question or an option that the step lacks have no effect. */
+export function applyOverrides(step: LessonStep, overrides: StepOverrides): LessonStep {
+  const {
+    title = step.title,
+    text = step.text,
+    focus = step.shows,
+    highlight = step.targets,
+    omit,
+  } = overrides
+  const question = step.question && rewordQuestion(step.question, overrides)
+  return { ...step, title, text, question, shows: focus, targets: highlight, ...(omit && { omits: omit }) }
+}
+
+function rewordQuestion(original: Question, { question, reply, options }: StepOverrides): Question {
+  if ((question ?? reply ?? options) === undefined) return original
+  const text = question ?? original.text
+  if (original.kind !== 'choice') return { ...original, text, reply: reply ?? original.reply }
+  const changes = new Map(options)
+  return {
+    ...original,
+    text,
+    options: original.options.map((option, i) => ({ ...option, ...changes.get(i + 1) })),
+  }
+}
+
+/** Returns how an included step differs from its original. That is empty for a step of the lesson's own. */
+export const findOverrides = (step: LessonStep): StepOverrides => {
+  const original = step.origin?.step ?? step
+  const options = listOptions(step).flatMap((option, i) => {
+    const changed = pickChanged(option, listOptions(original)[i])
+    return Object.keys(changed).length === 0 ? [] : [[i + 1, changed] as const]
+  })
+  return { ...pickChanged(getFields(step), getFields(original)), ...(options.length > 0 && { options }) }
+}
+
+const getFields = ({ title, text, question, shows, targets, omits = [] }: LessonStep) => ({
+  title,
+  text,
+  ...(question && { question: question.text }),
+  ...(question && 'reply' in question && { reply: question.reply }),
+  focus: shows,
+  highlight: targets,
+  omit: omits,
+})
+
+const listOptions = ({ question }: LessonStep) => (question?.kind === 'choice' ? question.options : [])
+
+const pickChanged = <Fields extends object>(fields: Fields, original: Fields | undefined): Partial<Fields> =>
+  Object.fromEntries(
+    Object.entries(fields).filter(([name, value]) => !dequal(value, original?.[name as keyof Fields])),
+  ) as Partial<Fields>
+
+/** Whether overrides can express all that has changed in an included step. A new run or answer needs a copy. */
+export function canStayIncluded(step: LessonStep): boolean {
+  if (step.origin === undefined) return false
+  const { id, section, notes, origin, omits } = step
+  const rebuilt = applyOverrides(origin.step, findOverrides(step))
+  return dequal({ ...rebuilt, id, section, notes, origin, omits }, { ...step, omits })
+}

@@ -1,0 +1,58 @@
+// The images of lessons, by ID. They are stored apart from the text, and never changed or deleted, so that undo, a
+// restored lesson and a copy in another tab all still find theirs.
+
+import { embedImages, extractImages, listImageIds } from '#content/lessons/image-text.ts'
+import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { IndexedDbStore, STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
+
+/** The data URLs of the images that this page has seen, by ID. `null` stands for one that it could not find. */
+export const imageStore = createErrorIsolatingStore<Readonly<Record<string, string | null>>>({})
+
+const database = new IndexedDbStore('whitewater-images')
+/** The IDs of the images that are only in memory. Merely opening a link stores nothing. */
+const unsavedIds = new Set<string>()
+
+/** Makes an image available to this page. It is stored once a saved lesson refers to it. */
+export function addImage(id: string, url: string): void {
+  unsavedIds.add(id)
+  imageStore.setState({ [id]: url })
+}
+
+/** Makes the images in a lesson's file available to this page, and returns the text without their data. */
+export function takeImages(file: string): string {
+  const { text, images } = extractImages(file)
+  for (const [id, url] of images) addImage(id, url)
+  return text
+}
+
+/** Puts an image into `imageStore`, or `null` if storage lacks it or does not respond. Never rejects. */
+export async function loadImage(id: string): Promise<void> {
+  if (imageStore.getState()[id]) return
+  const settle = (url: unknown) =>
+    imageStore.getState()[id] || imageStore.setState({ [id]: typeof url === 'string' ? url : null })
+  const reading = database
+    .transact('readonly', (store) => store.get(id))
+    .then((record) => settle(record?.url), settle)
+  await withTimeout(reading, STORAGE_TIMEOUT_MS, () => settle(null))
+}
+
+/** Resolves to a lesson's file: its text, followed by the data of its images. */
+export async function toLessonFile(text: string): Promise<string> {
+  await Promise.all(listImageIds(text).map(loadImage))
+  return embedImages(text, (id) => imageStore.getState()[id])
+}
+
+/** Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries again. */
+export async function saveImages(text: string): Promise<boolean> {
+  const ids = unsavedIds.size === 0 ? [] : listImageIds(text).filter((id) => unsavedIds.delete(id))
+  if (ids.length === 0) return true
+  try {
+    await database.transact('readwrite', (store) =>
+      Promise.all(ids.map((id) => store.put({ id, savedAt: Date.now(), url: imageStore.getState()[id] }))),
+    )
+    return true
+  } catch {
+    for (const id of ids) unsavedIds.add(id)
+    return false
+  }
+}

@@ -1,0 +1,35 @@
+import { useRef } from 'react'
+import type { TitleSlideFields } from '#content/lessons/lesson.ts'
+import { ClusterThumbnail } from '../course/ClusterThumbnail.tsx'
+import { useShrinkTextToFit } from '../hooks/use-shrink-text-to-fit.ts'
+import { LessonImageView } from '../lesson/LessonImageView.tsx'
+import './title-slide.css'
+
+const MIN_TEXT_SCALE = 0.5
+
+interface Props extends TitleSlideFields {
+  /** The element for the title. It is the page's heading in present mode. */
+  readonly heading?: 'h1' | 'h2'
+}
+
+/** The first or last slide of a lesson. It fills its container, which must give it a size, and scales with it. */
+export function TitleSlide({ title, description, author, course, image, heading: Heading = 'h1' }: Props) {
+  const words = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(words, MIN_TEXT_SCALE)
+  return (
+    <div className="title-slide">
+      <div className="title-slide-layout">
+        <div className="title-slide-words" ref={words}>
+          <Heading className="title-slide-title">{title}</Heading>
+          {description && <p className="title-slide-description">{description}</p>}
+          {author && <p className="title-slide-author">{author}</p>}
+          {course && <p className="title-slide-course">{course}</p>}
+        </div>
+        <div className="title-slide-picture">
+          {image && <LessonImageView image={image} isOptional />}
+          <ClusterThumbnail notation="L1 f1 f1 f1 f1" />
+        </div>
+      </div>
+    </div>
+  )
+}
