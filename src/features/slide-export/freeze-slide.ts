@@ -1,7 +1,7 @@
 import { completePicks } from '#analysis/decisions/majority-picks.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { freezeRun, seekInScenario } from '#services/lesson-player/frozen-run.ts'
@@ -9,14 +9,14 @@ import { attachStep, getLessonStore, getStepPosition } from '#services/lesson-pl
 import type { DeckSlide } from './deck.ts'
 
 /**
- * Resolves to a read-only run in the state in which the live slide comes to rest. For an answer, that is after the
+ * Resolves to a frozen run in the state in which the live slide comes to rest. For an answer, that is after the
  * decision, the goal's solution or the what-if run has played. Rejects if the simulation fails.
  */
 export async function freezeSlide(simulator: Run, lesson: Lesson, { index, kind }: DeckSlide): Promise<Run> {
   const step = lesson.steps[index]
   const isAnswerRevealed = kind === 'answer'
   if (!step?.scene) {
-    const blank = new Run(DEFAULT_SCENARIO, { isRecorded: true })
+    const blank = new Run()
     attachStep(blank, { lesson, index })
     getLessonStore(blank).setState({ isAnswerRevealed })
     return blank

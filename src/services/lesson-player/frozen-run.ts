@@ -26,8 +26,9 @@ export async function seekInScenario(
 }
 
 /**
- * Copies a run's displayed frame, and the records from which its scenes are built, into a read-only run without a
- * worker. The cluster's components can draw any number of those at once.
+ * Copies a run's displayed frame, and the records from which its scenes are built, into a run without a worker. The
+ * cluster's components can draw any number of those at once. They cannot tell it from a paused run, and so draw the same
+ * picture; the caller must keep pointer and keyboard input away from it.
  * @param step The step whose picture the frame is, if any.
  * @throws If the simulation has failed.
  */
@@ -37,7 +38,7 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   // A seek resolves before all records have arrived.
   const frame = shown && (await run.frameAt(player.currentPosition(shown), FROZEN_LOG_WINDOW))
   if (frame === null) throw new Error('the simulation has failed')
-  const frozenRun = new Run({ ...scenario, steps: [] }, { isRecorded: true })
+  const frozenRun = new Run({ ...scenario, steps: [] })
   const { facts, messages, statusChanges } = records
   frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
   frozenRun.state.setState({ frame, playing: false })

@@ -123,7 +123,6 @@ function useSlideText(): { shown: SlideText; rings: readonly SlideText[] } {
 
 function Picture({ fontSize }: { readonly fontSize: number }) {
   const step = useCurrentStep()
-  const { isRecorded } = useRun()
   // A close-up needs the width more than the rules do.
   const hasRules = useCloseUp().ring === undefined
   if (step?.experiment !== undefined)
@@ -135,7 +134,7 @@ function Picture({ fontSize }: { readonly fontSize: number }) {
   if (step?.scene === null) return <TextSlide key={step.id} step={{ ...step, title: '' }} />
   return (
     <>
-      <StepPicture isLesson={isRecorded} minFontSize={fontSize} hasAudience />
+      <StepPicture isLesson={false} minFontSize={fontSize} hasAudience />
       {hasRules && <StepRules reservesRoom />}
     </>
   )

@@ -64,7 +64,7 @@ const FrozenSlide = memo(function FrozenSlide({ step }: { readonly step: LessonS
   const session = useEditor()
   const capture = use(CaptureContext)
   // It has no frame, so the slide has only its words until the moment has been simulated.
-  const [run, setRun] = useState(() => new Run(scene ?? DEFAULT_SCENARIO, { isRecorded: true }))
+  const [run, setRun] = useState(() => new Run(scene ?? DEFAULT_SCENARIO))
   useEffect(() => {
     if (scene === null) return undefined
     const controller = new AbortController()
