@@ -6,6 +6,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { click, dialogByTitle, openApp, press, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
+import { encodeLessonId } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 const TITLES = [
@@ -169,6 +170,26 @@ test('slides are printed one or several to a page, with or without answers', asy
   await page.emulateMedia({ media: 'print' })
   await expect(page.getByRole('banner')).toBeHidden()
   await expect(layout).toBeHidden()
+})
+
+test('a PDF has a link on every slide, and the links of its text', async ({ page, baseURL }) => {
+  const text = 'Read [the paper](https://raft.github.io/raft.pdf) and [a lesson](#/learn/two-leaders).'
+  const id = await encodeLessonId(
+    `---\ntitle: Links\n---\n\n## Text\n> focus: text\n\n${text}\n\n## Run\n> at: 1 ms\n\nWait.\n`,
+  )
+  await openApp(page, `#/print/learn/${id}`)
+  const address = page.url()
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
+  expect(new Set([...pdf.matchAll(/\/URI \((.*)\)/g)].map(([, url]) => url))).toEqual(
+    new Set([
+      `${baseURL}#/learn/${id}`,
+      'https://raft.github.io/raft.pdf',
+      `${baseURL}#/learn/two-leaders`,
+      expect.stringContaining(`${baseURL}#/learn/${id}/`),
+      expect.stringContaining(`${baseURL}#/learn/${id}/`),
+    ]),
+  )
+  await expect(page).toHaveURL(address)
 })
 
 test('a printed slide is laid out alike on paper and screens of any size', async ({ page }) => {

@@ -11,6 +11,7 @@ import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { DeckSlide } from './deck.ts'
 import { type PrintedDeck, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
+import { useLinksInPdf } from './use-links-in-pdf.ts'
 import './print.css'
 
 const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
@@ -23,6 +24,7 @@ const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
 /** Previews and prints the slides of the lesson or scenario at a URL fragment. */
 export function PrintPage({ fragment }: { readonly fragment: string }) {
   useFocusRecovery()
+  useLinksInPdf()
   const state = usePrintedDeck(fragment)
   const deck = state.kind === 'ready' ? state.deck : null
   const [layout, setLayout] = useState<PrintLayout>('one')
@@ -107,7 +109,7 @@ function usePrintedDeck(fragment: string): DeckState {
       const deck = await loadDeck(fragment, mainRun)
       if (typeof deck === 'string') return { kind: 'failed', message: deck }
       const onProgress = (done: number) => report({ kind: 'loading', done })
-      const slides = await renderSlides(deck.lesson, copySlide, { signal, onProgress })
+      const slides = await renderSlides(deck, copySlide, { signal, onProgress })
       return { kind: 'ready', deck: { ...deck, slides } }
     }
     prepare().then(report, () =>

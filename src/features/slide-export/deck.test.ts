@@ -1,26 +1,18 @@
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { WorkerStub } from '#app/testing/worker-stub.ts'
-import { findLesson } from '#content/built-in/find-lesson.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
-import { parseRoute } from '#services/routing/routes.ts'
-import { loadRouteContent } from '#services/sharing/route-content.ts'
-import { type Deck, findStepLink, listDeckSlides, loadDeck, withRecapStep } from './deck.ts'
+import { listDeckSlides, loadDeck, withRecapStep } from './deck.ts'
 import { freezeSlide } from './freeze-slide.ts'
 import { SAMPLE_LESSON_TEXT } from './testing/sample-lesson.ts'
 
 function parse(text: string): Lesson {
   const parsed = parseLessonFile(text)
   return parsed.ok ? parsed.lesson : expect.fail(JSON.stringify(parsed))
-}
-
-async function load(fragment: string): Promise<Deck> {
-  const deck = await loadDeck(fragment, new Run())
-  return typeof deck === 'string' ? expect.fail(deck) : deck
 }
 
 const lesson = parse(SAMPLE_LESSON_TEXT)
@@ -47,47 +39,6 @@ test('the recap is the last slide, unless the lesson ends with text of its own',
 
 test('an address without a lesson gives a message', async () => {
   expect(await loadDeck('#/scenario/no-such-scenario', new Run())).toBeTypeOf('string')
-})
-
-describe('the link of a slide', () => {
-  test.each(['#/learn/two-leaders/3', '#/learn/raft-in-90-minutes'])(
-    'opens its step in %s',
-    async (fragment) => {
-      const deck = await load(fragment)
-      for (const index of deck.lesson.steps.keys())
-        expect(await loadRouteContent(parseRoute(`${await findStepLink(deck, index, 2000)}`))).toMatchObject({
-          lesson: { id: deck.lesson.id },
-          stepNumber: index + 1,
-          notice: '',
-        })
-    },
-  )
-
-  test('names the step of a built-in lesson, whose number an update may change', async () => {
-    const id = findLesson('two-leaders')?.steps[1]?.id
-    expect(await findStepLink(await load('#/learn/two-leaders'), 1, 2000)).toBe(`#/learn/two-leaders/${id}`)
-  })
-
-  test('opens the step of a library scenario', async () => {
-    expect(await findStepLink(await load('#/scenario/figure-8/2'), 3, 2000)).toBe('#/scenario/figure-8/4')
-  })
-
-  test.each([null, `#/learn/m1.${'x'.repeat(2000)}`])(
-    'of a lesson that is too long opens what it can (%#)',
-    async (fragment) => {
-      const long = parse(`${SAMPLE_LESSON_TEXT}\n\`\`\`include\nscenario: figure-8\n\`\`\`\n`)
-      const deck = {
-        lesson: { ...long, id: fragment?.slice('#/learn/'.length) ?? 'saved' },
-        fragment,
-        notice: '',
-      }
-      expect(await findStepLink(deck, 0, 2000)).toBeNull()
-      expect(await loadRouteContent(parseRoute(`${await findStepLink(deck, 1, 2000)}`))).toMatchObject({
-        scenario: { servers: 3, view: { at: 90_000 } },
-      })
-      expect(await findStepLink(deck, lesson.steps.length + 1, 2000)).toBe('#/scenario/figure-8/2')
-    },
-  )
 })
 
 describe('the run of a slide', () => {

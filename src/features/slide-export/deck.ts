@@ -3,8 +3,8 @@ import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
-import { getQrCodeTargetForRun, linkToPicture } from '#services/sharing/qr-target.ts'
+import { lessonUrlFragment, parseRoute } from '#services/routing/routes.ts'
+import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { getRecapText } from '#ui/slide/slide-text.ts'
 
@@ -68,29 +68,3 @@ export const listDeckSlides = ({ steps }: Lesson): DeckSlide[] =>
           { index, kind: 'answer' },
         ],
   )
-
-/**
- * Resolves to the best URL fragment of at most `maxLength` characters that shows a step live: the step in its lesson,
- * in the lesson that it is included from, or else only its picture. Resolves to `null` if there is none.
- */
-export async function findStepLink(deck: Deck, index: number, maxLength: number): Promise<string | null> {
-  const step = deck.lesson.steps[index]
-  if (step === undefined) return null
-  const { origin } = step
-  const toOrigin = origin?.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
-  const links = [linkToStep(deck, index), origin && toOrigin(origin.id, origin.stepNumber)]
-  const fits = (link: string | null | undefined) => link != null && link.length <= maxLength
-  return links.find(fits) ?? [await linkToPicture(step)].find(fits) ?? null
-}
-
-function linkToStep({ lesson, fragment }: Deck, index: number): string | null {
-  const route = parseRoute(fragment ?? '')
-  if (route.kind === 'cluster')
-    return route.link?.source.kind === 'library' ? scenarioUrlFragment(route.link.source.id, index + 1) : null
-  // A file outlives updates, which renumber the steps of a built-in lesson but keep their IDs.
-  const byId = `${fragment}/${lesson.steps[index]?.id}`
-  const named = parseRoute(byId)
-  const opensStep =
-    named.kind === 'lesson' && lesson.steps.findIndex(({ id }) => id === named.stepId) === index
-  return opensStep ? byId : lessonUrlFragment(lesson.id, index + 1)
-}

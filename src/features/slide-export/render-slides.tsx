@@ -1,14 +1,14 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import type { Lesson } from '#content/lessons/lesson.ts'
 import { getServerNames, setServerNames } from '#core/base/ids.ts'
 import { listServerNames } from '#core/scenario/scenario.ts'
 import { hasPendingWork } from '#engine/client/pending-work.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
-import { type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
+import { type Deck, type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
 import { freezeSlide } from './freeze-slide.ts'
+import { findStepLink } from './links.ts'
 import '#ui/images/offscreen.css'
 import './still-slide.css'
 
@@ -19,12 +19,12 @@ export interface ExportProgress {
 }
 
 /**
- * Draws a lesson's slides off screen in the light theme, and resolves to what `read` makes of each finished one. They
+ * Draws a deck's slides off screen in the light theme, and resolves to what `read` makes of each finished one. They
  * are drawn one at a time, because each scene can name its servers differently. Rejects if that fails or is canceled.
  * @param read The element that it gets is 1280 × 720 pixels, and is removed afterward.
  */
 export async function renderSlides<Result>(
-  lesson: Lesson,
+  deck: Deck,
   read: (element: HTMLElement, slide: DeckSlide) => Result | Promise<Result>,
   { signal, onProgress }: ExportProgress,
 ): Promise<Result[]> {
@@ -41,11 +41,12 @@ export async function renderSlides<Result>(
   const restoreNames = () => setServerNames(pageNames)
   signal.addEventListener('abort', restoreNames)
   try {
-    const complete = withRecapStep(lesson)
+    const complete = withRecapStep(deck.lesson)
     const slides = listDeckSlides(complete)
     const results: Result[] = []
     for (const [i, slide] of slides.entries()) {
       const run = await freezeSlide(simulator, complete, slide)
+      const link = await findStepLink(deck, slide.index)
       signal.throwIfAborted()
       setServerNames(listServerNames(run.state.getState().scenario.initial))
       flushSync(() =>
@@ -53,6 +54,11 @@ export async function renderSlides<Result>(
           <RunContext key={i} value={run}>
             <div className="still-slide" data-theme="light">
               <Slide />
+              {link !== null && (
+                <p className="still-slide-link">
+                  <a href={link.url}>{link.label}</a>
+                </p>
+              )}
             </div>
           </RunContext>,
         ),

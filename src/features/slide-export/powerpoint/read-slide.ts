@@ -4,7 +4,7 @@ import type { SlideRasterizer } from './rasterize-slide.ts'
 import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
 
 const PARTS =
-  '.slide-heading, .slide-text, .slide-option, .majority-legend, .lesson-sources li, .slide-picture, .slide-position'
+  '.slide-heading, .slide-text, .slide-option, .majority-legend, .lesson-sources li, .slide-picture, .slide-position, .still-slide-link'
 
 /** Converts a drawn `Slide` to shapes that have the same words, in the same places and sizes. */
 export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer): Promise<Shape[]> {
@@ -130,7 +130,7 @@ function readTextStyle(element: Element): Omit<TextRun, 'text'> {
   }
 }
 
-const getSlide = (element: Element): Element => element.closest('.slide') ?? element
+const getSlide = (element: Element): Element => element.closest('.still-slide') ?? element
 
 /** Returns where an element is on its slide. */
 function measure(element: Element): Box {

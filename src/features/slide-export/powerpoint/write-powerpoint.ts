@@ -1,12 +1,7 @@
 import PptxGenJS from 'pptxgenjs'
+import { isUsableUrl } from '../usable-url.ts'
 import { repairPackage } from './repair-package.ts'
 import type { Box, Paragraph, PowerPointSlide, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
-
-/** Office cannot open a link of more than about 2,080 characters. */
-export const MAX_URL_LENGTH = 2000
-
-/** Whether a link works from a file that is passed on. One to a local copy of the app does not. */
-export const isUsableUrl = (url: string): boolean => /^https?:/.test(url) && url.length <= MAX_URL_LENGTH
 
 /** Every computer has Arial, and it is narrower than the app's font, so text fits the box that was measured for it. */
 const FONT = 'Arial'

@@ -1,0 +1,30 @@
+import { useEffect } from 'react'
+
+/**
+ * Keeps links to the app's other pages clickable in a PDF. They differ from this page's address only in their fragment,
+ * so Chromium takes them for links to missing parts of the printed document, and drops them. The page therefore has
+ * another address while it is printed.
+ */
+export function useLinksInPdf(): void {
+  useEffect(() => {
+    // A link to a local file would not work for anyone else.
+    if (location.protocol === 'file:') return undefined
+    const listeners = new AbortController()
+    const { signal } = listeners
+    const changeAddress = () => {
+      // A relative link would follow the address.
+      for (const link of document.querySelectorAll<HTMLAnchorElement>('.print-sheets a[href^="#"]'))
+        link.setAttribute('href', link.href)
+      const address = location.href
+      const printed = new URL(address)
+      printed.searchParams.append('print', '')
+      history.replaceState(history.state, '', printed)
+      addEventListener('afterprint', () => history.replaceState(history.state, '', address), {
+        once: true,
+        signal,
+      })
+    }
+    addEventListener('beforeprint', changeAddress, { signal })
+    return () => listeners.abort()
+  }, [])
+}
