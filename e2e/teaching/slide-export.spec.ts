@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import type { Page } from '@playwright/test'
+import type { Download, Page } from '@playwright/test'
 import { SAMPLE_LESSON_TEXT } from '#features/slide-export/testing/sample-lesson.ts'
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
@@ -30,6 +30,12 @@ const dialog = (page: Page) => dialogByTitle(page, 'Share this lesson')
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const printedSlides = (page: Page) => page.locator('.print-slide')
 
+async function savePowerPoint(page: Page): Promise<Download> {
+  const saving = page.waitForEvent('download', { timeout: 60_000 })
+  await button(page, 'PowerPoint').click()
+  return saving
+}
+
 async function countPdfPages(page: Page, format: string): Promise<number | undefined> {
   const pdf = await page.pdf({ format, preferCSSPageSize: true })
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
@@ -58,9 +64,7 @@ test('a lesson is saved as PowerPoint, with links to its live steps', async ({ p
   await saveLesson(page, SAMPLE_LESSON_TEXT)
   await click(button(page, 'Share'))
   await expectNoAxeViolations(page, 'the Share dialog of a lesson', '[role=dialog]')
-  const saving = page.waitForEvent('download', { timeout: 60_000 })
-  await button(page, 'PowerPoint').click()
-  const download = await saving
+  const download = await savePowerPoint(page)
   expect(download.suggestedFilename()).toBe('week-3-more.pptx')
   const { slides, sections, problems } = readPowerPoint(await readFile(await download.path()))
   expect(problems).toEqual([])
@@ -103,6 +107,67 @@ test('a lesson is saved as PowerPoint, with links to its live steps', async ({ p
   await expect(stepPanel(student)).toContainText('What if S1 crashes?')
 })
 
+/** Draws a disk on a transparent background, and returns it as a data URL. */
+const drawImage = (page: Page, type: string, width: number, height: number) =>
+  page.evaluate(
+    ({ type, width, height }) => {
+      const canvas = Object.assign(document.createElement('canvas'), { width, height })
+      const context = canvas.getContext('2d')
+      context?.arc(width / 2, height / 2, 40, 0, 2 * Math.PI)
+      context?.fill()
+      return canvas.toDataURL(type)
+    },
+    { type, width, height },
+  )
+
+/** A single pixel. A canvas cannot encode this format. */
+const GIF = 'data:image/gif;base64,R0lGODlhAQABAIAAAP8AAP///yH5BAAAAAAALAAAAAABAAEAAAICRAEAOw=='
+
+test('both exports have the title slide’s lines, and the images as they are', async ({ page }) => {
+  const [logo, wide] = [
+    await drawImage(page, 'image/png', 100, 300),
+    await drawImage(page, 'image/jpeg', 900, 200),
+  ]
+  const images = [
+    { url: logo, altText: 'Our logo', aspectRatio: 1 / 3 },
+    { url: wide, altText: 'A <wide> & dark one', aspectRatio: 4.5 },
+    { url: GIF, altText: '', aspectRatio: 1 },
+  ]
+  const id = await saveLesson(
+    page,
+    [
+      `---\ntitle: Images\nauthor: Ada\ncourse: CS 244\nimage: "![Our logo](${logo})"\n---`,
+      `## Above\n\n![A <wide> & dark one](${wide})\n\nA **short** caption.`,
+      `## Beside\n\n![](${GIF})\n\n- One\n- Two`,
+      '## Missing\n\n![A lost one][image-lost]\n',
+    ].join('\n\n'),
+  )
+  await click(button(page, 'Share'))
+  const { slides, problems } = readPowerPoint(await readFile(await (await savePowerPoint(page)).path()))
+  expect(problems).toEqual([])
+  const [title, above, beside, missing] = slides
+  expect(title?.paragraphs).toEqual(['Images', 'Ada', 'CS 244', 'See it run'])
+  expect(above?.paragraphs).toContain('A short caption.')
+  expect(above?.find('a:pPr').map((it) => it.getAttribute('algn'))).toContain('ctr')
+  expect(beside?.paragraphs).toEqual(expect.arrayContaining(['One', 'Two']))
+  expect(missing?.altText).toContain('A lost one')
+  for (const [i, { url, altText, aspectRatio }] of images.entries()) {
+    const file = new Uint8Array(Buffer.from(url.split(',')[1] ?? '', 'base64'))
+    expect(slides[i]?.pictures).toEqual([{ file, altText, aspectRatio: expect.closeTo(aspectRatio) }])
+  }
+
+  await openApp(page, `#/print/learn/${id}`)
+  await expect(printedSlides(page).first()).toContainText(/Ada.*CS 244/)
+  await expect(printedSlides(page).first().getByRole('img', { name: 'QR code' })).toBeVisible()
+  await expect(printedSlides(page).last().getByText(sourceText('imageMissing'))).toBeVisible()
+  const printed = await page
+    .locator('.print-slide img')
+    .evaluateAll((all: HTMLImageElement[]) =>
+      all.map(({ src, alt, width, height }) => ({ url: src, altText: alt, aspectRatio: width / height })),
+    )
+  expect(printed).toEqual(images.map((it) => ({ ...it, aspectRatio: expect.closeTo(it.aspectRatio, 1) })))
+})
+
 test('an export can be canceled, and ends with its dialog', async ({ page }) => {
   const downloads: unknown[] = []
   page.on('download', (download) => downloads.push(download))
@@ -140,7 +205,7 @@ test('slides are printed one or several to a page, with or without answers', asy
   await chooseLessonOption(page, 'Share…')
   await button(page, 'Print / PDF').click()
   await expect(button(page, 'Print')).toBeEnabled({ timeout: 60_000 })
-  expect(await printedSlides(page).locator('.slide-heading h2, .print-title h2').allTextContents()).toEqual(
+  expect(await printedSlides(page).locator('.slide-heading h2, .title-slide h2').allTextContents()).toEqual(
     TITLES,
   )
   await expect(printedSlides(page).last()).toContainText('Ada')

@@ -10,7 +10,7 @@ import { useNotice } from '#ui/hooks/use-notice.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { DeckSlide } from './deck.ts'
-import { type PrintedDeck, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
+import { type PrintedDeck, type PrintedSlide, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
 import { useLinksInPdf } from './use-links-in-pdf.ts'
 import './print.css'
 
@@ -102,14 +102,16 @@ function usePrintedDeck(fragment: string): DeckState {
     const report = (next: DeckState) => signal.aborted || setState(next)
     const prepare = async (): Promise<DeckState> => {
       // The page shows its progress while the pictures' code downloads.
-      const [{ loadDeck }, { renderSlides }] = await Promise.all([
+      const [{ loadDeck }, { renderSlides }, { PrintTitleSlide }] = await Promise.all([
         import('./deck.ts'),
         import('./render-slides.tsx'),
+        import('./PrintTitleSlide.tsx'),
       ])
       const deck = await loadDeck(fragment, mainRun)
       if (typeof deck === 'string') return { kind: 'failed', message: deck }
       const onProgress = (done: number) => report({ kind: 'loading', done })
-      const slides = await renderSlides(deck, copySlide, { signal, onProgress })
+      const titleSlide = <PrintTitleSlide deck={deck} />
+      const slides = await renderSlides(deck, titleSlide, copySlide, { signal, onProgress })
       return { kind: 'ready', deck: { ...deck, slides } }
     }
     prepare().then(report, () =>
@@ -124,9 +126,9 @@ function usePrintedDeck(fragment: string): DeckState {
 }
 
 /** The copy has no event handlers, so its controls are only illustrations. */
-function copySlide(drawn: HTMLElement, slide: DeckSlide): PrintedDeck['slides'][number] {
+function copySlide(drawn: HTMLElement, slide: DeckSlide | null): PrintedSlide {
   const element = drawn.cloneNode(true) as HTMLElement
   for (const control of element.querySelectorAll('button, [tabindex]')) control.setAttribute('tabindex', '-1')
   for (const region of element.querySelectorAll('[aria-live]')) region.removeAttribute('aria-live')
-  return { ...slide, element }
+  return { slide, element }
 }

@@ -66,7 +66,7 @@ function usePowerPointExport(getSource: () => string) {
     try {
       const [{ loadDeck }, { exportPowerPoint }] = await Promise.all([
         import('./deck.ts'),
-        import('./export-powerpoint.ts'),
+        import('./export-powerpoint.tsx'),
       ])
       const deck = await loadDeck(getSource(), mainRun)
       if (typeof deck === 'string') return void report({ kind: 'failed', message: deck })

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { getServerNames, setServerNames } from '#core/base/ids.ts'
@@ -6,6 +7,7 @@ import { hasPendingWork } from '#engine/client/pending-work.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
+import { CornerLink } from './CornerLink.tsx'
 import { type Deck, type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
 import { freezeSlide } from './freeze-slide.ts'
 import { findStepLink } from './links.ts'
@@ -21,11 +23,13 @@ export interface ExportProgress {
 /**
  * Draws a deck's slides off screen in the light theme, and resolves to what `read` makes of each finished one. They
  * are drawn one at a time, because each scene can name its servers differently. Rejects if that fails or is canceled.
- * @param read The element that it gets is 1280 × 720 pixels, and is removed afterward.
+ * @param titleSlide What the first slide shows.
+ * @param read The element that it gets is 1280 × 720 pixels, and is removed afterward. The title slide has no `slide`.
  */
 export async function renderSlides<Result>(
   deck: Deck,
-  read: (element: HTMLElement, slide: DeckSlide) => Result | Promise<Result>,
+  titleSlide: ReactNode,
+  read: (element: HTMLElement, slide: DeckSlide | null) => Result | Promise<Result>,
   { signal, onProgress }: ExportProgress,
 ): Promise<Result[]> {
   signal.throwIfAborted()
@@ -40,27 +44,29 @@ export async function renderSlides<Result>(
   // At once, because the next page sets names of its own.
   const restoreNames = () => setServerNames(pageNames)
   signal.addEventListener('abort', restoreNames)
+  const complete = withRecapStep(deck.lesson)
+  const prepareStep = async (slide: DeckSlide): Promise<ReactNode> => {
+    const run = await freezeSlide(simulator, complete, slide)
+    const link = await findStepLink(deck, slide.index)
+    signal.throwIfAborted()
+    setServerNames(listServerNames(run.state.getState().scenario.initial))
+    return (
+      <RunContext value={run}>
+        <Slide />
+        <CornerLink link={link} />
+      </RunContext>
+    )
+  }
   try {
-    const complete = withRecapStep(deck.lesson)
-    const slides = listDeckSlides(complete)
+    const slides = [null, ...listDeckSlides(complete)]
     const results: Result[] = []
     for (const [i, slide] of slides.entries()) {
-      const run = await freezeSlide(simulator, complete, slide)
-      const link = await findStepLink(deck, slide.index)
-      signal.throwIfAborted()
-      setServerNames(listServerNames(run.state.getState().scenario.initial))
+      const content = slide === null ? titleSlide : await prepareStep(slide)
       flushSync(() =>
         root.render(
-          <RunContext key={i} value={run}>
-            <div className="still-slide" data-theme="light">
-              <Slide />
-              {link !== null && (
-                <p className="still-slide-link">
-                  <a href={link.url}>{link.label}</a>
-                </p>
-              )}
-            </div>
-          </RunContext>,
+          <div key={i} className="still-slide" data-theme="light">
+            {content}
+          </div>,
         ),
       )
       await waitUntilDrawn(container, signal)
@@ -101,10 +107,12 @@ const TEXT_SCALE_FACTOR = 0.9
 
 /** Shrinks text that would scroll on screen, since paper cannot. */
 function shrinkOverflowingText(container: HTMLElement): void {
-  for (const box of container.querySelectorAll<HTMLElement>('.text-slide, .slide-words .slide-caption')) {
+  const selector = '.text-slide, .slide-words .slide-caption, .title-slide-words'
+  for (const box of container.querySelectorAll<HTMLElement>(selector)) {
     let scale = Number(box.style.getPropertyValue('--fit') || 1)
     while (scale > MIN_TEXT_SCALE && overflows(box)) {
       scale *= TEXT_SCALE_FACTOR
+      box.style.setProperty('--text-slide-min-size', '0px')
       box.style.setProperty('--fit', `${scale}`)
     }
   }

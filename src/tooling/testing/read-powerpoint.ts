@@ -20,9 +20,18 @@ export function readPowerPoint(file: Uint8Array) {
     .flatMap((list) => [...list.children])
     .map((_, i) => {
       const path = `ppt/slides/slide${i + 1}.xml`
-      const targets = find(`ppt/slides/_rels/slide${i + 1}.xml.rels`, 'Relationship').map(
-        (it) => `${it.getAttribute('Target')}`,
-      )
+      const relationships = find(`ppt/slides/_rels/slide${i + 1}.xml.rels`, 'Relationship')
+      const targets = relationships.map((it) => `${it.getAttribute('Target')}`)
+      const pictures = find(path, 'p:pic').map((picture) => {
+        const read = (tag: string, name: string) => listTags(picture, tag).at(-1)?.getAttribute(name)
+        const target =
+          targets[relationships.findIndex((it) => it.getAttribute('Id') === read('a:blip', 'r:embed'))]
+        return {
+          file: parts[target?.replace('..', 'ppt') ?? ''],
+          altText: read('p:cNvPr', 'descr') ?? '',
+          aspectRatio: Number(read('a:ext', 'cx')) / Number(read('a:ext', 'cy')),
+        }
+      })
       const title = find(path, 'p:sp').find(
         (shape) => listTags(shape, 'p:ph')[0]?.getAttribute('type') === 'title',
       )
@@ -33,7 +42,9 @@ export function readPowerPoint(file: Uint8Array) {
         paragraphs: find(path, 'a:p').map(({ textContent }) => textContent.trim()),
         notes: listTags(notes, 'a:p').map(({ textContent }) => textContent),
         links: targets.filter((target) => !target.startsWith('../')),
-        picture: parts[targets.find((target) => target.endsWith('.png'))?.replace('..', 'ppt') ?? ''],
+        pictures,
+        /** The main picture, which comes after any legend. */
+        picture: pictures.at(-1)?.file,
         altText: find(path, 'p:cNvPr')
           .map((it) => it.getAttribute('descr') ?? '')
           .join(''),

@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import type { TitleSlideFields } from '#content/lessons/lesson.ts'
 import { ClusterThumbnail } from '../course/ClusterThumbnail.tsx'
 import { useShrinkTextToFit } from '../hooks/use-shrink-text-to-fit.ts'
@@ -10,10 +10,15 @@ const MIN_TEXT_SCALE = 0.5
 interface Props extends TitleSlideFields {
   /** The element for the title. It is the page's heading in present mode. */
   readonly heading?: 'h1' | 'h2'
+  /** Goes below the words. */
+  readonly footnote?: ReactNode
+  /** Go below the picture. */
+  readonly children?: ReactNode
 }
 
 /** The first or last slide of a lesson. It fills its container, which must give it a size, and scales with it. */
-export function TitleSlide({ title, description, author, course, image, heading: Heading = 'h1' }: Props) {
+export function TitleSlide(props: Props) {
+  const { title, description, author, course, image, heading: Heading = 'h1', footnote, children } = props
   const words = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(words, MIN_TEXT_SCALE)
   return (
@@ -24,10 +29,12 @@ export function TitleSlide({ title, description, author, course, image, heading:
           {description && <p className="title-slide-description">{description}</p>}
           {author && <p className="title-slide-author">{author}</p>}
           {course && <p className="title-slide-course">{course}</p>}
+          {footnote}
         </div>
         <div className="title-slide-picture">
           {image && <LessonImageView image={image} isOptional />}
           <ClusterThumbnail notation="L1 f1 f1 f1 f1" />
+          {children}
         </div>
       </div>
     </div>

@@ -3,29 +3,37 @@ import { describePicture } from './alt-text.ts'
 import type { SlideRasterizer } from './rasterize-slide.ts'
 import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
 
-const PARTS =
-  '.slide-heading, .slide-text, .slide-option, .majority-legend, .lesson-sources li, .slide-picture, .slide-position, .still-slide-link'
+/** What is drawn, and so becomes a picture. */
+const DRAWINGS =
+  '.slide-picture, .majority-legend, .lesson-image-missing, .title-slide-picture:not(:has(img))'
+const LINES =
+  '.slide-heading, .title-slide-title, .slide-option, .lesson-sources li, .slide-position, .still-slide-link'
+const PARTS = `${DRAWINGS}, ${LINES}, .slide-text, .title-slide-words > p, img`
 
-/** Converts a drawn `Slide` to shapes that have the same words, in the same places and sizes. */
+/** Converts a still slide to shapes that have the same words and pictures, in the same places and sizes. */
 export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer): Promise<Shape[]> {
   const shapes: Shape[] = []
-  for (const part of slide.querySelectorAll(PARTS)) {
-    if (part.closest('.slide-spacer') !== null) continue
-    const box = measure(part)
-    const text = part.matches('.slide-text') ? part : part.querySelector('.text-slide p')
-    if (text !== null) shapes.push(...readMarkup(text, box))
-    else if (!part.matches('.slide-picture, .majority-legend')) shapes.push(readLine(part, getLineKind(part)))
-    else {
-      const pngDataUrl = await rasterizer.rasterize(slide, box)
-      shapes.push({ kind: 'picture', box, pngDataUrl, altText: describePicture(part) })
-    }
-  }
+  for (const part of slide.querySelectorAll(PARTS))
+    if (part.closest('.slide-spacer') === null) shapes.push(...(await readPart(part, rasterizer)))
   const body = shapes.find((shape): shape is TextShape => shape.kind === 'body')
   return shapes.map((shape) => (shape.kind === 'body' && shape !== body ? { ...shape, kind: 'text' } : shape))
 }
 
+async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Shape[]> {
+  const box = measure(part)
+  // The picture of a text step is its text. Its image is a part of its own.
+  const text = part.matches('.slide-text') ? part : part.querySelector('.text-slide p')
+  if (text !== null) return readMarkup(text, box)
+  if (part instanceof HTMLImageElement)
+    return [{ kind: 'picture', box, dataUrl: part.src, altText: part.alt }]
+  if (part.matches(LINES)) return [readLine(part, getLineKind(part))]
+  if (!part.matches(DRAWINGS)) return [readPlainText(part, 'body')]
+  const dataUrl = await rasterizer.rasterize(getSlide(part), box)
+  return [{ kind: 'picture', box, dataUrl, altText: describePicture(part) }]
+}
+
 function getLineKind(part: Element): TextShape['kind'] {
-  if (part.matches('.slide-heading')) return 'title'
+  if (part.matches('.slide-heading, .title-slide-title')) return 'title'
   if (part.matches('.slide-position')) return 'position'
   if (!part.matches('.slide-option')) return 'text'
   return part.matches('[data-correct]') ? 'correct option' : 'option'
@@ -45,13 +53,16 @@ function readMarkup(container: Element, room: Box): Shape[] {
     else last.push(node)
   }
   const { x, width } = measure(container)
+  const isCentered = getComputedStyle(container).textAlign === 'center'
   const tops = groups.map(([first]) => measure(isBlock(first) || standsAlone(first) ? first : container).y)
   return groups.map((nodes, i) => {
     const [first] = nodes
-    if (standsAlone(first)) return first.matches('.markup-table') ? readTable(first) : readCode(first)
+    if (standsAlone(first))
+      return first.matches('.markup-table') ? readTable(first) : readPlainText(first, 'code')
     const y = tops[i] ?? room.y
     const height = (tops[i + 1] ?? room.y + room.height) - y
-    return { kind: 'body', box: { x, y, width, height }, paragraphs: readParagraphs(nodes) }
+    const paragraphs = readParagraphs(nodes).map((paragraph) => ({ ...paragraph, isCentered }))
+    return { kind: 'body', box: { x, y, width, height }, paragraphs }
   })
 }
 
@@ -90,10 +101,11 @@ function readListStyle(item: Element): NonNullable<Paragraph['list']> {
   }
 }
 
-function readCode(code: Element): TextShape {
-  const style = readTextStyle(code)
-  const paragraphs = code.textContent.split('\n').map((text) => ({ runs: [{ ...style, text }] }))
-  return { kind: 'code', box: measure(code), paragraphs }
+/** Reads text that has one style, and keeps its line breaks. */
+function readPlainText(element: Element, kind: TextShape['kind']): TextShape {
+  const style = readTextStyle(element)
+  const paragraphs = element.textContent.split('\n').map((text) => ({ runs: [{ ...style, text }] }))
+  return { kind, box: measure(element), paragraphs }
 }
 
 function readTable(table: Element): TableShape {
@@ -130,7 +142,7 @@ function readTextStyle(element: Element): Omit<TextRun, 'text'> {
   }
 }
 
-const getSlide = (element: Element): Element => element.closest('.still-slide') ?? element
+const getSlide = (element: Element): HTMLElement => element.closest('.still-slide') ?? document.body
 
 /** Returns where an element is on its slide. */
 function measure(element: Element): Box {

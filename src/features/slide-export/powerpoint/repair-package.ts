@@ -13,8 +13,9 @@ export function repairPackage(
 ): Uint8Array<ArrayBuffer> {
   const parts: Zippable = {}
   for (const [path, bytes] of Object.entries(unzipSync(file))) {
-    if (path.endsWith('.png')) parts[path] = [bytes, { level: 0 }]
-    else if (!path.endsWith('/')) {
+    if (path.endsWith('/')) continue
+    if (path.startsWith('ppt/media/')) parts[path] = [bytes, { level: 0 }]
+    else {
       const xml = repairPart(path, removeInvalidXmlCharacters(strFromU8(bytes)), slides)
       parts[path] = strToU8(
         xml.replaceAll(' lang="en-US"', ` lang="${language === 'en' ? 'en-US' : language}"`),
@@ -47,6 +48,8 @@ function repairSlide(xml: string): string {
       .replace(/(?<=<\/a:r>)<a:pPr.*?<\/a:pPr>/g, '')
       // A table can get the ID of another shape.
       .replace(/<p:cNvPr id="\d+"/g, () => `<p:cNvPr id="${++shapeCount}"`)
+      // It describes a picture without alternative text by a made-up file name.
+      .replaceAll(' descr="preencoded.png"', '')
       .replaceAll('<a:tblPr/>', '<a:tblPr firstRow="1"/>')
       .replaceAll('<a:buSzPct', `<a:buClr><a:srgbClr val="${LIST_MARKER_COLOR}"/></a:buClr><a:buSzPct`)
   )

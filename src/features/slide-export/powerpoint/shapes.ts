@@ -28,6 +28,7 @@ export interface Paragraph {
     readonly indent: number
   }
   readonly spaceBefore?: number
+  readonly isCentered?: boolean
 }
 
 /** Editable text. `title` and `body` are placeholders, which PowerPoint's outline view and screen readers rely on. */
@@ -48,7 +49,9 @@ export interface TableShape {
 interface PictureShape {
   readonly kind: 'picture'
   readonly box: Box
-  readonly pngDataUrl: string
+  /** A PNG, JPEG or GIF image. */
+  readonly dataUrl: string
+  /** Empty if the picture only decorates. */
   readonly altText: string
 }
 

@@ -76,7 +76,7 @@ test('a table with short rows and empty cells is complete', async () => {
 
 test('markup characters survive, and those that XML forbids are dropped', async () => {
   const [text, kept] = ['<a:t> & "$1" \u0000\u000b\uffff🙂', '<a:t> & "$1" 🙂']
-  const picture: Shape = { kind: 'picture', box, altText: text, pngDataUrl: 'data:image/png;base64,AAAA' }
+  const picture: Shape = { kind: 'picture', box, altText: text, dataUrl: 'data:image/png;base64,AAAA' }
   const { slides, sections } = await write([
     { shapes: [title(text), picture], section: text, notes: `${text}\n\nMore` },
   ])

@@ -80,7 +80,7 @@ const TEXT_STYLES: Readonly<Record<TextShape['kind'], PptxGenJS.TextPropsOptions
 
 function addShape(slide: PptxGenJS.Slide, shape: Shape): void {
   const frame = { ...toPosition(shape.box), objectName: shape.kind }
-  if (shape.kind === 'picture') slide.addImage({ ...frame, data: shape.pngDataUrl, altText: shape.altText })
+  if (shape.kind === 'picture') slide.addImage({ ...frame, data: shape.dataUrl, altText: shape.altText })
   else if (shape.kind === 'table') addTable(slide, shape)
   else {
     // The library writes into the options that it is given.
@@ -117,7 +117,10 @@ function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShap
 const MARKERS = { number: { type: 'number' }, bullet: {}, none: { characterCode: '00A0' } } as const
 
 /** The library takes a paragraph's style from its first run, and ends it after a run with `breakLine`. */
-function toTextProps({ runs, list, spaceBefore = 0 }: Paragraph, index = 0): PptxGenJS.TextProps[] {
+function toTextProps(
+  { runs, list, spaceBefore = 0, isCentered }: Paragraph,
+  index = 0,
+): PptxGenJS.TextProps[] {
   const paragraphStyle = {
     paraSpaceBefore: index === 0 ? 0 : spaceBefore * POINTS_PER_PIXEL,
     ...(list && {
@@ -131,7 +134,13 @@ function toTextProps({ runs, list, spaceBefore = 0 }: Paragraph, index = 0): Ppt
     return [{ text: '', options: { ...(runs[0] && toRunStyle(runs[0])), breakLine: true } }]
   return filled.map((run, i) => ({
     text: run.text,
-    options: { ...(i === 0 && paragraphStyle), ...toRunStyle(run), breakLine: i === filled.length - 1 },
+    options: {
+      ...(i === 0 && paragraphStyle),
+      // A run with another alignment would start a paragraph.
+      ...(isCentered && { align: 'center' }),
+      ...toRunStyle(run),
+      breakLine: i === filled.length - 1,
+    },
   }))
 }
 

@@ -1,0 +1,42 @@
+import type { CSSProperties } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { createQrCode } from '#services/sharing/qr.ts'
+import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
+import { LessonSources } from '#ui/lesson/LessonSources.tsx'
+import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
+import type { Deck } from './deck.ts'
+
+/** The title slide with what paper needs in place of links: the addresses of the sources, and a QR code. */
+export function PrintTitleSlide({ deck: { lesson, fragment } }: { readonly deck: Deck }) {
+  return (
+    <TitleSlide {...lesson} heading="h2" footnote={<LessonSources sources={lesson.sources} />}>
+      {/* No other device can open a local file. */}
+      {location.protocol !== 'file:' && <LessonQrCode to={fragment} />}
+    </TitleSlide>
+  )
+}
+
+/** A QR code that opens the live lesson, or a note on screen if there is no link that fits in one. */
+function LessonQrCode({ to }: { readonly to: string | null }) {
+  const url = to === null ? '' : buildQrCodeUrl(to)
+  const code = url === '' ? null : createQrCode(url)
+  if (code === null)
+    return (
+      <p className="print-no-qr-code">
+        {t(/* id: printHasNoQrCode */ 'This is too long for a QR code, so the title slide has none.')}
+      </p>
+    )
+  return (
+    <a className="print-qr-code" href={url} style={{ '--modules': code.width } as CSSProperties}>
+      <svg
+        viewBox={`0 0 ${code.width} ${code.width}`}
+        shapeRendering="crispEdges"
+        role="img"
+        aria-label={t('QR code')}
+      >
+        <path d={code.path} />
+      </svg>
+      {t('See it run')}
+    </a>
+  )
+}
