@@ -190,12 +190,110 @@ test('steps are reordered, duplicated and deleted by keyboard and by dragging', 
   await openFile(page, SAMPLE_LESSON)
   const [a, b, c, d] = await readTitles(page)
   await thumbnails(page).first().focus()
-  await press(page, 'ArrowDown', 'Shift+ArrowDown', 'ControlOrMeta+d', 'Home', 'Delete')
+  await press(page, 'ArrowDown', 'Alt+ArrowDown', 'ControlOrMeta+d', 'Home', 'ArrowDown', 'Delete')
   expect((await readTitles(page)).slice(0, 4)).toEqual([c, b, b, d])
   await expect(thumbnails(page).first()).toBeFocused()
   await thumbnails(page).nth(0).dragTo(thumbnails(page).nth(2))
   expect((await readTitles(page)).slice(0, 4)).toEqual([b, b, c, d])
   expect(await readTitles(page)).not.toContain(a)
+})
+
+test('several steps are selected, dragged and deleted together', async ({ page }) => {
+  await openFile(page, SAMPLE_LESSON)
+  const [a, b, c, d, e, f] = await readTitles(page)
+  await thumbnails(page)
+    .nth(1)
+    .click({ modifiers: ['Shift'] })
+  await expectNoAxeViolations(page, 'several steps')
+  await thumbnails(page).nth(0).dragTo(thumbnails(page).nth(2))
+  expect((await readTitles(page)).slice(0, 4)).toEqual([c, a, b, d])
+  await thumbnails(page)
+    .nth(1)
+    .click({ modifiers: ['ControlOrMeta'] })
+  await page.getByRole('checkbox', { name: 'Select step 4' }).check()
+  await press(page, 'Shift+ArrowDown', 'Shift+ArrowUp', 'Delete')
+  expect((await readTitles(page)).slice(0, 4)).toEqual([c, a, e, f])
+  await expect(thumbnails(page).nth(2)).toBeFocused()
+})
+
+test('a field refuses too much text, takes the user’s own bullets, and says what it supports', async ({
+  page,
+}) => {
+  await openApp(page, '#/write')
+  await click(button(page, 'Text step'))
+  await field(page, 'Text').focus()
+  await page.keyboard.type('- one\n- n/2')
+  await expect(field(page, 'Text')).toHaveValue('- one\n- n/2')
+  const form = page.getByRole('region', { name: 'Selected step' })
+  await page.keyboard.insertText('a'.repeat(2500))
+  await expect(form).toContainText('2,511 characters')
+  await expect(field(page, 'Text')).toHaveValue('- one\n- n/2')
+  await page.keyboard.type(' $n$')
+  await expect(form).toContainText('are shown as typed')
+})
+
+/** Pastes or drops a file, as the browser would. */
+const transferFile = (
+  page: Page,
+  type: 'paste' | 'drop',
+  file: { name: string; type: string; text: string },
+) =>
+  page.evaluate(
+    ([type, file]) => {
+      const data = new DataTransfer()
+      data.items.add(new File([file.text], file.name, file))
+      const options = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data }
+      document.body.dispatchEvent(
+        type === 'paste' ? new ClipboardEvent(type, options) : new DragEvent(type, options),
+      )
+    },
+    [type, file] as const,
+  )
+
+const createSvg = (width: number, height: number) => ({
+  name: 'figure.svg',
+  type: 'image/svg+xml',
+  text: `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" onload="top.hacked = 1">
+    <filter id="noise"><feTurbulence baseFrequency="0.2"/></filter><rect width="100%" height="100%" filter="url(#noise)"/>
+    <image href="https://example.com/tracker.png" width="9" height="9"/></svg>`,
+})
+
+test('images are pasted and dropped, scaled down, and reach another browser in the file', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  const foreign: string[] = []
+  page.on('request', (request) => request.url().includes('example.com') && foreign.push(request.url()))
+  await openApp(page, '#/write')
+  await transferFile(page, 'drop', createSvg(8000, 1000))
+  await field(page, 'Alternative text').fill('Noise')
+  await click(button(page, 'Title slide'))
+  await field(page, 'Author').fill('Ada')
+  await transferFile(page, 'paste', createSvg(100, 2000))
+  await field(page, 'Alternative text').fill('Logo')
+  await expectNoAxeViolations(page, 'title slide')
+  await transferFile(page, 'drop', { name: 'broken.png', type: 'image/png', text: 'no image' })
+  await expect(page.getByText(sourceText('imageUnreadable', { name: 'broken.png' }))).toBeVisible()
+  expect([foreign, await page.evaluate(() => 'hacked' in window)]).toEqual([[], false])
+
+  await reloadApp(page)
+  await click(button(page, 'Share'))
+  await expect(page.getByRole('dialog')).toContainText(sourceText('imagesTooLargeForLink'))
+  const link = await field(page, 'Link').inputValue()
+  await press(page, 'Escape')
+  const file = await downloadLesson(page)
+
+  const other = await newIsolatedPage()
+  await other.goto(`${link}/2`)
+  await expect(other.getByRole('main')).toContainText(`Noise${sourceText('imageMissing')}`)
+  await openFile(other, file)
+  await click(button(other, 'Present'))
+  await expect(other.locator('.title-slide')).toContainText('Ada')
+  await expect(other.getByRole('img', { name: 'Logo' })).toHaveJSProperty('naturalHeight', 1920)
+  await press(other, 'PageDown', 'PageDown')
+  await expect(other.getByRole('img', { name: 'Noise' })).toHaveJSProperty('naturalWidth', 1920)
+  await click(button(other, 'Leave present mode'))
+  await expect(thumbnails(other).nth(1)).toHaveAttribute('aria-current', 'step')
 })
 
 test('a file with a mistake opens in Markdown at its line, and survives a reload', async ({ page }) => {

@@ -166,7 +166,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'teach':
       return <TeachPage />
     case 'lessonEditor':
-      return <LessonEditorRoute key={key} source={route.source} />
+      return <LessonEditorRoute key={key} source={route.source} stepNumber={route.stepNumber} />
     case 'homework':
     case 'assignment':
     case 'grading':

@@ -60,6 +60,36 @@ test('a comment replaces the notes of the first step only', () =>
     { notes: INTRODUCTION.steps[1]?.notes },
   ]))
 
+const COMMIT = ['lesson: raft-in-90-minutes', 'steps: [when-safe, commit]']
+
+test('other words replace those of the first step only, which keeps its run and its answer', () => {
+  const [edited, next] = readSteps(
+    include(...COMMIT, 'title: Mine', 'question: When?', 'options: {2: {text: Soon}}'),
+  )
+  const original = edited?.origin?.step
+  assert(original?.question?.kind === 'choice')
+  const { options, right } = original.question
+  expect(edited).toMatchObject({ title: 'Mine', text: original.text, scene: original.scene })
+  expect(edited?.question).toEqual({
+    kind: 'choice',
+    text: 'When?',
+    options: options.with(1, { text: 'Soon', reply: options[1]?.reply ?? '' }),
+    right,
+  })
+  expect(next?.title).toBe(next?.origin?.step.title)
+})
+
+test('the words of a step that no longer exists do not pass to the next', () => {
+  const parsed = read(fromIntroduction('steps: [gone, store]', 'title: Mine'), '<!-- Mine -->')
+  assert(parsed.ok)
+  expect(JSON.stringify(parsed.lesson.steps)).not.toContain('Mine')
+})
+
+test.for(['highlight: [S9]', `text: ${'a'.repeat(1201)}`, 'focus: text'])(
+  'an override must be valid (%#)',
+  (field) => expect(read(include(...COMMIT, field)).ok).toBe(false),
+)
+
 test('a step that is included twice gets two IDs', () => {
   const steps = readSteps(fromIntroduction('steps: [store, store]'), fromIntroduction('steps: store'))
   expect(new Set(steps.map(({ id }) => id)).size).toBe(3)

@@ -98,6 +98,13 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Grade results')}
         </Button>
       </div>
+      {lessons.some(({ steps }) => steps.some(({ image }) => image)) && (
+        <p className="notice">
+          {t(
+            /* id: assignmentLacksImages */ 'The link cannot hold images. Students see their alternative text instead.',
+          )}
+        </p>
+      )}
       <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />
       {lessons.length > 0 && (
         <div>

@@ -16,12 +16,19 @@ import { LessonEditor } from './views/LessonEditor.tsx'
  * Opens the editor.
  * @param props.source The ID of a saved lesson; or the ID or link of a lesson to copy, with `scenario.` before that of
  * a library scenario; or `null` for a new lesson.
+ * @param props.stepNumber The 1-based step to select, or 0 for the title slide.
  */
-export function LessonEditorRoute({ source }: { readonly source: string | null }) {
+export function LessonEditorRoute({
+  source,
+  stepNumber,
+}: {
+  readonly source: string | null
+  readonly stepNumber: number | undefined
+}) {
   const [found, setFound] = useState<LessonText | string>()
   useEffect(() => void loadSource(source).then(setFound, () => setFound(CHUNK_LOAD_ERROR_MESSAGE)), [source])
   if (found === undefined) return <div aria-busy="true" />
-  if (typeof found !== 'string') return <LessonEditor initial={found} />
+  if (typeof found !== 'string') return <LessonEditor initial={found} stepNumber={stepNumber} />
   return (
     <NotFoundPage
       title={t('Lesson not found')}

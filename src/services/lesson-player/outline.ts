@@ -31,9 +31,9 @@ export function buildOutline({ id, title, steps }: Lesson): OutlineSection[] {
   }))
 }
 
-/** Returns a step's title or, if it has none, its first sentence. */
-export function getStepLabel({ title, text, question }: LessonStep): string {
-  const plain = (text || (question?.text ?? '')).replace(/\*\*|\b_|_\b/g, '')
+/** Returns a step's title or, if it has none, its first sentence, which may be the description of its image. */
+export function getStepLabel({ title, text, question, image }: LessonStep): string {
+  const plain = (text || (question?.text ?? image?.alt ?? '')).replace(/\*\*|\b_|_\b/g, '')
   return title || (/^.*?(?:[.?!](?=\s)|[。？！])/su.exec(plain)?.[0] ?? plain)
 }
 

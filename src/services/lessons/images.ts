@@ -46,10 +46,9 @@ export async function toLessonFile(text: string): Promise<string> {
 export async function saveImages(text: string): Promise<boolean> {
   const ids = unsavedIds.size === 0 ? [] : listImageIds(text).filter((id) => unsavedIds.delete(id))
   if (ids.length === 0) return true
+  const records = ids.map((id) => ({ id, savedAt: Date.now(), url: imageStore.getState()[id] }))
   try {
-    await database.transact('readwrite', (store) =>
-      Promise.all(ids.map((id) => store.put({ id, savedAt: Date.now(), url: imageStore.getState()[id] }))),
-    )
+    await database.transact('readwrite', (store) => Promise.all(records.map((record) => store.put(record))))
     return true
   } catch {
     for (const id of ids) unsavedIds.add(id)

@@ -5,7 +5,7 @@ import { describeLessonMistake, parseLessonFile } from '#content/user-lessons/le
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
-import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
+import { MAX_LESSON_FILE_LENGTH, removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { isLectureLink } from '../compatibility/earlier-work.ts'
 import { takeImages } from './images.ts'
 import { describeIncludedChanges } from './included-changes.ts'
@@ -19,6 +19,8 @@ const LINK_PREFIX = 'm'
  * to open.
  */
 export async function encodeLessonLink(text: string): Promise<string | null> {
+  // With its images, a file can have many megabytes.
+  if (text.length > MAX_LESSON_FILE_LENGTH) return null
   const fragment = await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(removeSpeakerNotes(text)))
   return typeof (await decodeUrlFragment(LINK_PREFIX, fragment)) === 'string' ? null : fragment.slice(1)
 }

@@ -40,6 +40,15 @@ export function downloadFile(name: string, content: BlobPart, type = 'applicatio
   setTimeout(() => URL.revokeObjectURL(url), 10_000)
 }
 
+/** Resolves to a file's content as a base64 data URL. Rejects if it cannot be read. */
+export const readAsDataUrl = (blob: Blob): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(`${reader.result}`)
+    reader.onerror = () => reject(reader.error)
+    reader.readAsDataURL(blob)
+  })
+
 /**
  * Calls `onDrop` with the first file dropped on the window, and `onHover` as a dragged file enters or leaves
  * it. Returns a function that removes the listeners.

@@ -25,8 +25,8 @@ export type Route =
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
   /** `id` may be that of a saved lesson, or a whole encoded one (`m1.…`). A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number; readonly stepId?: string }
-  /** The editor of a saved lesson or of a copy of another, or of a new lesson if `source` is null. */
-  | { readonly kind: 'lessonEditor'; readonly source: string | null }
+  /** The editor of a saved lesson or of a copy of another, or of a new lesson if `source` is null. Step 0 is the title slide. */
+  | { readonly kind: 'lessonEditor'; readonly source: string | null; readonly stepNumber?: number }
   /** The page with the ready lectures, and the user's lessons and assignments. */
   | { readonly kind: 'teach' }
   | { readonly kind: 'speaker'; readonly presentationId: string }
@@ -78,7 +78,14 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     /^#\/learn\/([\w.-]+)\/([A-Za-z][\w-]*)$/,
     (id = '', stepId = '') => ({ kind: 'lesson', id, stepNumber: 1, stepId }),
   ],
-  [/^#\/write(?:\/([\w.-]+))?$/, (source) => ({ kind: 'lessonEditor', source: source ?? null })],
+  [
+    /^#\/write(?:\/([\w.-]+)(?:\/(\d{1,3}))?)?$/,
+    (source, step) => ({
+      kind: 'lessonEditor',
+      source: source ?? null,
+      ...(step && { stepNumber: Number(step) }),
+    }),
+  ],
   [/^#\/teach$/, () => ({ kind: 'teach' })],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
@@ -246,8 +253,8 @@ export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
   withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stepNumber)
 
 /** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new lesson. */
-export const lessonEditorUrlFragment = (source?: string): string =>
-  source === undefined ? '#/write' : `#/write/${source}`
+export const lessonEditorUrlFragment = (source?: string, stepNumber?: number): string =>
+  ['#/write', source, stepNumber].filter((part) => part !== undefined).join('/')
 
 /** Returns the URL fragment that starts a new assignment with a saved lesson. */
 export const homeworkUrlFragment = (lessonId: string): string => `${HOMEWORK_URL_FRAGMENT}/${lessonId}`

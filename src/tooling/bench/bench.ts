@@ -219,7 +219,7 @@ async function grading(): Promise<void> {
 
 async function editor(): Promise<void> {
   const { slides, markdown } = await withFreshBrowserPage(browser, (page) => measureTyping(page, current.url))
-  report('slowest key press in a lesson of 80 steps, ms', [slides], { max: 100 })
+  report('slowest key press, 80 steps, 10 images, ms', [slides], { max: 100 })
   report('the same in its Markdown, ms', [markdown], { max: 100 })
 }
 

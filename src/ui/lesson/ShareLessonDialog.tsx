@@ -1,7 +1,10 @@
 import { Download, Link } from 'lucide-react'
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
+import { listImageIds } from '#content/lessons/image-text.ts'
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { toLessonFile } from '#services/lessons/images.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
 import { onNavigation, toAbsoluteUrl } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
@@ -12,7 +15,7 @@ import { DialogFrame } from '../components/DialogFrame.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
 
 interface Props {
-  /** The ID that opens the lesson in any browser. It is `null` if the lesson is too long, and undefined until that is known. */
+  /** The ID that opens the lesson in any browser, without its images. It is `null` if the lesson is too long, and undefined until that is known. */
   readonly link: string | null | undefined
   /** Returns the ID that opens the lesson in this browser, with its speaker notes. */
   readonly getLocalId: () => string
@@ -26,12 +29,16 @@ interface Props {
 export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
   // The next page may not have this dialog.
   useEffect(() => onNavigation(closeDialog), [])
-  const url = link && toAbsoluteUrl(lessonUrlFragment(link))
+  const linkWithImages = useLinkWithImages(text)
+  const id = linkWithImages === undefined ? undefined : (linkWithImages ?? link)
+  const url = id && toAbsoluteUrl(lessonUrlFragment(id))
   const showsLink = mistake === undefined && url !== null
+  const lacksImages = linkWithImages === null && listImageIds(text ?? '').length > 0
+  const isFileBest = !showsLink || lacksImages
   return (
     <DialogFrame
       title={t('Share this lesson')}
-      description={mistake ?? describeLink(showsLink, text !== undefined)}
+      description={mistake ?? describeLink({ showsLink, lacksImages, isOwn: text !== undefined })}
       shape="small"
     >
       <div className="button-row">
@@ -44,14 +51,18 @@ export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
               value={url ?? t('Creating link…')}
               onFocus={({ currentTarget }) => currentTarget.select()}
             />
-            <Button variant="primary" disabled={url === undefined} onClick={() => void copyLink(url ?? '')}>
-              <Link aria-hidden="true" /> {t('Copy link')}
+            <Button
+              variant={isFileBest ? 'plain' : 'primary'}
+              disabled={url === undefined}
+              onClick={() => void copyLink(url ?? '')}
+            >
+              <Link aria-hidden="true" /> {lacksImages ? t('Copy link without images') : t('Copy link')}
             </Button>
           </>
         )}
         {text !== undefined && (
           <Button
-            variant={showsLink ? 'plain' : 'primary'}
+            variant={isFileBest ? 'primary' : 'plain'}
             singleClick
             onClick={() => void downloadLesson(text)}
           >
@@ -78,10 +89,32 @@ export function ShareLoadedLessonDialog({ lesson }: { readonly lesson: Lesson })
   )
 }
 
-function describeLink(showsLink: boolean, isOwn: boolean): string {
+/** Returns the ID that holds a lesson with its images: `null` if it has none or they do not fit, and undefined until that is known. */
+function useLinkWithImages(text = ''): string | null | undefined {
+  const hasImages = listImageIds(text).length > 0
+  const [encoded, setEncoded] = useState<{ readonly text: string; readonly link: string | null }>()
+  useEffect(() => {
+    if (!hasImages) return
+    const encode = async () =>
+      (await import('#services/lessons/lesson-links.ts')).encodeLessonLink(await toLessonFile(text))
+    void trackWork(encode().catch(() => null)).then((link) => setEncoded({ text, link }))
+  }, [text, hasImages])
+  if (!hasImages) return null
+  return encoded?.text === text ? encoded.link : undefined
+}
+
+function describeLink({
+  showsLink,
+  lacksImages,
+  isOwn,
+}: Record<'showsLink' | 'lacksImages' | 'isOwn', boolean>): string {
   if (!showsLink)
     return t(
       /* id: lessonTooLongForLink */ 'This lesson is too long for a link. Send it as a file, which opens under Teach.',
+    )
+  if (lacksImages)
+    return t(
+      /* id: imagesTooLargeForLink */ 'The images do not fit in a link. Send the lesson as a file, which opens under Teach and also has your speaker notes.',
     )
   return isOwn
     ? t('The link holds the lesson as it is now, without your speaker notes. The file has them too.')

@@ -1,24 +1,49 @@
 // The editor's changes to a lesson. Each takes the lesson with its selected step, and returns both.
 
+import { range } from 'd3-array'
 import { dequal } from 'dequal'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
-import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import {
+  BLANK_STEP,
+  isTextStep,
+  type Lesson,
+  type LessonImage,
+  type LessonStep,
+  type TitleSlideFields,
+} from '#content/lessons/lesson.ts'
 import { canStayIncluded } from '#content/lessons/overrides.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type Step } from '#core/scenario/step.ts'
 
-/** A lesson, which has at least one step, and the index of the selected one. */
+/** Stands for the title slide where the index of a step is expected. */
+export const TITLE_INDEX = -1
+
+/** A lesson, which has at least one step, and what is selected in it. */
 export interface Draft {
   readonly lesson: Lesson
+  /** The step that the editor shows, or `TITLE_INDEX`. */
   readonly index: number
+  /** If several steps are selected, their indexes in ascending order. `index` is one of them. */
+  readonly selection?: readonly number[]
 }
 
 /** A moment of a run. */
 export type Moment = Pick<Step, 'at' | 'skip'>
 
-/** Returns the selected step. */
-export const getSelected = ({ lesson, index }: Draft): LessonStep => lesson.steps[index] as LessonStep
+/** Returns the step that the editor shows. The title slide is none. */
+export const getSelected = ({ lesson, index }: Draft): LessonStep | undefined => lesson.steps[index]
+
+/** Lists the indexes of the selected steps in ascending order. */
+export const listSelected = ({ index, selection }: Draft): readonly number[] =>
+  selection ?? (index === TITLE_INDEX ? [] : [index])
+
+/** Selects the steps at `indexes` and shows the one at `index`, or the first of them if that is not among them. */
+export function selectSteps({ lesson }: Draft, indexes: readonly number[], index = TITLE_INDEX): Draft {
+  const selection = range(lesson.steps.length).filter((i) => indexes.includes(i))
+  const shown = selection.includes(index) ? index : (selection[0] ?? TITLE_INDEX)
+  return { lesson, index: shown, ...(selection.length > 1 && { selection }) }
+}
 
 const withSteps = ({ lesson }: Draft, steps: readonly LessonStep[], index: number): Draft => ({
   lesson: { ...lesson, steps },
@@ -33,10 +58,54 @@ function copy(step: LessonStep): LessonStep {
 
 /** Changes the selected step. An included step stays a reference, unless its run, moment or answer changes. */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
-  const changed = { ...getSelected(draft), ...change }
+  return replaceStep(draft, (step) => ({ ...step, ...change }))
+}
+
+function replaceStep(draft: Draft, change: (step: LessonStep) => LessonStep): Draft {
+  const step = getSelected(draft)
+  if (step === undefined) return draft
+  const changed = change(step)
   const steps = draft.lesson.steps.with(draft.index, canStayIncluded(changed) ? changed : copy(changed))
   return withSteps(draft, steps, draft.index)
 }
+
+/** Changes the title slide, wherever the selection is. */
+export const updateTitleSlide = (draft: Draft, change: Partial<TitleSlideFields>): Draft => ({
+  ...draft,
+  lesson: { ...draft.lesson, ...change },
+})
+
+/** Makes an image the picture of the selected slide, or removes it. A step keeps its words, but loses any run. */
+export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
+  if (draft.index === TITLE_INDEX) {
+    const { image: _, ...lesson } = draft.lesson
+    return { ...draft, lesson: { ...lesson, ...(image && { image }) } }
+  }
+  return replaceStep(draft, (step) => {
+    const { id, title, section, text, notes, teaches, isPrediction, question } = copy(step)
+    const words = { id, title, section, text, notes, teaches, isPrediction }
+    return {
+      ...BLANK_STEP,
+      ...words,
+      question: needsRun(question) ? null : question,
+      ...(image && { image }),
+    }
+  })
+}
+
+/** Whether a question is about a cluster, so that a step without one cannot ask it. */
+export const needsRun = (question: Step['question']): boolean =>
+  question !== null && question.kind !== 'choice' && question.kind !== 'number'
+
+/** Puts an image on the selected slide, unless that would replace a run or an experiment. It then gets a new step. */
+export function placeImage(draft: Draft, image: LessonImage): Draft {
+  const step = getSelected(draft)
+  return step === undefined || isTextStep(step) ? setImage(draft, image) : insertImageStep(draft, image)
+}
+
+/** Adds a step with only an image after the selected one. */
+export const insertImageStep = (draft: Draft, image: LessonImage): Draft =>
+  insertSteps(draft, [{ ...BLANK_STEP, image }])
 
 /** Inserts steps, by default after the selected one, and selects the first. They join the section that they are in. */
 export function insertSteps(draft: Draft, added: readonly LessonStep[], index = draft.index + 1): Draft {
@@ -67,27 +136,53 @@ export function insertMoment(draft: Draft, step: LessonStep): Draft {
   return insertSteps(draft, [step], start + place)
 }
 
-/** Puts a copy of the selected step after it. */
-export const duplicateStep = (draft: Draft): Draft => insertSteps(draft, [getSelected(draft)])
-
-/** Deletes the selected step, unless it is the only one. The others keep their runs and moments. */
-export function deleteStep(draft: Draft): Draft {
-  const steps = draft.lesson.steps.toSpliced(draft.index, 1)
-  return steps.length === 0 ? draft : withSteps(draft, steps, Math.min(draft.index, steps.length - 1))
+/** Puts copies of the selected steps after the last of them, and selects those. */
+export function duplicateSteps(draft: Draft): Draft {
+  const selected = listSelected(draft)
+  if (selected.length === 0) return draft
+  const copies = draft.lesson.steps.filter((_, i) => selected.includes(i))
+  const start = Math.max(...selected) + 1
+  return selectSteps(insertSteps(draft, copies, start), range(start, start + copies.length))
 }
 
-/** Moves the selected step to the index `to`, and into the section of the step that was there. */
-export function moveStep(draft: Draft, to: number): Draft {
+/** Deletes the selected steps, unless none would be left. The others keep their runs and moments. */
+export function deleteSteps(draft: Draft): Draft {
+  const selected = listSelected(draft)
+  const steps = draft.lesson.steps.filter((_, i) => !selected.includes(i))
+  if (selected.length === 0 || steps.length === 0) return draft
+  return withSteps(draft, steps, Math.min(...selected, steps.length - 1))
+}
+
+/**
+ * Moves the selected steps next to the one at the index `to`: before it if that is above the shown step, and otherwise
+ * after it. They join its section, unless they are whole sections themselves.
+ */
+export function moveSteps(draft: Draft, to: number): Draft {
   const { steps } = draft.lesson
-  const displaced = steps[to]
-  if (displaced === undefined || to === draft.index) return draft
-  const moved = moveToSection(getSelected(draft), getWrittenSection(displaced))
-  return withSteps(draft, steps.toSpliced(draft.index, 1).toSpliced(to, 0, moved), to)
+  const selected = listSelected(draft)
+  const target = steps[to]
+  if (target === undefined || selected.length === 0 || selected.includes(to)) return draft
+  const rest = steps.filter((_, i) => !selected.includes(i))
+  const chosen = steps.filter((_, i) => selected.includes(i))
+  const areWholeSections =
+    chosen.length > 1 &&
+    chosen.every(
+      (step) => getWrittenSection(step) !== '' && rest.every(({ section }) => section !== step.section),
+    )
+  const moved = areWholeSections
+    ? chosen
+    : chosen.map((step) => moveToSection(step, getWrittenSection(target)))
+  const start = rest.indexOf(target) + (to < draft.index ? 0 : 1)
+  return selectSteps(
+    withSteps(draft, rest.toSpliced(start, 0, ...moved), start),
+    range(start, start + moved.length),
+    start + selected.indexOf(draft.index),
+  )
 }
 
 /** Adds something to the selected step's subject, or removes it if it is there. */
 export function toggleHighlight(draft: Draft, target: HighlightTarget): Draft {
-  const { targets } = getSelected(draft)
+  const targets = getSelected(draft)?.targets ?? []
   const others = targets.filter((other) => !covers(other, target))
   const isNew = others.length === targets.length
   return updateStep(draft, { targets: isNew ? [...targets, target].slice(-MAX_HIGHLIGHT_TARGETS) : others })
@@ -105,7 +200,7 @@ function covers(a: HighlightTarget, b: HighlightTarget): boolean {
  * @param edit Where the run was changed: after `skip` events of that microsecond.
  */
 export function changeRun(draft: Draft, scene: Scenario, edit: Moment): Draft {
-  const former = getSelected(draft).scene
+  const former = getSelected(draft)?.scene ?? null
   const steps = draft.lesson.steps.map((step, i) => {
     if (!isSameRun(step.scene, former) || (step.origin !== undefined && i !== draft.index)) return step
     const changed = { ...copy(step), scene }

@@ -11,8 +11,15 @@ import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { createImageId, embedImages, extractImages } from '#content/lessons/image-text.ts'
 import { includeSteps } from '#content/lessons/include.ts'
-import { BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import {
+  BLANK_STEP,
+  type Lesson,
+  type LessonStep,
+  listImages,
+  TITLE_SLIDE_FIELDS,
+} from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { mergeScripts } from '#content/lessons/markdown/scene.ts'
 import { getLesson } from '#content/lessons/testing/lesson-text.ts'
@@ -20,6 +27,7 @@ import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import { addImage, imageStore, toLessonFile } from '#services/lessons/images.ts'
 import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
 import {
   addLesson,
@@ -32,14 +40,20 @@ import { listDecisionChoices } from '../model/decisions.ts'
 import {
   changeRun,
   type Draft,
-  deleteStep,
-  duplicateStep,
+  deleteSteps,
+  duplicateSteps,
   getSelected,
+  insertImageStep,
   insertMoment,
   insertSteps,
-  moveStep,
+  listSelected,
+  moveSteps,
+  placeImage,
+  setImage,
+  TITLE_INDEX,
   toggleHighlight,
   updateStep,
+  updateTitleSlide,
 } from '../model/edits.ts'
 import { SAMPLE_LESSON } from '../testing/sample-lesson.ts'
 import { EditorSession } from './editor-session.ts'
@@ -91,6 +105,8 @@ function describeStep({ id, scene, origin, needsReview = false, notes, ...step }
 }
 
 const describeSteps = ({ steps }: Lesson) => steps.map(describeStep)
+
+const describeTitleSlide = (lesson: Lesson) => TITLE_SLIDE_FIELDS.map((name) => lesson[name] || '')
 
 /** Makes every step count as edited, and as a copy if it was included. */
 function touchAll(session: EditorSession): void {
@@ -220,7 +236,7 @@ test('a link keeps a comment in code, and no note', () =>
   ))
 
 const crash = (draft: Draft, at: number): Draft => {
-  const { scene } = getSelected(draft)
+  const scene = getSelected(draft)?.scene ?? null
   if (scene === null) return draft
   const item = { at: micros(at), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
   return changeRun(draft, { ...scene, script: mergeScripts(scene.script, [item]) }, item)
@@ -256,7 +272,7 @@ test('dropping an included step keeps the others by reference, and only a new mo
   const { session, getText, select } = open(SAMPLE_LESSON)
   const [first, second, third, ...rest] = getLesson('is-a-majority-enough').steps
   select(`is-a-majority-enough_${second?.id}`)
-  session.edit(deleteStep)
+  session.edit(deleteSteps)
   session.edit((draft) => updateStep(draft, { notes: 'Slowly.' }))
   const listIncluded = () => parse(getText()).steps.flatMap(({ origin }) => origin?.step ?? [])
   expect(listIncluded()).toEqual([first, third, ...rest])
@@ -275,14 +291,14 @@ test('a moment goes among the steps of its run, in the order of time', () => {
   const { session, getDraft, select } = open(SAMPLE_LESSON)
   select('question')
   session.edit((draft) =>
-    insertMoment(draft, { ...BLANK_STEP, scene: getSelected(draft).scene, at: millis(60) }),
+    insertMoment(draft, { ...BLANK_STEP, scene: getSelected(draft)?.scene ?? null, at: millis(60) }),
   )
   expect(
     getDraft()
       .lesson.steps.slice(0, 3)
       .map(({ id }) => id),
   ).toEqual(['your-vote', 'step', 'leader'])
-  expect(getSelected(getDraft()).section).toBe('Elections')
+  expect(getSelected(getDraft())?.section).toBe('Elections')
 })
 
 test('text that does not parse survives both views, and blocks the form', () => {
@@ -292,7 +308,7 @@ test('text that does not parse survives both views, and blocks the form', () => 
   session.write(broken)
   session.showView('slides')
   expect(session.state.getState().mistake?.line).toBe(broken.split('\n').indexOf('> at: soon') + 1)
-  session.edit(deleteStep)
+  session.edit(deleteSteps)
   expect(getText()).toBe(broken)
   expect(open(broken, session.save()).session.state.getState()).toMatchObject({
     text: broken,
@@ -302,13 +318,87 @@ test('text that does not parse survives both views, and blocks the form', () => 
 
 test('undo selects the step that it changes', () => {
   const { session, getDraft, select } = open(SAMPLE_LESSON)
-  for (const change of [deleteStep, (draft: Draft) => updateStep(draft, { title: 'Other' })]) {
+  for (const change of [deleteSteps, (draft: Draft) => updateStep(draft, { title: 'Other' })]) {
     select('question')
     session.edit(change)
     select('leader')
     session.undoOrRedo('undo')
-    expect(getSelected(getDraft()).id).toBe('question')
+    expect(getSelected(getDraft())?.id).toBe('question')
   }
+})
+
+test('a run of typing is one undo step, whatever it contains', () => {
+  const { session, getText, select } = open(SAMPLE_LESSON)
+  select('question')
+  session.edit(deleteSteps)
+  const afterDeletion = getText()
+  // A trailing space does not change the Markdown.
+  for (let count = 1; count <= 105; count++)
+    for (const text of ['word '.repeat(count).trim(), 'word '.repeat(count)])
+      session.edit((draft) => updateStep(draft, { text }), 'text')
+  session.undoOrRedo('undo')
+  expect(getText()).toBe(afterDeletion)
+  session.undoOrRedo('undo')
+  expect(getText()).toBe(SAMPLE_LESSON)
+})
+
+describe('several steps', () => {
+  const SECTIONS = `---\ntitle: A\n---\n\n${['# X', '## a', '## b', '# Y', '## c', '## d', '# Z', '## e'].join('\n\n')}\n`
+  const moveTo = (to: number) => (draft: Draft) => moveSteps(draft, to)
+
+  test.for([
+    ['are deleted', [1, 3], deleteSteps, 'Xa Yc Ze', 'c'],
+    ['are duplicated', [0, 2], duplicateSteps, 'Xa Xb Yc Ya Yc Yd Ze', 'a c'],
+    ['move down into a section', [0, 2], moveTo(4), 'Xb Yd Ze Za Zc', 'a c'],
+    ['move up into a section', [2, 4], moveTo(1), 'Xa Xc Xe Xb Yd', 'c e'],
+    ['keep their heading if they are a whole section', [2, 3], moveTo(0), 'Yc Yd Xa Xb Ze', 'c d'],
+    ['are not all deleted', [0, 1, 2, 3, 4], deleteSteps, 'Xa Xb Yc Yd Ze', 'a b c d e'],
+  ] as const)('%s', ([, selection, change, order, selected]) => {
+    const { session, getDraft, getText } = open(SECTIONS)
+    session.select(selection[0], selection)
+    session.edit(change)
+    const { steps } = parse(getText())
+    expect(steps.map(({ section, title }) => section + title).join(' ')).toBe(order)
+    expect(
+      listSelected(getDraft())
+        .map((i) => steps[i]?.title)
+        .join(' '),
+    ).toBe(selected)
+    session.undoOrRedo('undo')
+    expect(getText()).toBe(SECTIONS)
+  })
+})
+
+describe('an image', () => {
+  const url = 'data:image/png;base64,CCCC'
+  const image = { id: createImageId(url), alt: 'Two [logs] \\ <b>' }
+
+  test('goes on the title slide or a text step, and never replaces a run unasked', () => {
+    const { session, getText, select } = open(SAMPLE_LESSON)
+    for (const id of ['leader', 'three-rules', 'none, so the title slide']) {
+      select(id)
+      session.edit((draft) => placeImage(draft, image))
+    }
+    const lesson = parse(getText())
+    expect([lesson, ...lesson.steps.slice(1, 4)]).toMatchObject([
+      { image },
+      { id: 'leader', scene: { servers: 3 } },
+      { image, scene: null, text: '' },
+      { image, id: 'three-rules', text: expect.stringContaining('One vote') },
+    ])
+  })
+
+  test('comes back with undo after a reload, and is in the file', async () => {
+    const first = open(SAMPLE_LESSON)
+    addImage(image.id, url)
+    first.session.edit((draft) => placeImage(draft, image))
+    first.session.edit(deleteSteps)
+    imageStore.setState({}, true)
+    const { session, getText } = open(first.getText(), first.session.save())
+    session.undoOrRedo('undo')
+    expect(getText()).not.toContain(url)
+    expect(await toLessonFile(getText())).toBe(`${getText()}\n[${image.id}]: ${url}\n`)
+  })
 })
 
 test('says what an update has changed in the included steps, until that is dismissed', () => {
@@ -376,13 +466,40 @@ const INCLUDABLE = ['two-leaders', 'append-entries', 'raft-in-ten-minutes'].flat
   includeSteps(getLesson(id)),
 )
 
+const IMAGE_URLS = ['png;base64,AAAA', 'jpeg;base64,BBBB'].map((data) => `data:image/${data}`)
+
 const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
-  fc.constantFrom(deleteStep, duplicateStep),
-  anyIndex.map((to) => (draft) => moveStep(draft, to % draft.lesson.steps.length)),
+  fc.constantFrom(deleteSteps, duplicateSteps),
+  anyIndex.map((to) => (draft) => moveSteps(draft, to % draft.lesson.steps.length)),
   typedText.map((text) => (draft) => updateStep(draft, { text })),
   typedText.map((notes) => (draft) => updateStep(draft, { notes })),
   typedLine.map((title) => (draft) => updateStep(draft, { title })),
   typedText.map((text) => (draft) => insertSteps(draft, [{ ...BLANK_STEP, text }])),
+  typedLine.map((text) => (draft) => {
+    const question = getSelected(draft)?.question
+    if (!question) return draft
+    const reworded =
+      question.kind === 'choice'
+        ? { options: question.options.with(0, { text: `A${text}`, reply: text }) }
+        : { reply: text }
+    return updateStep(draft, { question: { ...question, ...reworded, text: `${text}?` } })
+  }),
+  fc.constant((draft) =>
+    getSelected(draft)?.scene ? highlightServers(1).reduce(toggleHighlight, draft) : draft,
+  ),
+  fc.tuple(fc.constantFrom('description', 'author', 'course'), typedLine).map(
+    ([name, text]) =>
+      (draft) =>
+        updateTitleSlide(draft, { [name]: text }),
+  ),
+  fc
+    .tuple(fc.constantFrom(placeImage, setImage, insertImageStep), fc.constantFrom(...IMAGE_URLS), typedLine)
+    .map(([place, url, alt]) => (draft) => {
+      const id = createImageId(url)
+      addImage(id, url)
+      return place(draft, { id, alt })
+    }),
+  fc.constant((draft) => setImage(draft, undefined)),
   fc.tuple(typedLine, typedLine, typedLine).map(([text, option, reply]) => (draft) => {
     const options = [
       { text: `A${option}`, reply },
@@ -394,7 +511,7 @@ const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
   fc.constant((draft) => insertSteps(draft, [createClusterStep(3)])),
   fc.nat(600_000).map((at) => (draft) => crash(draft, at)),
   fc.tuple(fc.nat(600_000), typedText, anyIndex).map(([at, reply, pick]) => (draft) => {
-    const { scene } = getSelected(draft)
+    const scene = getSelected(draft)?.scene ?? null
     if (scene === null) return draft
     const step = { ...BLANK_STEP, scene, at: micros(at) }
     const choice = listDecisionChoices(scene, step)[pick % 6]
@@ -404,7 +521,10 @@ const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
 )
 
 const anyAction = fc.oneof(
-  { weight: 5, arbitrary: fc.record({ index: anyIndex, edit: anyEdit }) },
+  {
+    weight: 5,
+    arbitrary: fc.record({ indexes: fc.array(anyIndex, { minLength: 1, maxLength: 3 }), edit: anyEdit }),
+  },
   { weight: 2, arbitrary: fc.constantFrom('undo', 'redo', 'reload', 'switch views') },
 )
 
@@ -424,7 +544,8 @@ test('no sequence of edits, undos and reloads loses anything', { tags: 'sized' }
         session.undoOrRedo(action)
         current = Math.max(0, Math.min(history.length - 1, current + (action === 'undo' ? -1 : 1)))
       } else {
-        session.select(action.index % getDraft().lesson.steps.length)
+        const indexes = action.indexes.map((i) => (i % (getDraft().lesson.steps.length + 1)) + TITLE_INDEX)
+        session.select(indexes[0] ?? 0, indexes)
         session.edit(action.edit)
         if (getText() !== history[current]) history.splice(++current, Infinity, getText())
       }
@@ -432,6 +553,10 @@ test('no sequence of edits, undos and reloads loses anything', { tags: 'sized' }
       expect(findSavedLesson(editor.session.save())?.text).toBe(history[current])
       const saved = parse(editor.getText())
       expect(describeSteps(saved)).toEqual(describeSteps(editor.getDraft().lesson))
+      expect(describeTitleSlide(saved)).toEqual(describeTitleSlide(editor.getDraft().lesson))
+      const file = extractImages(embedImages(editor.getText(), (id) => imageStore.getState()[id]))
+      expect(file.text).toBe(editor.getText())
+      expect(new Set(file.images.keys())).toEqual(new Set(listImages(saved).map(({ id }) => id)))
       expect(saved).toMatchObject({ title: 'Week 1', minutes: 12, recap: ['A leader needs a majority.'] })
     }
   }

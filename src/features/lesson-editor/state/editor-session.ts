@@ -8,6 +8,7 @@ import { type LessonMistake, parseLessonFile } from '#content/user-lessons/lesso
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
+import { takeImages } from '#services/lessons/images.ts'
 import { describeIncludedChanges, hashIncludedSteps } from '#services/lessons/included-changes.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
 import { diffText } from '#services/lessons/lesson-repository.ts'
@@ -21,7 +22,7 @@ import {
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { type Draft, getSelected } from '../model/edits.ts'
+import { type Draft, getSelected, selectSteps, TITLE_INDEX } from '../model/edits.ts'
 
 /** What the editor shows. */
 export interface EditorState {
@@ -47,7 +48,8 @@ export class EditorSession {
   /** The text that `draft` and `mistake` describe. */
   private readText: string | null = null
 
-  constructor({ text, saved }: LessonText) {
+  /** @param stepNumber The 1-based step to select, or 0 for the title slide. */
+  constructor({ text, saved }: LessonText, stepNumber = 1) {
     this.state = createStore<EditorState>(() => ({
       id: saved?.id ?? null,
       text,
@@ -58,6 +60,7 @@ export class EditorSession {
       notice: '',
     }))
     this.read()
+    this.select(stepNumber - 1)
     const { draft } = this.state.getState()
     if (draft === null) this.state.setState({ view: 'markdown' })
     else {
@@ -88,7 +91,7 @@ export class EditorSession {
    * @param field Names what is being typed in, so that typing forms one undo step.
    */
   edit(change: (draft: Draft) => Draft, field?: string): void {
-    const { draft: before, mistake } = this.state.getState()
+    const { draft: before, mistake, visit } = this.state.getState()
     if (before === null || mistake !== null) return
     const draft = change(before)
     if (draft === before) return
@@ -109,24 +112,31 @@ export class EditorSession {
     this.readText = text
     this.state.setState({ text, draft })
     updateLesson(id, text, {
-      field: field && `${getSelected(draft).id} ${field}`,
+      field: field && `${visit} ${draft.index} ${field}`,
       included: hashIncludedSteps(draft.lesson),
     })
   }
 
-  /** Replaces the text in the Markdown view. It need not be valid. */
-  write(text: string): void {
-    if (text === this.state.getState().text) return
+  /**
+   * Replaces the text in the Markdown view. It need not be valid. The data of any image in it is taken out.
+   * @param place Stays the same until the user moves the cursor, so that typing in one place forms one undo step.
+   */
+  write(written: string, place = 0): void {
+    const text = takeImages(written)
+    if (written === this.state.getState().text) return
     const id = this.save()
     this.state.setState({ text })
-    updateLesson(id, text, { field: 'markdown' })
+    updateLesson(id, text, { field: `markdown ${this.state.getState().visit} ${place}` })
   }
 
-  /** Selects a step, and returns the picture to its moment. */
-  select(index: number): void {
+  /**
+   * Shows a step or the title slide, and returns the picture to its moment.
+   * @param selection The steps to select. If `index` is not among them, the first is shown.
+   */
+  select(index: number, selection: readonly number[] = [index]): void {
     const { draft, visit } = this.state.getState()
-    if (draft?.lesson.steps[index] !== undefined)
-      this.state.setState({ draft: { ...draft, index }, visit: visit + 1 })
+    if (draft !== null && index >= TITLE_INDEX && index < draft.lesson.steps.length)
+      this.state.setState({ draft: selectSteps(draft, selection, index), visit: visit + 1 })
   }
 
   /** Undoes or redoes a change made in either view, and selects the step that it was made to. */
@@ -168,7 +178,7 @@ export class EditorSession {
     }
     const { lesson } = parsed
     this.original = readOriginalText(parsed)
-    const same = lesson.steps.findIndex(({ id }) => draft !== null && id === getSelected(draft).id)
+    const same = lesson.steps.findIndex(({ id }) => draft !== null && id === getSelected(draft)?.id)
     const index = same === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : same
     this.state.setState({ draft: { lesson, index }, mistake: null })
     return null
@@ -189,10 +199,14 @@ export class EditorSession {
     return parsed.ok ? (parsed.lines[this.state.getState().draft?.index ?? 0] ?? 1) : parsed.line
   }
 
-  /** Returns the index of the step that a 1-based line is part of. Outside the steps, that is the selected one. */
+  /**
+   * Returns the index of the step that a 1-based line is part of. The front matter is the title slide, and any other
+   * line outside the steps stands for the selected one.
+   */
   private findStepAtLine(line: number): number {
     const { text, draft } = this.state.getState()
     const parsed = parseLessonFile(text)
+    if (parsed.ok && line < (parsed.document.pieces[1]?.line ?? 0)) return TITLE_INDEX
     const lines = parsed.ok ? parsed.lines : []
     const start = lines.findLast((start) => start <= line)
     const selected = draft?.index ?? 0

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import type { LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -45,7 +45,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
 
   function show({ draft, visit }: EditorState): void {
     if (draft === null) return
-    const step = getSelected(draft)
+    const step = getSelected(draft) ?? BLANK_STEP
     const next = { visit, place: [step.id, step.at, step.skip] }
     const hasOtherScene = step.scene !== null && step.scene !== openScene
     if (hasOtherScene || (!isActing && !dequal(next, shown))) goTo(step)

@@ -1,11 +1,17 @@
 import { matchSorter } from 'match-sorter'
-import { useRef, useState } from 'react'
+import { Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
 import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
 import { EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { includeSteps } from '#content/lessons/include.ts'
-import { BLANK_STEP, type BuiltInId, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import {
+  BLANK_LESSON,
+  BLANK_STEP,
+  type BuiltInId,
+  type Lesson,
+  type LessonStep,
+} from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
@@ -13,6 +19,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { insertSteps } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
+import { StepThumbnail, ThumbnailProvider } from './StepThumbnail.tsx'
 
 /** Something built in whose steps can be added. */
 interface Source extends Pick<Lesson, 'title' | 'description'> {
@@ -62,13 +69,15 @@ export function IncludeDialog() {
   const source = found.find((other) => other === picked) ?? found[0]
   const all = source?.steps ?? []
   const steps = all.filter((step) => !skipped.includes(step))
-  const checkbox = (label: string, some: readonly LessonStep[]) => {
+  const previewed = useMemo(() => ({ ...BLANK_LESSON, steps: source?.steps ?? [] }), [source])
+  const checkbox = (label: string, some: readonly LessonStep[], preview?: ReactNode) => {
     const isChecked = some.every((step) => steps.includes(step))
     const toggle = () =>
       setSkipped([...skipped.filter((step) => !some.includes(step)), ...(isChecked ? some : [])])
     return (
       <label>
-        <input type="checkbox" checked={isChecked} onChange={toggle} /> {label}
+        {preview}
+        <input type="checkbox" checked={isChecked} onChange={toggle} /> <span>{label}</span>
       </label>
     )
   }
@@ -87,50 +96,56 @@ export function IncludeDialog() {
         </Button>
       }
     >
-      <div className="include-dialog">
-        <input
-          ref={search}
-          className="field"
-          type="search"
-          aria-label={t('Search the course')}
-          placeholder={t('Search the course')}
-          value={query}
-          onChange={({ target }) => setQuery(target.value)}
-        />
-        <ul className="include-sources" aria-label={t('Lessons')}>
-          {found.map((other, i) => (
-            <li key={SOURCES.indexOf(other)}>
-              {other.group !== found[i - 1]?.group && <p>{other.group}</p>}
-              <button type="button" aria-pressed={other === source} onClick={() => setPicked(other)}>
-                <b>{other.title}</b> <span>{other.description}</span>
-              </button>
-            </li>
-          ))}
-        </ul>
-        {source === undefined ? (
-          <p role="status">{t('Nothing in the course matches your search.')}</p>
-        ) : (
-          <fieldset className="include-steps" aria-label={t('Steps of “{title}”', { title: source.title })}>
-            {all.length > 1 && <b>{checkbox(t('All steps'), all)}</b>}
-            {all.map((step, i) => {
-              const section = source.sections[i] ?? ''
-              return (
-                <div key={step.id}>
-                  {section !== '' && section !== source.sections[i - 1] && (
-                    <b>
-                      {checkbox(
-                        section,
-                        all.filter((_, j) => source.sections[j] === section),
-                      )}
-                    </b>
-                  )}
-                  {checkbox(getStepLabel(step), [step])}
-                </div>
-              )
-            })}
-          </fieldset>
-        )}
-      </div>
+      <ThumbnailProvider>
+        <div className="include-dialog">
+          <input
+            ref={search}
+            className="field"
+            type="search"
+            aria-label={t('Search the course')}
+            placeholder={t('Search the course')}
+            value={query}
+            onChange={({ target }) => setQuery(target.value)}
+          />
+          <ul className="include-sources" aria-label={t('Lessons')}>
+            {found.map((other, i) => (
+              <li key={SOURCES.indexOf(other)}>
+                {other.group !== found[i - 1]?.group && <p>{other.group}</p>}
+                <button type="button" aria-pressed={other === source} onClick={() => setPicked(other)}>
+                  <b>{other.title}</b> <span>{other.description}</span>
+                </button>
+              </li>
+            ))}
+          </ul>
+          {source === undefined ? (
+            <p role="status">{t('Nothing in the course matches your search.')}</p>
+          ) : (
+            <fieldset
+              key={SOURCES.indexOf(source)}
+              className="include-steps"
+              aria-label={t('Steps of “{title}”', { title: source.title })}
+            >
+              {all.length > 1 && <b>{checkbox(t('All steps'), all)}</b>}
+              {all.map((step, i) => {
+                const section = source.sections[i] ?? ''
+                return (
+                  <Fragment key={step.id}>
+                    {section !== '' && section !== source.sections[i - 1] && (
+                      <b>
+                        {checkbox(
+                          section,
+                          all.filter((_, j) => source.sections[j] === section),
+                        )}
+                      </b>
+                    )}
+                    {checkbox(getStepLabel(step), [step], <StepThumbnail step={step} lesson={previewed} />)}
+                  </Fragment>
+                )
+              })}
+            </fieldset>
+          )}
+        </div>
+      </ThumbnailProvider>
     </DialogFrame>
   )
 }

@@ -1,5 +1,5 @@
 import { ChevronLeft, Redo2, Undo2, X } from 'lucide-react'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { use, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,33 +11,45 @@ import type { LessonText } from '#services/lessons/lesson-links.ts'
 import { peekLessonTitle, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
 import { sanitizeMultilineInput } from '#services/persistence/names.ts'
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
-import { useUiState } from '#services/ui-state/ui-store.ts'
+import { showToast, useUiState } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
+import { RunContext, useRun } from '#ui/hooks/run-context.ts'
+import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
-import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
+import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
+import { updateTitleSlide } from '../model/edits.ts'
 import { EditorSession } from '../state/editor-session.ts'
+import { isPictureFile } from '../state/import-image.ts'
 import { connectLiveCluster } from '../state/live-cluster.ts'
+import { addImageFiles, usePastedImages } from './add-images.ts'
 import { EditorContext, useEditor, useEditorState } from './editor-context.ts'
 import { IncludeDialog } from './IncludeDialog.tsx'
 import { ShareDraftDialog } from './ShareDraftDialog.tsx'
 import { SlidePane } from './SlidePane.tsx'
 import { StepForm } from './StepForm.tsx'
 import { StepList } from './StepList.tsx'
+import { describeExcessLength } from './TextField.tsx'
 import { useEditorCommands } from './use-editor-commands.ts'
 import './lesson-editor.css'
 
 const MarkdownView = lazyComponent(() => import('./MarkdownView.tsx').then((module) => module.MarkdownView))
 
+interface Props {
+  readonly initial: LessonText
+  /** The 1-based step to select at first, or 0 for the title slide. */
+  readonly stepNumber: number | undefined
+}
+
 /** The lesson editor: thumbnails, the selected slide with its live cluster, and its fields. Or else the Markdown. */
-export function LessonEditor({ initial }: { readonly initial: LessonText }) {
-  const [session] = useState(() => new EditorSession(initial))
+export function LessonEditor({ initial, stepNumber }: Props) {
+  const [session] = useState(() => new EditorSession(initial, stepNumber))
   const [run, setRun] = useState<Run | null>(null)
   useEffect(watchSavedLessons, [])
   useEffect(() => session.connect(), [session])
@@ -74,6 +86,7 @@ function EditorPage() {
   const cursorLine = useRef<number>(undefined)
   useEditorCommands(cursorLine)
   useFocusRecovery()
+  usePastedImages(useEditor())
   return (
     <div className="editor">
       <EditorHeader />
@@ -93,8 +106,24 @@ function EditorPage() {
       </main>
       {dialog === 'includeSteps' && <IncludeDialog />}
       {dialog === 'shareLesson' && <ShareDraftDialog />}
-      <DialogAndFileDropOverlays />
+      <ActiveDialog />
+      <EditorDropZone />
     </div>
+  )
+}
+
+/** Adds dropped images to the lesson, and opens any other file as the rest of the app does. */
+function EditorDropZone() {
+  const session = useEditor()
+  const run = useRun()
+  const openFile = use(FileOpenerContext)
+  return (
+    <FileDropZone
+      text={t('Drop an image to add it, or a file to open it')}
+      onFile={(...files) =>
+        void (files.some(isPictureFile) ? addImageFiles(session, files) : openFile?.(run, ...files))
+      }
+    />
   )
 }
 
@@ -112,6 +141,14 @@ function EditorHeader() {
     id !== null && (isSaving ? t('Saving…') : t('Saved')),
     lesson && describeLessonLength(lesson),
   ]
+  const rename = (typed: string) => {
+    if (typed.length > Math.max(MAX_SCENARIO_NAME_LENGTH, lesson?.title.length ?? 0))
+      return showToast(describeExcessLength(typed.length, MAX_SCENARIO_NAME_LENGTH), 'bad')
+    session.edit(
+      (draft) => updateTitleSlide(draft, { title: sanitizeMultilineInput(typed, Infinity) }),
+      'lesson',
+    )
+  }
   usePageTitle(title)
   return (
     <header className="editor-header">
@@ -124,21 +161,9 @@ function EditorHeader() {
         aria-label={t('Title of the lesson')}
         placeholder={t('Untitled lesson')}
         autoComplete="off"
-        maxLength={MAX_SCENARIO_NAME_LENGTH}
         readOnly={lesson === undefined}
         value={lesson?.title ?? title}
-        onChange={({ target }) =>
-          session.edit(
-            (draft) => ({
-              ...draft,
-              lesson: {
-                ...draft.lesson,
-                title: sanitizeMultilineInput(target.value, MAX_SCENARIO_NAME_LENGTH),
-              },
-            }),
-            'lesson',
-          )
-        }
+        onChange={({ target }) => rename(target.value)}
       />
       <p className="editor-status">{status.map((text, i) => text && <span key={i}>{text}</span>)}</p>
       <ToastRegion />

@@ -58,6 +58,7 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
         return { from, to, message: sentence, severity: 'error' } as const
       })
     }
+    let cursorMoveCount = 0
     const extensions = [
       CODE_EDITOR_SETUP,
       // Otherwise, a carriage return would be dropped, and positions would differ from those in the saved text.
@@ -69,9 +70,10 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
       lintGutter(),
       keymap.of(defaultKeymap),
       EditorView.contentAttributes.of({ 'aria-label': t('Lesson in Markdown'), tabindex: '0' }),
-      EditorView.updateListener.of(({ state, docChanged }) => {
+      EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
         cursorLine.current = state.doc.lineAt(state.selection.main.head).number
-        if (docChanged) session.write(state.doc.toString())
+        if (docChanged) session.write(state.doc.toString(), cursorMoveCount)
+        else if (selectionSet && !editor.current?.composing) cursorMoveCount++
       }),
     ]
     const view = new EditorView({ doc: session.state.getState().text, extensions, parent: root, root })

@@ -16,10 +16,11 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
+import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getMoment } from '../state/moments.ts'
-import { useEditor } from './editor-context.ts'
-import { focusStepField } from './StepForm.tsx'
+import { useEditor, useEditorState } from './editor-context.ts'
+import { focusStepField } from './TextField.tsx'
 
 const MIN_FONT_SIZE_PX = 11
 
@@ -35,8 +36,8 @@ export function SlidePane() {
     if (!isAtStep) return undefined
     return startPickingHighlights(run, (target) => session.edit((draft) => toggleHighlight(draft, target)))
   }, [run, session, isAtStep])
-  if (step === undefined) return <section className="editor-slide-pane" />
-  const isBlank = isTextStep(step) && step.title === '' && step.text === '' && step.question === null
+  if (step === undefined) return <TitlePane />
+  const isBlank = isTextStep(step) && step.title + step.text === '' && step.question === null && !step.image
   return (
     <section className="editor-slide-pane" aria-label={t('Slide')}>
       <div className="editor-slide-room">
@@ -76,10 +77,43 @@ export function SlidePane() {
   )
 }
 
+/** The title slide, with a prompt in place of each empty line. */
+function TitlePane() {
+  const lesson = useEditorState(({ draft }) => draft?.lesson)
+  if (lesson === undefined) return null
+  const { title, author, course } = lesson
+  const editClickedLine = ({ target }: PointerEvent) => {
+    const name = TITLE_LINES.find((name) => (target as Element).closest(`.title-slide-${name}`))
+    if (name !== undefined) focusStepField(name)
+  }
+  return (
+    <section className="editor-slide-pane" aria-label={t('Slide')}>
+      <div className="editor-slide-room">
+        <div
+          className="editor-slide"
+          data-empty={TITLE_LINES.filter((name) => !lesson[name]).join(' ')}
+          onPointerUp={editClickedLine}
+        >
+          <TitleSlide
+            {...lesson}
+            heading="h2"
+            title={title || t('Add a title')}
+            author={author || t('Add your name')}
+            course={course || t('Add your course')}
+          />
+        </div>
+      </div>
+    </section>
+  )
+}
+
+const TITLE_LINES = ['title', 'description', 'author', 'course'] as const
+
 /** A click on the slide's title or text leads to its field. */
 function editClickedText({ target }: PointerEvent): void {
   if (!(target instanceof Element) || target.closest('.editor-away') !== null) return
   if (target.closest('.slide-heading') !== null) focusStepField('title')
+  else if (target.matches('.lesson-image')) focusStepField('alt')
   else if (target.closest('.slide-picture') === null || target.closest('.text-slide') !== null)
     focusStepField('text')
 }

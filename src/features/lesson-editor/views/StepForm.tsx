@@ -12,28 +12,66 @@ import {
 } from '#core/scenario/step.ts'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { getSelected, toggleHighlight, updateStep } from '../model/edits.ts'
+import {
+  type Draft,
+  getSelected,
+  listSelected,
+  needsRun,
+  setImage,
+  toggleHighlight,
+  updateStep,
+} from '../model/edits.ts'
 import { checkStep, REVIEW_MESSAGE } from '../state/problems.ts'
+import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
+import { ImageField } from './ImageField.tsx'
 import { QuestionFields } from './QuestionFields.tsx'
+import { STEP_ACTIONS } from './step-actions.ts'
 import { TextField } from './TextField.tsx'
+import { TitleForm } from './TitleForm.tsx'
 
 const MAX_TITLE_LENGTH = 200
 
-/** Moves the focus to a field of the selected step, once that has been rendered. */
-export const focusStepField = (name: 'title' | 'text'): void =>
-  void requestAnimationFrame(() => document.getElementsByName(`step-${name}`)[0]?.focus())
-
-/** The fields of the selected step. Whatever else the Markdown says about the step is kept. */
+/** The form for what is selected: the title slide, one step or several. */
 export function StepForm() {
+  const draft = useEditorState((state) => state.draft)
+  if (draft === null) return null
+  if (draft.selection !== undefined) return <SelectionForm draft={draft} />
+  const step = getSelected(draft)
+  return step === undefined ? <TitleForm lesson={draft.lesson} /> : <StepFields key={step.id} step={step} />
+}
+
+function SelectionForm({ draft }: { readonly draft: Draft }) {
   const session = useEditor()
-  const step = useEditorState(({ draft }) => draft && getSelected(draft))
-  if (step === null) return null
+  return (
+    <section className="editor-form editor-selection" aria-label={t('Selected steps')}>
+      <p role="status">
+        {t('{count, plural, one {# step is} other {# steps are}} selected.', {
+          count: listSelected(draft).length,
+        })}
+      </p>
+      {STEP_ACTIONS.map(({ label, hint, apply }) => (
+        <Button
+          key={label}
+          hotkey={hint}
+          disabled={apply(draft) === draft}
+          onClick={() => session.edit(apply)}
+        >
+          {label}
+        </Button>
+      ))}
+    </section>
+  )
+}
+
+/** The fields of a step. Whatever else the Markdown says about it is kept. */
+function StepFields({ step }: { readonly step: LessonStep }) {
+  const session = useEditor()
   const type = (name: 'title' | 'text' | 'notes') => (value: string) =>
     session.edit((draft) => updateStep(draft, { [name]: value }), name)
   const isText = isTextStep(step)
   return (
-    <section className="editor-form" aria-label={t('Selected step')} key={step.id}>
+    <section className="editor-form" aria-label={t('Selected step')}>
       <Warnings step={step} />
       <TextField
         label={t('Title')}
@@ -50,7 +88,7 @@ export function StepForm() {
       {step.experiment === undefined && (
         <>
           {isText ? (
-            <ListField value={step.text} onChange={type('text')} />
+            <ListField value={step.text} startsAsList={step.image === undefined} onChange={type('text')} />
           ) : (
             <TextField
               label={t('Text')}
@@ -60,7 +98,7 @@ export function StepForm() {
               onChange={type('text')}
             />
           )}
-          {!isText && <PictureField step={step} />}
+          {isText ? <ImageField image={step.image} /> : <PictureField step={step} />}
           {!isText && <SubjectField step={step} />}
           <QuestionFields step={step} />
         </>
@@ -75,8 +113,10 @@ export function StepForm() {
       {step.origin && (
         <p className="editor-hint">
           {t(
-            'This step is included from “{title}”. Changing anything but the notes makes it your own copy.',
-            { title: step.origin.title },
+            'This step is included from “{title}”. What you leave unchanged stays up to date and translated.',
+            {
+              title: step.origin.title,
+            },
           )}
         </p>
       )}
@@ -84,31 +124,43 @@ export function StepForm() {
   )
 }
 
-/** The text of a text step. As on a slide elsewhere, it starts as a list. */
-function ListField({
-  value,
-  onChange,
-}: {
+interface ListFieldProps {
   readonly value: string
+  readonly startsAsList: boolean
   readonly onChange: (text: string) => void
-}) {
+}
+
+/** The text of a text step. As on a slide elsewhere, it starts as a list, unless it is an image's caption. */
+function ListField({ value, startsAsList, onChange }: ListFieldProps) {
   const [offersBullet, setOffersBullet] = useState(false)
   return (
     <TextField
       label={t('Text')}
       name="step-text"
-      rows={8}
-      placeholder={t('Write one point per line.')}
+      rows={startsAsList ? 8 : 3}
+      placeholder={
+        startsAsList ? t('Write one point per line.') : t('A caption, or points to show beside the image')
+      }
       value={value === '' && offersBullet ? '- ' : value}
       onChange={(text) => {
         setOffersBullet(false)
         onChange(text)
       }}
-      onFocus={() => setOffersBullet(true)}
+      onFocus={() => setOffersBullet(startsAsList)}
       onBlur={() => setOffersBullet(false)}
       onKeyDown={continueList}
+      onInputCapture={({ currentTarget }) => removeSurplusMarker(currentTarget)}
     />
   )
+}
+
+/** Matches a list marker before another one, a table or code. */
+const SURPLUS_MARKER = /(?<=^ *)(?:[-*]|\d+\.) (?=[-*] |\d+\. |\||```)/m
+
+/** The field supplies each item's marker. If the user types or pastes one of their own, that takes its place. */
+function removeSurplusMarker(field: HTMLTextAreaElement): void {
+  const surplus = SURPLUS_MARKER.exec(field.value)
+  if (surplus !== null) field.setRangeText('', surplus.index, surplus.index + surplus[0].length, 'preserve')
 }
 
 /** At the end of a list item, Enter starts the next one. In an empty item, it ends the list. */
@@ -201,6 +253,16 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
           </option>
         ))}
       </select>
+      {!needsRun(question) && (
+        <Button
+          small
+          variant="quiet"
+          className="editor-field-action"
+          onClick={() => chooseImageFile(session, setImage)}
+        >
+          {t('Use an image…')}
+        </Button>
+      )}
     </div>
   )
 }

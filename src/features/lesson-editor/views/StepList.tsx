@@ -1,111 +1,81 @@
+import { range } from 'd3-array'
 import { ChevronDown, Ellipsis, Link2, Plus, TriangleAlert } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatShortcut } from '#services/commands/keys.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
 import { Button, KeyHint } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
-import { type Draft, deleteStep, duplicateStep, insertSteps, moveStep } from '../model/edits.ts'
+import { type Draft, getSelected, insertSteps, listSelected, moveSteps, TITLE_INDEX } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { createClusterStep } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
-import { StepThumbnail, ThumbnailProvider } from './StepThumbnail.tsx'
-
-interface StepAction {
-  readonly label: string
-  /** The key that performs it on a thumbnail. */
-  readonly hint: string
-  readonly matches: (event: KeyboardEvent) => boolean
-  /** Returns the same draft if there is nothing to do. */
-  readonly apply: (draft: Draft) => Draft
-}
-
-const STEP_ACTIONS: readonly StepAction[] = [
-  {
-    label: t('Move up'),
-    hint: 'Shift+↑',
-    matches: ({ key, shiftKey, altKey, ctrlKey, metaKey }) =>
-      key === 'ArrowUp' && (shiftKey || altKey || ctrlKey || metaKey),
-    apply: (draft) => moveStep(draft, draft.index - 1),
-  },
-  {
-    label: t('Move down'),
-    hint: 'Shift+↓',
-    matches: ({ key, shiftKey, altKey, ctrlKey, metaKey }) =>
-      key === 'ArrowDown' && (shiftKey || altKey || ctrlKey || metaKey),
-    apply: (draft) => moveStep(draft, draft.index + 1),
-  },
-  {
-    label: t('Duplicate'),
-    hint: formatShortcut('Control+d'),
-    matches: ({ key, ctrlKey, metaKey }) => key === 'd' && (ctrlKey || metaKey),
-    apply: duplicateStep,
-  },
-  {
-    label: t('Delete'),
-    hint: 'Delete',
-    matches: ({ key }) => key === 'Delete' || key === 'Backspace',
-    apply: deleteStep,
-  },
-]
+import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
+import { STEP_ACTIONS } from './step-actions.ts'
 
 const CLUSTER_SIZES = [3, 5, 7]
-const NO_STEPS: readonly LessonStep[] = []
 
 /** The lesson's thumbnails, which select, reorder, duplicate and delete steps, and the buttons that add some. */
 export function StepList() {
   const session = useEditor()
-  const steps = useEditorState(({ draft }) => draft?.lesson.steps ?? NO_STEPS)
-  const selected = useEditorState(({ draft }) => draft?.index ?? 0)
-  const selectedId = steps[selected]?.id
+  const draft = useEditorState((state) => state.draft as Draft)
+  const { lesson, index: shown, selection } = draft
+  const selected = listSelected(draft)
   const list = useRef<HTMLOListElement>(null)
   const keepsFocus = useRef(false)
   const [dropIndex, setDropIndex] = useState<number | null>(null)
+  const shownId = lesson.steps[shown]?.id
   useEffect(() => {
-    const button = list.current?.children[selected]?.querySelector<HTMLElement>('.step-thumbnail')
-    if (selectedId !== undefined) button?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    const button = list.current?.querySelectorAll<HTMLElement>('.step-thumbnail')[shown - TITLE_INDEX]
+    if (shownId !== undefined || shown === TITLE_INDEX)
+      button?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     if (keepsFocus.current) button?.focus()
     keepsFocus.current = false
-  }, [selected, selectedId])
+  }, [shown, shownId])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!(event.target as Element).matches('.step-thumbnail')) return
-    const action = STEP_ACTIONS.find(({ matches }) => matches(event))
-    const last = steps.length - 1
-    const next = { ArrowUp: selected - 1, ArrowDown: selected + 1, Home: 0, End: last }[event.key]
-    if (action === undefined && next === undefined) return
+    if (!(event.target as Element).matches('.step-thumbnail') || !handleThumbnailKey(session, draft, event))
+      return
     event.preventDefault()
-    const before = session.state.getState().draft
-    if (action) session.edit(action.apply)
-    else if (next !== selected) session.select(next ?? selected)
-    keepsFocus.current = session.state.getState().draft !== before
+    const after = session.state.getState().draft as Draft
+    keepsFocus.current = after.index !== shown || getSelected(after)?.id !== shownId
   }
   const onDragOver = (event: DragEvent) => {
     const item = (event.target as Element).closest('li')
     if (item === null || !event.dataTransfer.types.includes(DRAG_TYPE)) return
     event.preventDefault()
-    setDropIndex([...event.currentTarget.children].indexOf(item))
+    setDropIndex(Math.max(0, [...event.currentTarget.children].indexOf(item) + TITLE_INDEX))
   }
   return (
     <nav className="editor-steps" aria-label={t('Steps')}>
       <ThumbnailProvider>
         <ol
           ref={list}
+          data-multiple={selection !== undefined || undefined}
           onKeyDown={onKeyDown}
           onDragOver={onDragOver}
-          onDrop={() => dropIndex !== null && session.edit((draft) => moveStep(draft, dropIndex))}
+          onDrop={() => dropIndex !== null && session.edit((draft) => moveSteps(draft, dropIndex))}
           onDragEnd={() => setDropIndex(null)}
         >
-          {steps.map((step, i) => (
+          <li>
+            <TitleThumbnail {...lesson} />
+            <ThumbnailButton
+              session={session}
+              index={TITLE_INDEX}
+              label={t('Title slide')}
+              isShown={shown === TITLE_INDEX}
+            />
+          </li>
+          {lesson.steps.map((step, i) => (
             <StepItem
               key={step.id}
               session={session}
               step={step}
               index={i}
-              isSelected={i === selected}
-              startsSection={step.section !== (steps[i - 1]?.section ?? '')}
-              drop={i !== dropIndex || i === selected ? undefined : i < selected ? 'before' : 'after'}
+              isShown={i === shown}
+              isSelected={selected.includes(i)}
+              startsSection={step.section !== (lesson.steps[i - 1]?.section ?? '')}
+              drop={i !== dropIndex || selected.includes(i) ? undefined : i < shown ? 'before' : 'after'}
             />
           ))}
         </ol>
@@ -140,12 +110,49 @@ export function StepList() {
   )
 }
 
+/** Acts on the selected steps or changes the selection, as in other slide editors. Returns whether the key does either. */
+function handleThumbnailKey(session: EditorSession, draft: Draft, event: KeyboardEvent): boolean {
+  const { key, shiftKey, ctrlKey, metaKey } = event
+  const { index, lesson } = draft
+  const action = STEP_ACTIONS.find(({ matches }) => matches(event))
+  const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: TITLE_INDEX, End: lesson.steps.length - 1 }[
+    key
+  ]
+  if (action !== undefined) session.edit(action.apply)
+  else if (next !== undefined) session.select(next, shiftKey ? extendSelection(draft, next) : [next])
+  else if (key === 'a' && (ctrlKey || metaKey)) session.select(index, range(lesson.steps.length))
+  else if (key === 'Escape' && draft.selection !== undefined) session.select(index)
+  else return false
+  return true
+}
+
+/** Returns the steps from the far end of the selection through the one at `to`. */
+function extendSelection(draft: Draft, to: number): number[] {
+  const selected = listSelected(draft)
+  const anchor = (draft.index === selected[0] ? selected.at(-1) : selected[0]) ?? 0
+  return range(Math.min(anchor, to), Math.max(anchor, to) + 1)
+}
+
+/** Adds a step to the selection, or removes it unless it is the only one. */
+function toggleSelected(session: EditorSession, index: number): void {
+  const draft = session.state.getState().draft as Draft
+  const selected = listSelected(draft)
+  if (!selected.includes(index)) session.select(index, [...selected, index])
+  else if (selected.length > 1)
+    session.select(
+      draft.index,
+      selected.filter((other) => other !== index),
+    )
+}
+
 const DRAG_TYPE = 'application/x-whitewater-step'
 
 interface StepItemProps {
   readonly session: EditorSession
   readonly step: LessonStep
   readonly index: number
+  /** Whether the editor shows this step. Others can be selected with it. */
+  readonly isShown: boolean
   readonly isSelected: boolean
   readonly startsSection: boolean
   /** On which side of this step the dragged one would land. */
@@ -156,6 +163,7 @@ const StepItem = memo(function StepItem({
   session,
   step,
   index,
+  isShown,
   isSelected,
   startsSection,
   drop,
@@ -164,16 +172,29 @@ const StepItem = memo(function StepItem({
   return (
     <li
       data-drop={drop}
+      data-selected={isSelected || undefined}
       data-starts-section={startsSection || undefined}
       draggable
       onDragStart={({ dataTransfer }) => {
         dataTransfer.setData(DRAG_TYPE, step.id)
         dataTransfer.effectAllowed = 'move'
-        session.select(index)
+        if (!isSelected) session.select(index)
       }}
     >
       {startsSection && step.section !== '' && <p className="editor-section">{step.section}</p>}
       <span className="editor-step-number">
+        <label className="editor-step-check">
+          <input
+            type="checkbox"
+            aria-label={t('Select step {number}', { number: index + 1 })}
+            tabIndex={-1}
+            checked={isSelected}
+            onChange={({ currentTarget }) => {
+              toggleSelected(session, index)
+              currentTarget.closest('li')?.querySelector<HTMLElement>('.step-thumbnail')?.focus()
+            }}
+          />
+        </label>
         <span aria-hidden="true">{index + 1}</span>
         {step.origin && <Link2 role="img" aria-label={t('Included from the course')} />}
         {step.needsReview && (
@@ -181,22 +202,35 @@ const StepItem = memo(function StepItem({
         )}
       </span>
       <StepThumbnail step={step} />
-      <button
-        type="button"
-        className="step-thumbnail"
-        aria-label={`${index + 1}. ${label}`}
-        aria-current={isSelected ? 'step' : undefined}
-        tabIndex={isSelected ? 0 : -1}
-        onClick={({ currentTarget }) => {
-          // Safari does not focus a button on a click.
-          currentTarget.focus()
-          session.select(index)
-        }}
-      />
-      {isSelected && <StepMenu session={session} />}
+      <ThumbnailButton session={session} index={index} label={`${index + 1}. ${label}`} isShown={isShown} />
+      {isShown && <StepMenu session={session} />}
     </li>
   )
 })
+
+interface ThumbnailButtonProps extends Pick<StepItemProps, 'session' | 'index' | 'isShown'> {
+  readonly label: string
+}
+
+/** Lies over a thumbnail. A click selects it, with Shift a range, and with Ctrl or ⌘ one more. */
+function ThumbnailButton({ session, index, label, isShown }: ThumbnailButtonProps) {
+  return (
+    <button
+      type="button"
+      className="step-thumbnail"
+      aria-label={label}
+      aria-current={isShown ? 'step' : undefined}
+      tabIndex={isShown ? 0 : -1}
+      onClick={({ currentTarget, shiftKey, ctrlKey, metaKey }) => {
+        // Safari does not focus a button on a click.
+        currentTarget.focus()
+        if (shiftKey) session.select(index, extendSelection(session.state.getState().draft as Draft, index))
+        else if (ctrlKey || metaKey) toggleSelected(session, index)
+        else session.select(index)
+      }}
+    />
+  )
+}
 
 function StepMenu({ session }: { readonly session: EditorSession }) {
   const draft = useEditorState((state) => state.draft)

@@ -1,6 +1,7 @@
 import { ChartScatter } from 'lucide-react'
 import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { LessonStep } from '#content/lessons/lesson.ts'
+import type { Lesson, LessonStep, TitleSlideFields } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -8,6 +9,7 @@ import { freezeRun, seekInScenario, startRunToFreeze } from '#services/lesson-pl
 import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
+import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 import type { Moment } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
 
@@ -37,8 +39,23 @@ export function ThumbnailProvider({ children }: { readonly children: ReactNode }
   return <CaptureContext value={capture}>{children}</CaptureContext>
 }
 
+/** A small version of the title slide. */
+export const TitleThumbnail = (fields: TitleSlideFields) => (
+  <div className="thumbnail-frame" inert aria-hidden="true">
+    <div className="thumbnail-slide">
+      <TitleSlide {...fields} heading="h2" title={fields.title || t('Untitled lesson')} />
+    </div>
+  </div>
+)
+
+interface Props {
+  readonly step: LessonStep
+  /** The lesson that the step is in, if that is not the one being edited. */
+  readonly lesson?: Lesson | undefined
+}
+
 /** A small, still version of a step's slide. It is drawn larger, and scaled down. */
-export function StepThumbnail({ step }: { readonly step: LessonStep }) {
+export function StepThumbnail(props: Props) {
   const box = useRef<HTMLDivElement>(null)
   const [isVisible, setVisible] = useState(false)
   useEffect(() => {
@@ -50,7 +67,7 @@ export function StepThumbnail({ step }: { readonly step: LessonStep }) {
   }, [])
   return (
     <div className="thumbnail-frame" ref={box} inert aria-hidden="true">
-      <div className="thumbnail-slide">{isVisible && <FrozenSlide step={step} />}</div>
+      <div className="thumbnail-slide">{isVisible && <FrozenSlide {...props} />}</div>
     </div>
   )
 }
@@ -59,7 +76,7 @@ export function StepThumbnail({ step }: { readonly step: LessonStep }) {
 const FONT_SIZE_PX = 17
 
 /** Memoized, so that typing redraws only the thumbnail of the step that is edited. */
-const FrozenSlide = memo(function FrozenSlide({ step }: { readonly step: LessonStep }) {
+const FrozenSlide = memo(function FrozenSlide({ step, lesson: source }: Props) {
   const { id, scene, at, skip } = step
   const session = useEditor()
   const capture = use(CaptureContext)
@@ -73,7 +90,7 @@ const FrozenSlide = memo(function FrozenSlide({ step }: { readonly step: LessonS
     return () => controller.abort()
   }, [capture, scene, at, skip])
   useLayoutEffect(() => {
-    const lesson = session.state.getState().draft?.lesson
+    const lesson = source ?? session.state.getState().draft?.lesson
     if (lesson) attachStep(run, { lesson, index: lesson.steps.findIndex((step) => step.id === id) })
   })
   return (

@@ -6,6 +6,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { currentRoute, navigate } from '#services/routing/navigation.ts'
 import { homeworkUrlFragment, lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
 import {
@@ -21,7 +22,7 @@ import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { captureMoment } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
-import { focusStepField } from './StepForm.tsx'
+import { focusStepField } from './TextField.tsx'
 
 /** The commands for playback and for acting on the cluster, apart from those that need the debugger. */
 const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
@@ -43,7 +44,7 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
   const isEditable = useEditorState(({ mistake }) => mistake === null) && !isMarkdown
   const hasCluster =
-    useEditorState(({ draft }) => draft !== null && getSelected(draft).scene !== null) && isEditable
+    useEditorState(({ draft }) => draft !== null && getSelected(draft)?.scene != null) && isEditable
   const ifValid = (action: () => void) => () => {
     const mistake = session.read()
     if (mistake === null) action()
@@ -75,7 +76,7 @@ function addMoment(session: EditorSession, run: Run): void {
   pausePlayback(run)
   run.withSettledFrame(() =>
     session.edit((draft) => {
-      const { scene } = getSelected(draft)
+      const scene = getSelected(draft)?.scene ?? null
       return scene === null ? draft : insertMoment(draft, captureMoment(run, scene))
     }),
   )
@@ -86,15 +87,16 @@ function addText(session: EditorSession): void {
   focusStepField('title')
 }
 
-/** Presents the lesson from the selected step. Leaving present mode returns to the editor. */
+/** Presents the lesson from the selected step. Leaving present mode returns to the editor, at the slide that was shown. */
 function present(session: EditorSession): void {
   const id = session.save()
   setToast(null)
   startPresenting()
-  navigate(lessonUrlFragment(id, (session.state.getState().draft?.index ?? 0) + 1))
+  navigate(lessonUrlFragment(id, Math.max(0, session.state.getState().draft?.index ?? 0) + 1))
   const stop = uiStore.subscribe((state) => {
     if (isPresenting(state)) return
     stop()
-    if (currentRoute().kind === 'lesson') navigate(lessonEditorUrlFragment(id), { replace: true })
+    const stepNumber = presentedLessonStore.getState()?.stepNumber
+    if (currentRoute().kind === 'lesson') navigate(lessonEditorUrlFragment(id, stepNumber), { replace: true })
   })
 }

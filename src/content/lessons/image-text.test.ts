@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { parseLessonFile } from '../user-lessons/lesson-file.ts'
+import { createImageId, extractImages, MAX_IMAGE_URL_LENGTH } from './image-text.ts'
+
+const URL = 'data:image/png;base64,AAAA'
+const ID = createImageId(URL)
+/** The step's body starts on line 7. */
+const toFile = (body: string, field = '') => `---\ntitle: A\n${field}\n---\n## B\n\n${body}\n`
+const read = (file: string) => parseLessonFile(extractImages(file).text)
+
+test.for([`![Two logs][logs]\n\n[logs]: <${URL}>`, `![Two logs](${URL})`])(
+  'a handwritten image opens: %s',
+  (body) => {
+    expect([...extractImages(toFile(body)).images]).toEqual([[ID, URL]])
+    expect(read(toFile(body))).toMatchObject({
+      lesson: { steps: [{ scene: null, text: '', image: { id: ID, alt: 'Two logs' } }] },
+    })
+  },
+)
+
+test('a file cannot give its own data to the ID of another image', () => {
+  const { text, images } = extractImages(toFile(`![][${ID}]\n\n[${ID}]: data:image/png;base64,BBBB`))
+  expect([text.includes(ID), images.has(ID)]).toEqual([false, false])
+})
+
+test.for([
+  ['from another site', '![](https://example.com/a.png)'],
+  ['that is an SVG', '![](data:image/svg+xml;base64,AAAA)'],
+  ['defined as HTML', '[a]: data:text/html;base64,AAAA'],
+  ['within a sentence', `See ![](${URL}) here.`],
+])('an image %s is a mistake at its line', ([, body = '']) =>
+  expect(read(toFile(body))).toEqual({ ok: false, line: 7, sentence: sourceText('unsupportedImage') }),
+)
+
+test('the title slide’s image cannot be on another site', () =>
+  expect(read(toFile('', 'image: https://example.com/a.png'))).toMatchObject({ ok: false, line: 3 }))
+
+test('an image that is too large is not taken', () =>
+  expect(extractImages(toFile(`![](${URL}${'A'.repeat(MAX_IMAGE_URL_LENGTH)})`)).images.size).toBe(0))
+
+test('a step has one image, and then no run', () => {
+  expect(read(toFile(`![](${URL})\n\n![](${URL})`))).toMatchObject({
+    line: 9,
+    sentence: sourceText('secondImage'),
+  })
+  expect(read(toFile(`> at: 5 ms\n\n![](${URL})`))).toMatchObject({
+    sentence: sourceText('fieldNeedsCluster', { name: 'at' }),
+  })
+})
+
+test('text that only resembles an image stays text', () =>
+  expect(read(toFile('![a][b]'))).toMatchObject({ lesson: { steps: [{ text: '![a][b]' }] } }))

@@ -1,0 +1,89 @@
+// Turns a file from the user into an image that a lesson can hold. It is drawn again, which scales it down, turns it
+// upright, and leaves out its metadata and anything active that an SVG file may have.
+
+import { MAX_IMAGE_URL_LENGTH } from '#content/lessons/image-text.ts'
+import { t } from '#core/i18n/translate.ts'
+import { readAsDataUrl } from '#services/persistence/files.ts'
+
+const MAX_FILE_MB = 30
+const MAX_MEGAPIXELS = 120
+/** The width of a full-HD projector. */
+const MAX_SIDE_PX = 1920
+/** A PNG that is longer than this as a data URL is most likely a photo, which JPEG suits better. */
+const MAX_PNG_URL_LENGTH = 400_000
+const JPEG_QUALITY = 0.85
+/** By how much an image that is still too large is scaled down at each attempt. */
+const SHRINK_FACTOR = 0.75
+
+/** Whether the user meant a file as a picture, even if it is in a format that browsers do not know. */
+export const isPictureFile = ({ type, name }: File): boolean =>
+  type.startsWith('image/') || /\.(png|jpe?g|gif|webp|svg|hei[cf]|tiff?|[ew]mf|eps|pdf)$/i.test(name)
+
+/** The data URL of a PNG, JPEG or GIF that fits in a lesson, or a sentence that says why there is none. */
+export type ImportedImage = { readonly url: string } | { readonly error: string }
+
+/** Reads an image in any format that the browser can show. Never rejects. */
+export async function importImage(file: File): Promise<ImportedImage> {
+  const tooLarge = t(
+    /* id: imageTooLarge */ '“{name}” is too large. An image can have up to {size} MB and {megapixels} megapixels.',
+    { name: file.name, size: MAX_FILE_MB, megapixels: MAX_MEGAPIXELS },
+  )
+  if (file.size > MAX_FILE_MB * 1e6) return { error: tooLarge }
+  try {
+    const original = await readAsDataUrl(file)
+    const image = await loadImageElement(original)
+    if (image.naturalWidth * image.naturalHeight > MAX_MEGAPIXELS * 1e6) return { error: tooLarge }
+    // Drawing it would end its animation.
+    if (original.startsWith(GIF_URL_START) && original.length <= MAX_IMAGE_URL_LENGTH)
+      return { url: original }
+    return { url: redraw(image, file.type === 'image/svg+xml') }
+  } catch {
+    return {
+      error: t(
+        /* id: imageUnreadable */ '“{name}” is damaged, or is not an image that this browser can read. Use PNG, JPEG, GIF, WebP or SVG.',
+        { name: file.name },
+      ),
+    }
+  }
+}
+
+/** Includes the format's signature, “GIF”. */
+const GIF_URL_START = 'data:image/gif;base64,R0lG'
+
+/** As an image element, an SVG runs no scripts and loads nothing. Unlike `decode`, this does not unpack the pixels. */
+const loadImageElement = (src: string): Promise<HTMLImageElement> =>
+  new Promise((resolve, reject) => {
+    const image = Object.assign(new Image(), { onload: () => resolve(image), onerror: reject, src })
+  })
+
+/** @throws If the image has no size or no visible pixel, which is how some damaged files load. */
+function redraw(image: HTMLImageElement, isVector: boolean): string {
+  const { naturalWidth: width, naturalHeight: height } = image
+  const fit = MAX_SIDE_PX / Math.max(width, height)
+  for (let scale = isVector ? fit : Math.min(1, fit); ; scale *= SHRINK_FACTOR) {
+    const canvas = document.createElement('canvas')
+    canvas.width = Math.ceil(width * scale)
+    canvas.height = Math.ceil(height * scale)
+    const context = canvas.getContext('2d', { willReadFrequently: true })
+    if (context === null) throw new Error('the browser has no canvas to spare')
+    context.imageSmoothingQuality = 'high'
+    context.drawImage(image, 0, 0, canvas.width, canvas.height)
+    const url = encode(context)
+    if (url.length <= MAX_IMAGE_URL_LENGTH) return url
+  }
+}
+
+function encode(context: CanvasRenderingContext2D): string {
+  const { canvas } = context
+  const { data } = context.getImageData(0, 0, canvas.width, canvas.height)
+  const isAlpha = (index: number) => index % 4 === 3
+  if (!data.some((value, i) => isAlpha(i) && value > 0)) throw new Error('the image is blank')
+  const png = canvas.toDataURL('image/png')
+  if (png.length <= MAX_PNG_URL_LENGTH) return png
+  // JPEG has no transparency. An image is always shown on white.
+  context.globalCompositeOperation = 'destination-over'
+  context.fillStyle = 'white'
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  const jpeg = canvas.toDataURL('image/jpeg', JPEG_QUALITY)
+  return jpeg.length < png.length ? jpeg : png
+}

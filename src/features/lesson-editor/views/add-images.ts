@@ -1,0 +1,61 @@
+// The three ways to get an image into a lesson: pasting, dropping and choosing a file.
+
+import { useEffect } from 'react'
+import { createImageId } from '#content/lessons/image-text.ts'
+import type { LessonImage } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { addImage } from '#services/lessons/images.ts'
+import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { type Draft, insertImageStep, placeImage } from '../model/edits.ts'
+import type { EditorSession } from '../state/editor-session.ts'
+import { importImage, isPictureFile } from '../state/import-image.ts'
+import { focusStepField } from './TextField.tsx'
+
+type Placement = (draft: Draft, image: LessonImage) => Draft
+
+/** Adds the first file where `place` puts it, and the others as new steps. Each problem is shown in a toast. */
+export async function addImageFiles(
+  session: EditorSession,
+  files: readonly File[],
+  place: Placement = placeImage,
+): Promise<void> {
+  const { view, mistake } = session.state.getState()
+  if (view === 'markdown' || mistake !== null)
+    return showToast(t('Images are added in the slides view. Close the Markdown first.'))
+  for (const [i, file] of files.entries()) {
+    const imported = await trackWork(importImage(file))
+    if ('error' in imported) return showToast(imported.error, 'bad')
+    const image = { id: createImageId(imported.url), alt: '' }
+    addImage(image.id, imported.url)
+    session.edit((draft) => (i === 0 ? place : insertImageStep)(draft, image))
+  }
+  focusStepField('alt')
+}
+
+/** Shows the file picker, and adds the chosen image. */
+export function chooseImageFile(session: EditorSession, place: Placement = placeImage): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept: 'image/*' })
+  input.onchange = () => void addImageFiles(session, [...(input.files ?? [])], place)
+  input.click()
+}
+
+/** While mounted, adds the images that the user pastes anywhere in the editor. */
+export function usePastedImages(session: EditorSession): void {
+  useEffect(() => {
+    const onPaste = (event: ClipboardEvent) => {
+      const { files = [], types = [] } = event.clipboardData ?? {}
+      const pictures = [...files].filter(isPictureFile)
+      // Office programs copy text together with a picture of it.
+      const isText =
+        types.includes('text/html') &&
+        types.includes('text/plain') &&
+        (event.target as Element).matches('input, textarea, [data-text-editor]')
+      if (pictures.length === 0 || isText || uiStore.getState().dialog !== null) return
+      event.preventDefault()
+      void addImageFiles(session, pictures)
+    }
+    addEventListener('paste', onPaste, true)
+    return () => removeEventListener('paste', onPaste, true)
+  }, [session])
+}
