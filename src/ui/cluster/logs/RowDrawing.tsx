@@ -55,6 +55,9 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
           isActive={activeIndex === cell.entry.index}
         />
       ))}
+      {row.missing.map((box) => (
+        <rect key={box.x} className="logs-missing" {...inflate(box, -1)} rx={Math.min(7, 0.2 * box.height)} />
+      ))}
       {machine !== null && (
         <StateMachineDrawing server={server.id} machine={machine} minFontSize={minFontSize} />
       )}

@@ -75,6 +75,8 @@ export interface LogRow {
   readonly opacity: number
   readonly snapshot: SnapshotCell | null
   readonly cells: readonly LogCell[]
+  /** The places of the highlighted entries that the log is too short to have. */
+  readonly missing: readonly Box[]
   readonly machine: StateMachineBox | null
 }
 
@@ -103,6 +105,10 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
       cells: server.entries
         .filter(({ index }) => isInView(columns, index))
         .map((entry) => buildCell(layout, server, entry, { changes, isSkipped })),
+      missing: timing.subject.entries
+        .filter((entry) => entry.server === server.id && entry.index > server.lastIndex)
+        .filter(({ index }) => timing.subject.isExclusive && isInView(columns, index))
+        .map(({ index }) => cellBox(layout, rowOf(layout, server.id), index)),
       machine: buildStateMachine(layout, server),
     }
   })
