@@ -134,3 +134,15 @@ test('included steps count toward the limit', () => {
   const block = fromIntroduction(`steps: [${Array(MAX_LESSON_STEPS).fill('store')}]`)
   expect([read(block).ok, read('## A', block)]).toMatchObject([true, { ok: false, line: 6 }])
 })
+
+test.for([
+  ['raft-in-15-minutes', 'uses terms entry when-safe vote-behind'],
+  ['raft-in-45-minutes', 'why-a-leader roles election-rules when-safe vote-behind who-can-win proof'],
+] as const)(
+  'a copy of %s keeps the slides that the lecture has dropped since version 1.0',
+  ([lesson, dropped]) => {
+    const ids = ['one-server', ...dropped.split(' ')]
+    expect(listOriginIds(include(`lesson: ${lesson}`, `steps: [${ids.join(', ')}]`))).toEqual(ids)
+    expect(listOriginIds(include(`lesson: ${lesson}`))).not.toContain('when-safe')
+  },
+)

@@ -21,7 +21,21 @@ test('words take time in any script, and punctuation does not', () => {
 })
 
 test('a question takes time beyond its words', () =>
-  expect(addedMinutes({ question: { kind: 'winners', text: '', reply: '' } })).toBeGreaterThan(0.3))
+  expect(addedMinutes({ question: { kind: 'winners', text: '', reply: '' } })).toBeGreaterThan(0.75))
+
+test('another run plays from its start', () => {
+  const at = millis(100)
+  const estimate = (scene: LessonStep['scene']) =>
+    estimatePresentationMinutes({
+      steps: Array(30)
+        .fill([
+          { ...STEP, at },
+          { ...STEP, at, scene },
+        ])
+        .flat(),
+    })
+  expect([estimate(STEP.scene), estimate({ ...DEFAULT_SCENARIO, seed: 2 })]).toEqual([10, 20])
+})
 
 test('playback takes time up to a limit, and going back takes none', () => {
   expect(addedMinutes({ at: millis(100) })).toBeGreaterThan(0.1)

@@ -10,13 +10,13 @@ const WORDS_PER_MINUTE = 130
 const CHARACTERS_PER_WORD = 1.6
 /** The time to point things out at each step, and for the audience to take in the picture. */
 const SECONDS_PER_STEP = 10
-/** The time that the audience gets to decide on an answer. */
-const SECONDS_PER_QUESTION = 30
+/** The time for the audience to think, to show hands, and to hear one or two reasons. */
+const SECONDS_PER_QUESTION = 50
 /** The time that other kinds of question and task take, apart from their words. */
-const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { 'what if': 35, goal: 35 }
-/** Playback at Auto speed, averaged over the course. Longer ways between steps are mostly quiet, and so faster. */
-const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.09
-const MAX_PLAYBACK_SECONDS = 15
+const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { 'what if': 55, goal: 55 }
+/** Playback at Auto speed, averaged over the lectures, and the longest that a slide plays. */
+const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.15
+const MAX_PLAYBACK_SECONDS = 10
 
 const MINUTES_PER_EXPERIMENT = 3
 
@@ -38,11 +38,13 @@ export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>
   )
 
 function estimateStepSeconds(
-  { at, text, question, notes, experiment }: LessonStep,
+  { scene, at, text, question, notes, experiment }: LessonStep,
   previous: LessonStep | undefined,
 ): number {
   if (experiment !== undefined) return 60 * MINUTES_PER_EXPERIMENT
-  const simulatedMs = Math.max(0, at - (previous?.at ?? at)) / 1000
+  // Another run plays from its start.
+  const start = previous === undefined ? at : previous.scene === scene ? previous.at : 0
+  const simulatedMs = scene === null ? 0 : Math.max(0, at - start) / 1000
   const playback = Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
   const words = countWords([text, notes, ...listSpokenTexts(question)].join(' '))
   const thinking = question === null ? 0 : (SECONDS_BY_KIND[question.kind] ?? SECONDS_PER_QUESTION)

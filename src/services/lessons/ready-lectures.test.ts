@@ -14,6 +14,8 @@ const DURATION_TOLERANCE = 0.1
 const MAX_MINUTES_BETWEEN_QUESTIONS = 7
 const MAX_WORDS_BESIDE_PICTURE = 25
 const MAX_WORDS_ON_TEXT_SLIDE = 50
+/** A student revises from these. */
+const MAX_WORDS_ON_SUMMARY_SLIDE = 80
 
 const countWords = (text: string): number => text.split(/\s+/).filter((word) => /\w/.test(word)).length
 
@@ -35,6 +37,11 @@ test('the lectures keep their addresses, and include only slides that exist', ()
     ['raft-in-45-minutes', undefined],
     ['raft-in-90-minutes', undefined],
   ])
+})
+
+test('the shorter lectures fit in their time, questions included', () => {
+  for (const lecture of READY_LECTURES.slice(0, -1))
+    expect(estimatePresentationMinutes(lecture)).toBeLessThanOrEqual(lecture.minutes)
 })
 
 describe.each([...READY_LECTURES, ...chinese.READY_LECTURES])('$title', (lecture) => {
@@ -89,10 +96,18 @@ describe.each(READY_LECTURES)('$id', ({ steps }) => {
   })
 })
 
+test.for(READY_LECTURES.slice(0, -1))('the notes of $id use no name that it does not teach', ({ steps }) => {
+  const taught = steps.flatMap(({ teaches }) => teaches)
+  const names = SLIDES.flatMap(({ teaches }) => teaches).filter((term) => /[A-Z]/.test(term))
+  const notes = steps.map(({ notes }) => notes).join(' ')
+  expect(names.filter((name) => notes.includes(name) && !taught.includes(name))).toEqual([])
+})
+
 describe.each(SLIDES)('$id', (step) => {
   test('has a point for a title, few words, and notes to speak from', () => {
     expect(step.title).toMatch(/^.{20,62}(?<![?.])$/)
-    const limit = isTextStep(step) ? MAX_WORDS_ON_TEXT_SLIDE : MAX_WORDS_BESIDE_PICTURE
+    const textLimit = step.section === 'Summary' ? MAX_WORDS_ON_SUMMARY_SLIDE : MAX_WORDS_ON_TEXT_SLIDE
+    const limit = isTextStep(step) ? textLimit : MAX_WORDS_BESIDE_PICTURE
     expect(countWords([step.text, ...listOptions(step)].join(' '))).toBeLessThanOrEqual(limit)
     expect(countWords(getExplanation(step).slice(step.title.length))).toBeLessThanOrEqual(limit)
     expect(countWords(step.notes)).toBeGreaterThan(15)

@@ -57,6 +57,8 @@ const includeSyntax = objectSyntax<IncludeFields>({
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
 })
 
+const FULL_LECTURE: BuiltInId = { kind: 'lesson', id: 'raft-in-90-minutes' }
+
 /**
  * Reads an `include` block. A lesson must still open after an update has removed something that it includes, so that
  * is not an error.
@@ -74,12 +76,14 @@ export function readInclude(
   const kind = lesson === undefined ? 'scenario' : 'lesson'
   const source = find({ kind, id })
   if (source === undefined) return { steps: [], missing: [id] }
-  const all = includeSteps(source, kind)
-  const indexOf = (stepId: string) => source.steps.findIndex((step) => step.id === stepId)
-  const section = sectionOf === undefined ? undefined : (source.steps[indexOf(sectionOf)]?.section ?? null)
+  // A slide that an update has dropped from a shorter lecture is still in the longest.
+  const known = [...source.steps, ...((source.isDeck && find(FULL_LECTURE)?.steps) || [])]
+  const all = includeSteps({ ...source, steps: known }, kind)
+  const indexOf = (stepId: string) => known.findIndex((step) => step.id === stepId)
+  const section = sectionOf === undefined ? undefined : (known[indexOf(sectionOf)]?.section ?? null)
   const chosen =
     ids?.flatMap((stepId) => all[indexOf(stepId)] ?? []) ??
-    all.filter((_, i) => section === undefined || source.steps[i]?.section === section)
+    all.slice(0, source.steps.length).filter((_, i) => section === undefined || known[i]?.section === section)
   // If an update has removed the first step, its edits must not pass to the next.
   const hasFirst = ids === undefined || indexOf(ids[0] ?? '') !== -1
   return {
