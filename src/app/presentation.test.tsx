@@ -3,8 +3,10 @@
 // Slides in the whole app, with a clicker, which sends PageDown and PageUp.
 
 import { screen } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { millis } from '#core/base/ids.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { Run } from '#engine/client/run/run.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { clickButton, queryServer, server } from './testing/controls.ts'
 import { click, playUntil, press, renderApp } from './testing/render-app.tsx'
@@ -15,6 +17,11 @@ servers: 3
 script:
   - 5 ms: time-out S1
   - 100 ms: put x 1 to S1
+\`\`\``
+const IDLE_SCENARIO = `\`\`\`scenario
+initial:
+  - {currentTerm: 1, votedFor: S1, isLeader: true}
+  - {currentTerm: 1, votedFor: S1}
 \`\`\``
 const FIRST = '## Start\n> at: 90 ms\n\nS1 leads.'
 const LAST = '## Last\n> focus: text\n\n- Done'
@@ -29,8 +36,11 @@ const GOAL = `> goal: {down: [S2]}
 Two servers are enough. They are a majority.`
 
 /** Presents a lesson at the step that has `step` below its title. */
-async function present(step: string, stepNumber = 2): Promise<void> {
-  const text = `---\ntitle: Week 3\n---\n\n${[SCENARIO, FIRST, `## The giveaway\n${step}`, LAST].join('\n\n')}\n`
+const present = (step: string, stepNumber = 2) =>
+  presentText([SCENARIO, FIRST, `## The giveaway\n${step}`, LAST].join('\n\n'), stepNumber)
+
+async function presentText(steps: string, stepNumber: number): Promise<void> {
+  const text = `---\ntitle: Week 3\n---\n\n${steps}\n`
   const id = (await encodeUrlFragment('m', new TextEncoder().encode(text))).slice(1)
   await renderApp(`#/learn/${id}/${stepNumber}`)
   await press('p')
@@ -119,11 +129,44 @@ test('a cut takes the ring to show it, in place of a close-up of variables', asy
 })
 
 test('a scene that starts with a leader does not claim to need one', async () => {
-  await renderApp('#/learn/raft-in-90-minutes/heartbeats')
-  await press('p')
+  await presentText(`${IDLE_SCENARIO}\n\n## Heartbeats\n> at: 90 ms\n> highlight: [S1]`, 1)
   await clickButton('Play')
   await playUntil(() => !readTitle().startsWith('Heartbeats'))
   expect(readTitle()).toBe(sourceText('statusLeads', { server: 'S1' }))
+})
+
+test('heartbeats go on under their slide’s words, also in a copy, until the next slide', async () => {
+  const copy = '```include\nlesson: raft-in-45-minutes\nsteps: [heartbeats, failures]\ntitle: Alive\n```'
+  const start = vi.spyOn(Run.prototype, 'start')
+  await presentText(`${LAST}\n\n${copy}`, 2)
+  const run = start.mock.contexts.at(-1) as Run
+  const expectHeartbeats = async () => {
+    await playUntil(() => run.player.now > millis(400))
+    expect([readTitle(), run.state.getState().playing]).toEqual(['Alive', true])
+  }
+  await expectHeartbeats()
+  await clickButton('Crash the leader')
+  await press('{PageDown}')
+  await expectHeartbeats()
+  await press('{PageDown}')
+  expect([readTitle(), run.state.getState().playing]).toEqual([
+    expect.stringMatching(/^Raft tolerates/),
+    false,
+  ])
+  await press('{PageUp}')
+  await expectHeartbeats()
+  await press('p')
+  expect([run.player.now, run.state.getState().playing]).toEqual([millis(156), false])
+})
+
+test('only the presenter’s timeouts are shown as forced', async () => {
+  await present('> at: 5.5 ms')
+  const isForced = () => document.querySelector('.slide')?.textContent.includes('forced to time out')
+  expect(server(1).getAttribute('aria-label')).toMatch(/candidate/i)
+  expect(isForced()).toBe(false)
+  await click(server(2))
+  await clickButton(/Time out|Trigger/)
+  await playUntil(isForced)
 })
 
 test('a figure stays on its slide and follows a crash', async () => {

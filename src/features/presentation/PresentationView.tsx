@@ -18,6 +18,7 @@ import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hook
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { returnToSlide } from './control/navigation.ts'
+import { useIdling } from './control/use-idling.ts'
 import { PresentationFooter } from './PresentationFooter.tsx'
 import { isOutsideSteps, PresentedSlide, showsCluster } from './slides/PresentedSlide.tsx'
 import { useSpeakerWindowConnection } from './speaker/connection.ts'
@@ -37,6 +38,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   const hasSpeaker = useSpeakerWindowConnection()
   const activity = usePresenterActivity()
   const isBlank = useUiState(isScreenBlank)
+  useIdling(hasCluster)
   // An experiment has its own main landmark.
   const Main = useLessonState(isOutsideSteps) || step?.experiment === undefined ? 'main' : 'div'
   return (

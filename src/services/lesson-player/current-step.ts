@@ -4,6 +4,9 @@ import {
   type LessonStep,
   type OmittableDetail,
 } from '#content/lessons/lesson.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { getCurrentStep, type LessonState } from './lesson-state.ts'
 
 /** Whether the current step asks for a prediction, which is neither graded nor marked as wrong. */
@@ -25,3 +28,17 @@ export const getOmittedDetails = (state: LessonState): readonly OmittableDetail[
   getCurrentStep(state.detourFrom?.answer?.isAnswerRevealed ? state.detourFrom : state)?.omits ?? NO_DETAILS
 
 const NO_DETAILS: readonly OmittableDetail[] = []
+
+/**
+ * Whether a record is of a timeout that the lesson's author has scripted. It stands for a timer that ran out, unlike
+ * one that the user fires, one in a goal's solution, or one in a scenario that is being explained.
+ */
+export function isScriptedTimeout(state: LessonState, { fact, at }: FactRecord): boolean {
+  const step = getCurrentStep(state)
+  if (!isForcedTimeout(fact) || !step?.scene || explainsScenario(state.lesson)) return false
+  if (state.attempt !== null && at >= step.at) return false
+  return step.scene.script.some(
+    (item) =>
+      item.at === at && item.act.kind === 'TimeOut' && 'server' in fact && item.act.server === fact.server,
+  )
+}

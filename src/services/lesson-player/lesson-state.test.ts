@@ -8,6 +8,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
+import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -17,6 +18,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
+import { isScriptedTimeout } from './current-step.ts'
 import { explainViolation } from './explain-violation.ts'
 import {
   getLessonStore,
@@ -368,6 +370,46 @@ test('a goal in a cluster that has only been idle has no lead-in', async () => {
   goToAdjacentStep(run, 1)
   await settle()
   expect(opened.mock.calls[0]?.[0].view.at).toBe(lesson.steps[4]?.at)
+})
+
+describe('a slide', () => {
+  const timeOut = (ms: number, id: number) =>
+    ({ at: millis(ms), skip: 0, act: { kind: 'TimeOut', server: serverId(id) } }) as const
+  const scene = {
+    ...DEFAULT_SCENARIO,
+    script: [timeOut(10, 1), timeOut(200, 2), timeOut(400, 3), timeOut(600, 4)],
+  }
+  const steps = [0, 700].map((ms) => ({ ...BLANK_STEP, scene, at: millis(ms) }))
+  const own = { ...BLANK_LESSON, id: 'own', steps }
+
+  afterEach(() => stopPresenting())
+
+  test('plays for at most 10 seconds, from an intervention that is close enough', async () => {
+    startPresenting()
+    await Promise.all([startLesson(run, own), settle()])
+    goToAdjacentStep(run, 1)
+    const times: number[] = []
+    while (getLessonStore(run).getState().isAnimating) {
+      runStubbedAnimationFrames()
+      await Promise.resolve()
+      if (port.requests.length > 0) await port.respondToAll()
+      if (run.player.now > 0) times.push(run.player.now / 1000)
+    }
+    const seconds = (times.length * 16 * run.state.getState().autoRate) / 1000
+    expect(seconds).toBeGreaterThan(5)
+    expect(seconds).toBeLessThan(10.5)
+    expect([times[0], times.at(-1)]).toEqual([600, 700])
+  })
+
+  test('tells its own timeouts from those of the user and of an explained scenario', async () => {
+    await Promise.all([startLesson(run, own, 1), settle()])
+    const state = getLessonStore(run).getState()
+    const forced = run.records.facts.filter(({ fact }) => isForcedTimeout(fact))
+    expect(forced.map((record) => isScriptedTimeout(state, record))).toEqual([true, true, true, true])
+    expect(forced.some((record) => isScriptedTimeout(state, { ...record, at: millis(700) }))).toBe(false)
+    const explained = { ...state, lesson: toLesson({ ...scene, steps }) }
+    expect(forced.some((record) => isScriptedTimeout(explained, record))).toBe(false)
+  })
 })
 
 describe('a lesson that its author has put in any order', () => {

@@ -12,7 +12,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
-import { findTransitionStart } from './scene-transition.ts'
+import { findTransitionStart, getTransitionLimits } from './scene-transition.ts'
 
 /** How far the lesson that a run plays has got. */
 export interface LessonState {
@@ -28,6 +28,8 @@ export interface LessonState {
   readonly isAnimating: boolean
   /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
+  /** Whether playback may go on past the step, which stays current meanwhile. See `startIdling`. */
+  readonly isIdling: boolean
   /** The user's answer at this step: server ids, an option index or a number. */
   readonly chosenAnswers: readonly number[]
   /** Whether the answer to the current step's question has been revealed. */
@@ -71,6 +73,7 @@ export const isLiveGoalStep = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
 
 const INITIAL_STEP_STATE = {
+  isIdling: false,
   chosenAnswers: [],
   isAnswerRevealed: false,
   isRetry: false,
@@ -179,11 +182,6 @@ function createScenarioState(
   return { ...NO_LESSON, lesson, opened: { scene: scenario, scenario }, index }
 }
 
-/** The longest that a lesson plays from one step to the next, in milliseconds. A longer way is sped up. */
-const MAX_STEP_ANIMATION_MS = 30_000
-/** The same for the stages of Figure 8 alone. They show no messages, so they stand still during an election. */
-const MAX_STAGE_ANIMATION_MS = 8000
-
 /** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
 export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> {
   const { scenario } = run.state.getState()
@@ -245,13 +243,13 @@ export function returnToStep(run: Run): Promise<void> {
   return step === undefined ? Promise.resolve() : showStep(run, step)
 }
 
-/** Whether playback is paused exactly at the current step. That always holds for a step without a cluster. */
+/** Whether playback is paused exactly at the current step. That always holds for one that idles or has no cluster. */
 export function isAtStep(run: Run, state: LessonState): boolean {
   const { frame, playing } = run.state.getState()
   const { now } = run.player
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
-  if (state.attempt !== null || step?.scene === null) return true
+  if (state.attempt !== null || state.isIdling || step?.scene === null) return true
   if (frame === null || state.isAnimating || step === undefined) return false
   const { at, skip, question } = step
   // The server's own decision plays as part of the answer.
@@ -342,14 +340,21 @@ export async function jumpToStep(run: Run, index: number, answer?: Partial<StepA
   const isShown =
     step.scene === null ||
     (isSceneOpen(run, step) &&
-      isAtStep(run, { ...store.getState(), index, isAnimating: false, isAnswerRevealed: false }))
+      isAtStep(run, {
+        ...store.getState(),
+        index,
+        isAnimating: false,
+        isIdling: false,
+        isAnswerRevealed: false,
+      }))
   store.setState({ index, isAnimating: false, isSeeking: !isShown, ...INITIAL_STEP_STATE, ...answer })
   await showStep(run, step)
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
 }
 
 async function showStep(run: Run, step: LessonStep): Promise<void> {
-  const { opened, isAnswerRevealed, attempt } = getLessonStore(run).getState()
+  const { opened, isAnswerRevealed, isIdling, attempt } = getLessonStore(run).getState()
+  if (isIdling) getLessonStore(run).setState({ isIdling: false })
   if (opened !== null) revertToScenario(run, opened.scenario)
   pausePlayback(run)
   // Undoing has returned to where the goal was reached.
@@ -371,8 +376,8 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
-  const maxMs = step.shows.join() === 'stages' ? MAX_STAGE_ANIMATION_MS : MAX_STEP_ANIMATION_MS
-  await run.player.playTo(getStepPosition(step), { maxMs })
+  const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
+  await run.player.playTo(getStepPosition(step), getTransitionLimits(step, isSlide))
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
 }
 

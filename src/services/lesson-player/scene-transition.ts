@@ -1,6 +1,23 @@
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { PlayToOptions } from '#engine/client/run/shared-clock.ts'
+
+/** The longest that playback takes from one step to the next, in milliseconds. */
+const MAX_TRANSITION_MS = { step: 30_000, slide: 10_000, stages: 8000 } as const
+/** At a higher speed, an audience cannot follow a message. */
+const MAX_SLIDE_SPEEDUP = 2
+
+/** Returns how long and how fast playback may lead to a step. An audience waits less patiently than a reader. */
+export function getTransitionLimits({ shows }: LessonStep, isSlide: boolean): PlayToOptions {
+  // The stages of Figure 8 and the terms of Figure 5 show no messages and keep the past in view, so any speed will do.
+  if (shows.join() === 'stages') return { maxMs: MAX_TRANSITION_MS.stages }
+  if (!isSlide) return { maxMs: MAX_TRANSITION_MS.step }
+  return {
+    maxMs: MAX_TRANSITION_MS.slide,
+    maxSpeedup: shows.join() === 'terms' ? Infinity : MAX_SLIDE_SPEEDUP,
+  }
+}
 
 /** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
 const TASK_LEAD_IN_MICROS = 100_000
@@ -22,7 +39,7 @@ function findEarliestStart(scene: Scenario, { at, question }: LessonStep): numbe
 }
 
 /** Whether a scene starts with a leader and empty logs, and nobody intervenes before `at`, so there is nothing to watch. */
-function isIdleUntil({ initial, script }: Scenario, at: Micros): boolean {
+export function isIdleUntil({ initial, script }: Scenario, at: number): boolean {
   if (initial === null || script.some((item) => item.at <= at)) return false
   return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
 }

@@ -25,7 +25,7 @@ export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCu
 export const useIsDetour = (): boolean => useLessonState((state) => state.detourFrom !== null)
 
 /** Like `useLessonState`, for a value that also depends on the run, such as on where its playhead is. */
-function useLessonPlayback<T>(selector: (run: Run, state: LessonState) => T): T {
+export function useLessonPlayback<T>(selector: (run: Run, state: LessonState) => T): T {
   const run = useRun()
   const state = useLessonState((state) => state)
   return useRunState(() => selector(run, state))

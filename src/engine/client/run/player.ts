@@ -239,17 +239,18 @@ export class Player {
    */
   playTo(position: Position, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
-    const { maxMs = Infinity, playsOn = false } = options
+    const { playsOn = false } = options
     this.dropDestination()
     return new Promise((resolve) => {
       const destination = { position, playsOn, resolve }
       this.mode = { kind: 'planning', destination }
       this.state.setState({ playing: true })
-      void this.planApproach(destination, maxMs)
+      void this.planApproach(destination, options)
     })
   }
 
-  private async planApproach(destination: Destination, maxMs: number): Promise<void> {
+  private async planApproach(destination: Destination, options: PlayToOptions): Promise<void> {
+    const { maxMs = Infinity, maxSpeedup = Infinity } = options
     const { position } = destination
     const isDropped = () => this.getDestination() !== destination
     await this.settled()
@@ -257,8 +258,21 @@ export class Player {
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
     const end = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
-    const durationMs = this.schedule.viewingTimeOf(end) - this.getViewingTime()
-    this.mode = { kind: 'approaching', destination, end, speedup: Math.max(1, durationMs / maxMs) }
+    const endMs = this.schedule.viewingTimeOf(end)
+    if (endMs - this.getViewingTime() > maxMs * maxSpeedup) {
+      await this.playhead.requestPosition(this.findLateStart(endMs - maxMs * maxSpeedup, endMs - maxMs / 2))
+      if (isDropped()) return
+    }
+    const speedup = Math.max(1, (endMs - this.getViewingTime()) / maxMs)
+    this.mode = { kind: 'approaching', destination, end, speedup }
+  }
+
+  /** Returns where to start between two viewing times: just before an intervention if there is one, or else at the first. */
+  private findLateStart(earliestMs: number, latestMs: number): Position {
+    const earliest = this.schedule.pointAt(earliestMs)
+    const latest = this.schedule.pointAt(latestMs)
+    const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.now && at <= latest.now)
+    return item === undefined ? toSeekPosition(earliest) : { kind: 'time', at: item.at, skip: 0 }
   }
 
   private pauseAfterTransition({ at, eventCount }: Frame): void {

@@ -6,6 +6,8 @@ import type { Frame, Position } from '../../protocol/protocol.ts'
 export interface PlayToOptions {
   /** The viewing time in milliseconds beyond which the way there is sped up to fit. Unlimited by default. */
   readonly maxMs?: number
+  /** The most that the way is sped up. If it still does not fit, its beginning is skipped. Unlimited by default. */
+  readonly maxSpeedup?: number
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn?: boolean
 }

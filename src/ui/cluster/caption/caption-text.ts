@@ -72,22 +72,25 @@ const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
  * leads or what is still unsettled instead.
  * @param options.isTrace A trace may not show every server's role, so its caption never describes the whole cluster.
  * @param options.hasProgram Raft's guarantees are not promised for the user's own program, nor for a trace.
+ * @param options.isScripted A timeout that a lesson has scripted is not said to be forced.
  */
 export function buildCaptionText(
   subject: CaptionSubject,
   moment: PlaybackMoment,
-  { isTrace = false, hasProgram = false } = {},
+  { isTrace = false, hasProgram = false, isScripted = false } = {},
 ): CaptionText {
   const { record, neighbors } = subject
   if (!('fact' in record))
     return { ...describeRoutineEvent(record), detail: formatNoQuorumWarning(moment.frame) ?? '' }
   const restMs = isTrace ? 0 : measureRest(record, subject, moment)
   const turns = restMs > 0 ? listCaptionsAtRest(moment, hasProgram) : []
+  const omitted = [
+    ...(isTrace || hasProgram ? ['neverLost'] : []),
+    ...(isScripted ? ['wasForcedToTimeOut'] : []),
+  ]
   const status = turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
   return {
-    ...(status
-      ? { ...status, isStatus: true }
-      : describeEvents(record, neighbors, moment, !isTrace && !hasProgram)),
+    ...(status ? { ...status, isStatus: true } : describeEvents(record, neighbors, moment, omitted)),
     ...formatTechnicalLine(record.at, describeFact(record.fact)),
   }
 }
@@ -99,7 +102,10 @@ function listCaptionsAtRest(moment: PlaybackMoment, hasProgram: boolean): Captio
     .slice(Math.max(0, moment.factCount - MAX_LOOKBACK), moment.factCount)
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
   if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
-  return [describeEvents(latest, [latest], moment, !hasProgram), ...statuses.filter(({ isIdle }) => !isIdle)]
+  return [
+    describeEvents(latest, [latest], moment, hasProgram ? ['neverLost'] : []),
+    ...statuses.filter(({ isIdle }) => !isIdle),
+  ]
 }
 
 /** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */
@@ -116,16 +122,19 @@ function measureRest(
   return ageMs - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
 }
 
-/** A lost majority matters more than the reason for an event, but not more than what else happened. */
+/**
+ * A lost majority matters more than the reason for an event, but not more than what else happened.
+ * @param omittedReasons The IDs of the claims that are not given as a reason.
+ */
 function describeEvents(
   record: FactRecord,
   neighbors: readonly FactRecord[],
   moment: PlaybackMoment,
-  isBuiltInRaft: boolean,
+  omittedReasons: readonly (string | null)[],
 ): CaptionSentences {
   const { statements, detail } = describeSubject(record, neighbors, moment)
   const [headline = '', ...rest] = statements.map(formatClaim)
-  const reason = detail && (isBuiltInRaft || detail.id !== 'neverLost') ? formatClaim(detail) : ''
+  const reason = detail && !omittedReasons.includes(detail.id) ? formatClaim(detail) : ''
   return {
     headline,
     detail: joinSentences(...rest, formatNoQuorumWarning(moment.frame) ?? reason),

@@ -3,6 +3,8 @@ import { shallow } from 'zustand/shallow'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
+import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
@@ -51,7 +53,10 @@ export const getCaptionStore = memoizePerRun((run) => {
       isPaused: !run.state.getState().playing,
     })
     const { record = null, firstEvent = null } = subject ?? {}
-    const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram }
+    const isScripted = [record ?? [], subject?.neighbors ?? []]
+      .flat()
+      .some((one) => 'fact' in one && isScriptedTimeout(getLessonStore(run).getState(), one))
+    const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram, isScripted }
     const text = subject && (sentences?.buildCaptionText(subject, moment, source) ?? null)
     const before = caption.getState()
     const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)

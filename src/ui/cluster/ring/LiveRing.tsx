@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
+import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
   getOpenGoal,
@@ -59,6 +60,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
   const question = useCurrentStep()?.question
   const isAtRest = useIsAtRest()
+  const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
   const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
@@ -70,6 +72,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
       messages: [...selected, ...subject.messages],
     },
     isAtRest,
+    isScriptedTimeout: (record) => isScriptedTimeout(lessonState, record),
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
     reducedMotion,
     selected: selectedServers[0] ?? (question?.kind === 'decide' ? question.server : null),

@@ -46,17 +46,28 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ConfigurationAppended',
 ])
 
-/** Lists the facts that may still have a mark, newest first. */
-export const listMarkedFacts = (moment: PlaybackMoment): RecentFact[] =>
+/**
+ * Lists the facts that may still have a mark, newest first.
+ * @param isScriptedTimeout Picks the forced timeouts to list as ordinary ones.
+ */
+export const listMarkedFacts = (
+  moment: PlaybackMoment,
+  isScriptedTimeout?: (record: FactRecord) => boolean,
+): RecentFact[] =>
   listRecentFacts(moment, MARK_DURATION_MS.crown)
     .filter(({ fact }) => MARKED_KINDS.has(fact.kind))
     .map((record) => ({
-      fact: record.fact,
+      fact: isScriptedTimeout?.(record) ? toOrdinaryTimeout(record.fact) : record.fact,
       event: record.event,
       ageMs: moment.ageOf(record),
       transition: record.event === moment.frame.eventCount - 1 ? moment.transition : 1,
     }))
     .reverse()
+
+function toOrdinaryTimeout(fact: Fact): Fact {
+  if (fact.kind === 'BecameCandidate') return { ...fact, why: 'TimedOut' }
+  return fact.kind === 'PreVoteStarted' ? { ...fact, forced: false } : fact
+}
 
 /** A server's refusal of a vote or pre-vote. */
 export type VoteRefusal = Extract<Fact, { kind: 'VoteRefused' | 'PreVoteRefused' }>

@@ -2,6 +2,7 @@
 
 import { dequal } from 'dequal'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -51,6 +52,8 @@ export interface RingOptions extends Size {
   readonly subject?: Subject
   /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
   readonly isAtRest?: boolean
+  /** Picks the forced timeouts to draw as ordinary ones, because a lesson has scripted them. */
+  readonly isScriptedTimeout?: (record: FactRecord) => boolean
   /** Draws the first client before it has sent anything. */
   readonly showsClient?: boolean
   /** The selected server. If its log is being repaired, that exchange is followed. */
@@ -103,7 +106,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
   const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize, chips })
-  const recent = listMarkedFacts(moment)
+  const recent = listMarkedFacts(moment, options.isScriptedTimeout)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
