@@ -2,7 +2,7 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
 import { buildQrCodeUrl, linkToPicture } from '#services/sharing/qr-target.ts'
 import type { Deck } from './deck.ts'
-import { isUsableUrl } from './usable-url.ts'
+import { isUsableUrl } from './powerpoint/usable-url.ts'
 
 /** The link in a slide's corner. Its label says whether it opens this lesson or something else. */
 export interface SlideLink {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
-import { MAX_URL_LENGTH } from '../usable-url.ts'
 import type { PowerPointSlide, Shape, TextRun } from './shapes.ts'
+import { MAX_URL_LENGTH } from './usable-url.ts'
 import { writePowerPoint } from './write-powerpoint.ts'
 
 const box = { x: 96, y: 192, width: 960, height: 48 }

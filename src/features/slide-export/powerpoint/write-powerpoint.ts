@@ -1,7 +1,7 @@
 import PptxGenJS from 'pptxgenjs'
-import { isUsableUrl } from '../usable-url.ts'
 import { repairPackage } from './repair-package.ts'
 import type { Box, Paragraph, PowerPointSlide, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
+import { isUsableUrl } from './usable-url.ts'
 
 /** Every computer has Arial, and it is narrower than the app's font, so text fits the box that was measured for it. */
 const FONT = 'Arial'
