@@ -165,6 +165,7 @@ test.each([
   [2247, 'a leader commits another entry than it first appended at that index'],
   [2276, 'an acknowledgment outlives the entry that it was for'],
   [2396, 'the only voter elects a server that is not one'],
+  [2445, 'a deleted entry is appended again at once'],
 ])('every sentence is true with the edits of seed %i, in which %s', { tags: 'slow' }, (seed) => {
   const checker = new ClaimChecker()
   const { setup, world } = runRandomEdits(seed)

@@ -44,8 +44,10 @@ export const GROUP_ORACLES: Oracles = {
   commandsWereLost: (e) => CLIENT_ORACLES['commandWasLost']?.(e),
 }
 
+/** A follower deletes the first entry that conflicts and all that follow it, even one that the same request restores. */
 function describeDeletion(e: Evidence) {
-  const deleted = range(e.was.log.base + 1, e.was.log.length).filter((index) => !e.agree(e.was, e.is, index))
+  const first = range(e.was.log.base + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))
+  const deleted = first === undefined ? [] : range(first, e.was.log.length)
   return deleted.length > 0 && { commands: deleted.flatMap((index) => listCommand(findEntry(e.was, index))) }
 }
 
