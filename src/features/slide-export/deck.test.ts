@@ -4,10 +4,10 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { listDeckSlides, loadDeck, withRecapStep } from './deck.ts'
-import { freezeSlide } from './freeze-slide.ts'
 import { SAMPLE_LESSON_TEXT } from './testing/sample-lesson.ts'
 
 function parse(text: string): Lesson {

@@ -3,6 +3,7 @@ import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { SlidePosition } from '#services/lesson-player/freeze-slide.ts'
 import { lessonUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
@@ -18,12 +19,7 @@ export interface Deck {
 }
 
 /** One slide of a deck, other than its title slide. */
-export interface DeckSlide {
-  /** The index of the slide's step in the lesson. The recap comes after the last. */
-  readonly index: number
-  /** A step with a question has two slides, and a step without one has a `plain` slide. */
-  readonly kind: 'plain' | 'question' | 'answer'
-}
+export type DeckSlide = SlidePosition
 
 /**
  * Loads the lesson or the scenario's steps that a URL fragment names. The simulator's own address stands for the

@@ -3,16 +3,24 @@ import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { addIntervention } from '#services/actions/edit.ts'
-import { freezeRun, seekInScenario } from '#services/lesson-player/frozen-run.ts'
-import { attachStep, getLessonStore, getStepPosition } from '#services/lesson-player/lesson-state.ts'
-import type { DeckSlide } from './deck.ts'
+import { addIntervention } from '../actions/edit.ts'
+import { freezeRun, seekInScenario } from './frozen-run.ts'
+import { attachStep, getLessonStore, getStepPosition } from './lesson-state.ts'
+
+/** One of the slides of a lesson. */
+export interface SlidePosition {
+  /** The index of the slide's step in the lesson. The recap comes after the last. */
+  readonly index: number
+  /** A step with a question has two slides, and a step without one has a `plain` slide. */
+  readonly kind: 'plain' | 'question' | 'answer'
+}
 
 /**
  * Resolves to a frozen run in the state in which the live slide comes to rest. For an answer, that is after the
  * decision, the goal's solution or the what-if run has played. Rejects if the simulation fails.
  */
-export async function freezeSlide(simulator: Run, lesson: Lesson, { index, kind }: DeckSlide): Promise<Run> {
+export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePosition): Promise<Run> {
+  const { index, kind } = slide
   const step = lesson.steps[index]
   const isAnswerRevealed = kind === 'answer'
   if (!step?.scene) {
