@@ -10,6 +10,7 @@ import {
   COURSE_URL_FRAGMENT,
   EXERCISES_URL_FRAGMENT,
   lessonEditorUrlFragment,
+  lessonStepUrlFragment,
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
   type RouteOfKind,
@@ -21,6 +22,7 @@ import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
+import { useSavedRevision } from './use-saved-revision.ts'
 
 const ChallengeRoute = lazyComponent(() =>
   import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute),
@@ -39,8 +41,7 @@ function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
   useEffect(() => void loadLesson(id).then(setLesson, () => setLesson(CHUNK_LOAD_ERROR_MESSAGE)), [id])
   if (lesson === undefined) return <div className="lesson" aria-busy="true" />
   if (typeof lesson === 'string') return <LessonNotFound reason={lesson} />
-  const { stepNumber, notice } = resolveLessonStep(lesson, route)
-  return <ScoredLesson key={lesson.id} lesson={lesson} step={stepNumber} notice={notice} />
+  return <ScoredLesson key={lesson.id} opened={lesson} route={route} />
 }
 
 const EXERCISES_ACTION = {
@@ -48,8 +49,13 @@ const EXERCISES_ACTION = {
   onSelect: () => navigate(EXERCISES_URL_FRAGMENT),
 }
 
-function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; notice: string }) {
-  const numbered = useMemo(() => withCourseNumber(lesson), [lesson])
+function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'lesson'> }) {
+  const { stepNumber, notice } = resolveLessonStep(opened, route)
+  const numbered = useMemo(() => withCourseNumber(opened), [opened])
+  // A link stays a link in its author's browser too, and holds the lesson as it was.
+  const savedId = route.id === opened.savedId ? route.id : undefined
+  const revision = useSavedRevision(savedId)
+  const lesson = revision ?? opened
   const isInCourse = findLessonEntry(lesson.id)?.kind === 'course'
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)
@@ -58,11 +64,13 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
     if (isDone && isInCourse) markCourseItemDone(lesson.id)
   }, [isDone, isInCourse, lesson])
   const onStepChange = useCallback(
-    (step: number, isLast: boolean) => {
-      replaceUrlFragment(lessonUrlFragment(lesson.id, step))
+    (step: number, isLast: boolean, stepId: string | null) => {
+      replaceUrlFragment(
+        savedId === undefined ? lessonUrlFragment(opened.id, step) : savedLessonUrlFragment(savedId, stepId),
+      )
       if (isLast) setHasReachedEnd(true)
     },
-    [lesson],
+    [opened, savedId],
   )
   const isOutage = lesson.chapter === 'Outages'
   const series = COURSE_INDEX.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
@@ -75,7 +83,9 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
     <LessonPage
       lesson={numbered}
       mode={{ kind: 'reading', onRetry }}
-      initialStep={step}
+      revision={revision}
+      initialStep={stepNumber}
+      skipsTitleSlide={route.stepId !== undefined}
       notice={notice}
       onStepChange={onStepChange}
       answers={answers}
@@ -94,6 +104,10 @@ function ScoredLesson({ lesson, step, notice }: { lesson: Lesson; step: number; 
     />
   )
 }
+
+/** A saved lesson can be edited before the next reload, so its address names the step by ID. The title slide has none. */
+const savedLessonUrlFragment = (savedId: string, stepId: string | null): string =>
+  stepId === null ? lessonUrlFragment(savedId) : lessonStepUrlFragment(savedId, stepId)
 
 function getHomeLink(lesson: Lesson): HomeLink {
   if (lesson.savedId !== undefined)

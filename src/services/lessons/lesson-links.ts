@@ -10,7 +10,7 @@ import { isLectureLink } from '../compatibility/earlier-work.ts'
 import { takeImages } from './images.ts'
 import { describeIncludedChanges } from './included-changes.ts'
 import type { SavedLesson } from './lesson-repository.ts'
-import { findSavedLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
+import { findSavedLesson, loadSavedLessons, savedLessonStore, watchSavedLessons } from './saved-lessons.ts'
 
 const LINK_PREFIX = 'm'
 
@@ -80,4 +80,24 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
   const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))
   return { ...lesson, id, savedId: saved.id, notice }
+}
+
+/**
+ * Calls `onEdit` with each new version of a saved lesson, such as one from another tab, unless it has a mistake.
+ * Returns a cleanup function.
+ */
+export function watchWrittenLesson(savedId: string, onEdit: (lesson: Lesson) => void): () => void {
+  let latest = findSavedLesson(savedId)
+  const unsubscribe = savedLessonStore.subscribe(async () => {
+    const saved = findSavedLesson(savedId)
+    if (saved === undefined || saved.savedAt === latest?.savedAt) return
+    latest = saved
+    const lesson = await loadWrittenLesson(savedId)
+    if (typeof lesson !== 'string' && saved === latest) onEdit(lesson)
+  })
+  const stopWatching = watchSavedLessons()
+  return () => {
+    unsubscribe()
+    stopWatching()
+  }
 }

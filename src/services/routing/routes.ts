@@ -252,6 +252,10 @@ export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
 export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
   withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stepNumber)
 
+/** Returns the URL fragment of a lesson at the step with an ID, which stays right when other steps are added or removed. */
+export const lessonStepUrlFragment = (id: string, stepId: string): string =>
+  `${lessonUrlFragment(id)}/${stepId}`
+
 /** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new lesson. */
 export const lessonEditorUrlFragment = (source?: string, stepNumber?: number): string =>
   ['#/write', source, stepNumber].filter((part) => part !== undefined).join('/')

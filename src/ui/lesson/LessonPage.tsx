@@ -7,7 +7,14 @@ import { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { needsCaption } from '#services/lesson-player/current-step.ts'
-import { endDetour, getLessonStore, returnToStep, startLesson } from '#services/lesson-player/lesson-state.ts'
+import {
+  endDetour,
+  getCurrentStep,
+  getLessonStore,
+  returnToStep,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
+import { reviseLesson } from '#services/lesson-player/revise-lesson.ts'
 import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
@@ -64,10 +71,15 @@ const ShareDialog = lazyComponent(
 interface Props {
   /** Must keep its identity, because another object restarts the lesson. */
   readonly lesson: Lesson
+  /** An edited version of `lesson`, which takes over at the current step. */
+  readonly revision?: Lesson | undefined
   readonly mode: LessonMode
   /** The 1-based step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
-  readonly onStepChange: (step: number, isLast: boolean) => void
+  /** Whether a presentation that starts at step 1 opens that step, and not the title slide before it. */
+  readonly skipsTitleSlide?: boolean
+  /** `stepId` is `null` on the title slide. */
+  readonly onStepChange: (step: number, isLast: boolean, stepId: string | null) => void
   readonly home: HomeLink
   readonly endAction: LessonEndAction | null
   /** The answers submitted so far. They are shown at their steps, and scored in the summary. */
@@ -87,15 +99,16 @@ interface ActiveLessonProps extends Props {
  * scenario is unaffected.
  */
 export function LessonPage(props: Props) {
-  const { lesson, mode, initialStep, notice = '' } = props
-  const run = useLessonRun(lesson, initialStep, !isExercise(mode))
+  const { lesson, revision, mode, initialStep, skipsTitleSlide, notice = '' } = props
+  const run = useLessonRun(lesson, initialStep, !isExercise(mode) && !skipsTitleSlide)
+  useEffect(() => (run && revision ? reviseLesson(run, revision) : undefined), [run, revision])
   const explore = useOpenInSimulator()
   useNotice(joinSentences(notice, describeLessonLinkChanges(lesson, initialStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
   return (
     <RunContext value={run}>
       <ShuffleSeedContext value={mode.kind === 'assignedLesson' ? mode.shuffleSeed : 0}>
-        <ActiveLesson {...props} onExplore={explore} />
+        <ActiveLesson {...props} lesson={revision ?? lesson} onExplore={explore} />
       </ShuffleSeedContext>
     </RunContext>
   )
@@ -109,6 +122,7 @@ function ActiveLesson(props: ActiveLessonProps) {
   const endAction = isDetour ? { label: detourEndLabel, onSelect: () => endDetour(run) } : props.endAction
   const index = useLessonState((state) => state.index)
   const count = useLessonState((state) => state.lesson.steps.length)
+  const stepId = useLessonState((state) => (state.isAtTitle ? null : (getCurrentStep(state)?.id ?? null)))
   useEffect(() => {
     // Do not carry over a comparison from another page.
     endComparison()
@@ -124,8 +138,8 @@ function ActiveLesson(props: ActiveLessonProps) {
   useFocusRecovery()
   useLessonAnswers(props.answers, props.onAnswer)
   useEffect(() => {
-    if (index >= 0 && !isDetour) onStepChange(index + 1, index === count - 1)
-  }, [onStepChange, index, count, isDetour])
+    if (index >= 0 && !isDetour) onStepChange(index + 1, index === count - 1, stepId)
+  }, [onStepChange, index, count, stepId, isDetour])
   return (
     <WithServerNames>
       <DisplayModeRouter endAction={endAction} onExplore={props.onExplore}>
