@@ -1,3 +1,5 @@
+import { dequal } from 'dequal'
+import { useMemo } from 'react'
 import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type Step } from '#core/scenario/step.ts'
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
@@ -28,7 +30,7 @@ const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'histo
 
 /**
  * Places the current step's close-up. Away from the step, it gives way to the ring and the logs, unless it can show
- * what a presenter is trying out. A figure always stays.
+ * the commands that a presenter sends. A figure always stays, but makes room for the ring after a fault.
  */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
@@ -36,10 +38,11 @@ export function useCloseUp(): CloseUpPlacement {
   const step = getCurrentStep(state)
   const id = step && findCloseUp(step)
   const omitsRing = step?.omits?.includes('ring') === true
+  const hasFault = useHasImprovisedFault()
   const isShown = useRunState(({ frame, tool }) => {
     if (id !== undefined && isFigureId(id)) return true
     // The other tools are applied to the ring.
-    if ((id === undefined && !omitsRing) || tool !== 'select') return false
+    if ((id === undefined && !omitsRing) || tool !== 'select' || hasFault) return false
     if (frame === null || state.isAnimating || state.isSeeking) return true
     if (!isLessonSuspended(run, state)) return isAtOrSeekingStep(run, state)
     // Neither the logs nor the variables show cut links.
@@ -47,7 +50,24 @@ export function useCloseUp(): CloseUpPlacement {
   })
   if (!isShown) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
-  return step?.shows.includes('ring')
+  return step?.shows.includes('ring') || hasFault
     ? { logs: id, needsLogsPane: true, isRingOmitted: false }
     : { ring: id, needsLogsPane: false, isRingOmitted: false }
+}
+
+/**
+ * Whether the presenter has done more to a step's cluster than send it commands. That can lead to an election, whose
+ * timers and votes only the ring shows.
+ */
+export function useHasImprovisedFault(): boolean {
+  const scenario = useRunState((state) => state.scenario)
+  const original = useLessonState(({ opened }) => opened?.scenario ?? scenario)
+  return useMemo(
+    () =>
+      scenario !== original &&
+      scenario.script.some(
+        (item) => item.act.kind !== 'Command' && !original.script.some((other) => dequal(other, item)),
+      ),
+    [scenario, original],
+  )
 }

@@ -1,6 +1,7 @@
+import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
-import { LazyCloseUp, useCloseUp } from '../close-up/use-close-up.ts'
+import { LazyCloseUp, useCloseUp, useHasImprovisedFault } from '../close-up/use-close-up.ts'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { RingPane } from '../cluster/ring/RingPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
@@ -21,11 +22,16 @@ export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | '
   const canFillSlide = useRunState(
     ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
   )
+  const hasFault = useHasImprovisedFault()
+  if (hasFault && (needsLogsPane || shows.includes('logs'))) return 'both'
   if (isRingOmitted || (isSlide && showsBoard && canFillSlide)) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
 }
+
+/** What it takes to follow an election, and so comes back after a presenter's fault. */
+const ELECTION_DETAILS: readonly OmittableDetail[] = ['crown', 'terms', 'timers']
 
 interface Props {
   /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
@@ -41,7 +47,10 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   const step = useCurrentStep()
   const closeUp = useCloseUp()
   const subject = usePictureSubject(hasAudience)
-  const omitted = useLessonState(getOmittedDetails)
+  const hasFault = useHasImprovisedFault()
+  const omitted = useLessonState(getOmittedDetails).filter(
+    (detail) => !(hasFault && ELECTION_DETAILS.includes(detail)),
+  )
   return (
     <div className="step-picture" data-omits={omitted.join(' ') || undefined}>
       {subject !== 'only-logs' && (
