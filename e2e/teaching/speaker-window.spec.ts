@@ -9,13 +9,14 @@ import {
   openPaused,
   playheadSlider,
   press,
+  reloadApp,
   runCommand,
   scenarioWithServers,
   serverButton,
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { runClockUntilVisible } from '../support/lessons.ts'
+import { runClockUntilVisible, saveLesson } from '../support/lessons.ts'
 import { encodeLessonId, openSpeakerWindow, presentLesson, slideCounter } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -24,7 +25,7 @@ import { expect, test } from '../support/test.ts'
 async function presentWithSpeakerWindow(page: Page): Promise<Page> {
   await page.getByRole('button', { name: 'Present', exact: true }).click()
   const speaker = await openSpeakerWindow(page)
-  await expect(speaker.locator('.slide')).toBeVisible()
+  await expect(speaker.locator('.speaker-slide .slide')).toBeVisible()
   return speaker
 }
 
@@ -77,9 +78,7 @@ test('the speaker sees who can win before the audience does', async ({ page }) =
   await expect(answer).not.toContainText(sourceText('answerNotShown'))
 })
 
-test('the speaker sees the audience’s slide and the next title, and can choose an option', async ({
-  page,
-}) => {
+test('the speaker sees the audience’s slide and can choose an option', async ({ page }) => {
   const lesson = await encodeLessonId(`---
 title: Roles
 ---
@@ -105,9 +104,8 @@ They only grow.
 `)
   await openApp(page, `#/learn/${lesson}`)
   const speaker = await presentWithSpeakerWindow(page)
-  await expect(speaker.locator('[data-close-up=roles]')).toBeVisible()
+  await expect(speaker.locator('.speaker-slide [data-close-up=roles]')).toBeVisible()
   await expect(stepPanel(speaker)).toHaveText((await stepPanel(page).textContent()) ?? '')
-  await expect(speaker.getByRole('region', { name: 'Next' })).toContainText('Terms are a clock')
   await button(speaker, /^Two$/).click()
   await expect(button(page, /^Two$/)).toHaveAttribute('aria-pressed', 'true')
 })
@@ -209,11 +207,72 @@ test('the command palette opens the speaker window, whose controls fit in one ro
   await presentLesson(page, 'two-leaders')
   const [speaker] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'speaker window')])
   await speaker.setViewportSize({ width: 1000, height: 700 })
-  await expect(speaker.locator('.slide')).toBeVisible()
+  await expect(speaker.locator('.speaker-slide .slide')).toBeVisible()
   expect((await speaker.locator('.speaker-controls').boundingBox())?.height).toBeLessThan(80)
 
   await press(speaker, 'Control+k')
   await speaker.getByRole('combobox').fill('Open the')
   await expect(speaker.getByRole('option', { name: 'Open the settings' })).toBeVisible()
   await expect(speaker.getByRole('option', { name: 'Open the speaker window' })).toBeHidden()
+})
+
+test('the speaker sees what each press will show, and has the keys of the audience window', async ({
+  page,
+}) => {
+  await openApp(page, `#/learn/${LESSON}`)
+  const speaker = await presentWithSpeakerWindow(page)
+  await press(speaker, 'ArrowUp')
+  const upcoming = speaker.locator('.speaker-upcoming-frame')
+  for (const title of ['Who can win?', 'S1 and S2', 'Start two elections.', 'Both are in the same term']) {
+    await expect(upcoming.locator('.slide-heading')).toContainText(title)
+    await press(speaker, 'ArrowDown')
+    await expect(page.locator('.slide-heading')).toContainText(title, { timeout: 20_000 })
+  }
+  await press(speaker, '3', 'Enter')
+  await expect(slideCounter(page)).toContainText('3 /')
+  await expect(upcoming).toContainText('The end')
+
+  await speaker.dispatchEvent('body', 'keydown', { key: 'и', code: 'KeyB' })
+  await expect(button(page, 'Show the screen again')).toBeVisible()
+  await press(speaker, 'PageDown')
+  await expect(button(page, 'Show the screen again')).toBeHidden()
+  await expect(page.locator('.slide-heading')).toHaveText('Last')
+})
+
+test('a crash from the speaker window waits for the next leader', async ({ page }) => {
+  await openApp(page, '#/learn/raft-in-90-minutes/win')
+  const speaker = await presentWithSpeakerWindow(page)
+  const crashed = (window: Page) => window.getByRole('button', { name: /^S\d,.*crashed/ })
+  const count = await crashed(page).count()
+  const crash = actionBar(speaker).getByRole('button', { name: 'Crash the leader' })
+  await crash.click()
+  await crash.click()
+  for (const window of [page, speaker])
+    await expect(crashed(window)).toHaveCount(count + 2, { timeout: 40_000 })
+  await press(speaker, 'PageDown')
+  for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count)
+})
+
+test('a saved lesson has its own notes, through an edit in another tab and a reload', async ({ page }) => {
+  const write = (notes: string) =>
+    `---\ntitle: Week 3\n---\n\n## First\n> focus: text\n\n## Second\n> focus: text\n\n<!-- ${notes} -->\n`
+  const id = await saveLesson(page, write('For Monday.'))
+  await saveLesson(page, write('For Friday.'))
+  await presentLesson(page, id, 2)
+  const speaker = await openSpeakerWindow(page)
+  const notes = speaker.getByRole('complementary', { name: 'Notes' })
+  await expect(notes).toContainText('For Monday.')
+
+  const editor = await page.context().newPage()
+  await openApp(editor, `#/write/${id}`)
+  await editor.locator('.step-thumbnail', { hasText: 'Second' }).click()
+  await editor.getByRole('textbox', { name: /notes/i }).fill('For Tuesday.')
+  await expect(notes).toContainText('For Tuesday.')
+
+  await reloadApp(page)
+  await expect(slideCounter(page)).toContainText('2 / 2')
+  await press(speaker, 'PageUp')
+  await expect(slideCounter(page)).toContainText('1 / 2')
+  await press(speaker, 'PageDown')
+  await expect(notes).toContainText('For Tuesday.')
 })

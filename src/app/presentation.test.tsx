@@ -2,14 +2,15 @@
 // @module-tag slow
 // Slides in the whole app, with a clicker, which sends PageDown and PageUp.
 
-import { screen } from '@testing-library/react'
-import { expect, test, vi } from 'vitest'
+import { act, fireEvent, screen } from '@testing-library/react'
+import { describe, expect, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { addLesson, updateLesson } from '#services/lessons/saved-lessons.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { clickButton, queryServer, server } from './testing/controls.ts'
-import { click, playUntil, press, renderApp } from './testing/render-app.tsx'
+import { click, playUntil, press, renderApp, settled } from './testing/render-app.tsx'
 import { readTexts } from './testing/simulator.ts'
 
 const SCENARIO = `\`\`\`scenario
@@ -228,4 +229,126 @@ test('a comparison is headed by its question and then by its explanation', async
   expect(readTexts('h1')).toEqual(['Another server takes over'])
   await press('{PageDown}')
   expect(readTitle()).toBe('Last')
+})
+
+test.for([
+  ['the logs alone', '> at: 200 ms\n> focus: [logs]\n> omit: [ring, terms]'],
+  ['a close-up', '> at: 200 ms\n> focus: [variables]'],
+  ['a figure', '> at: 200 ms\n> focus: [roles]'],
+])('a crash brings the ring to a slide with %s, and a command does not', async ([, step = '']) => {
+  await present(step)
+  const queryRing = () => document.querySelector('.step-picture:not([data-omits~=terms]) .ring-pane')
+  await clickButton('Send a command')
+  expect(queryRing()).toBeNull()
+  await clickButton('Crash the leader')
+  expect(queryRing()).not.toBeNull()
+  await press('{PageDown}')
+  expect(queryRing()).toBeNull()
+})
+
+describe('a clicker', () => {
+  const QUESTION = '> answer: [S1]\n\n### Who leads?\n\nS1 won the election.'
+
+  test.for([
+    ['a question', QUESTION],
+    ['who can win', '> ask: winners\n\n### Who can win?'],
+    ['a decision', '> at: 100 ms\n> be: S2\n> decide: append\n\n### Do you accept?'],
+    ['a goal', GOAL],
+  ])('goes back through the answer to %s', async ([, step = '']) => {
+    await present(step)
+    const question = readSlide()
+    await press('{PageDown}')
+    await playUntil(() => !isPlaying() && screen.queryByRole('button', { name: 'Pause' }) === null)
+    const answer = readSlide()
+    expect(answer).not.toEqual(question)
+    await press('{ArrowDown}')
+    expect(readTitle()).toBe('Last')
+    await press('{PageUp}')
+    expect(readSlide()).toEqual(answer)
+    await press('{ArrowUp}')
+    expect(readSlide()).toEqual(question)
+    await press('{PageUp}')
+    expect(readTitle()).toBe('Start')
+  })
+
+  test('does not give away the answer to a question that was skipped', async () => {
+    await present(QUESTION, 3)
+    await press('{PageUp}')
+    expect(readTitle()).toBe('Who leads?')
+  })
+
+  async function type(...events: KeyboardEventInit[]): Promise<void> {
+    for (const event of events) fireEvent.keyDown(document.body, event)
+    await settled()
+  }
+
+  test('blanks the screen and jumps to a step under a French or Russian layout', async () => {
+    await present('> at: 200 ms')
+    const shift = { key: 'Shift', shiftKey: true }
+    const frenchPeriod = [shift, { key: '.', code: 'Comma', shiftKey: true }]
+    for (const keys of [[{ key: 'и', code: 'KeyB' }], [{ key: ':', code: 'Period' }], frenchPeriod]) {
+      await type(...keys)
+      expect(document.querySelector('.presentation-blank')).not.toBeNull()
+      await type(...keys)
+      expect(document.querySelector('.presentation-blank')).toBeNull()
+    }
+    await type({ key: '"', code: 'Digit3' }, { key: 'Enter' })
+    expect(readTitle()).toBe('Last')
+    await type({ key: '&', code: 'Digit1' }, shift, { key: '2', code: 'Digit2', shiftKey: true })
+    expect(readTexts('.presentation-typed b')).toEqual(['12'])
+  })
+})
+
+describe('a saved lesson', () => {
+  const ASKED = '## Asked\n> answer: [S1]\n\n### Who leads?\n\nS1 won the election.'
+  const INSERTED = '## Inserted\n> focus: text\n\n- New'
+  const write = (...steps: string[]) => `---\ntitle: Week 3\n---\n\n${[SCENARIO, ...steps].join('\n\n')}\n`
+
+  async function edit(id: string, text: string): Promise<void> {
+    act(() => updateLesson(id, text))
+    await settled()
+  }
+
+  test('keeps its ID in the address, and reopens at the same slide', async () => {
+    const id = addLesson(write(FIRST, LAST))
+    await renderApp(`#/learn/${id}`)
+    await press('p')
+    expect(location.hash).toBe(`#/learn/${id}/start`)
+    await renderApp(location.hash)
+    expect(readTitle()).toBe('Start')
+    await press('{PageUp}')
+    await renderApp(location.hash)
+    expect(readTexts('h1')).toEqual(['Week 3'])
+    expect(readTexts('.slide-heading')).toEqual([])
+    await renderApp(`#/learn/${id}/2`)
+    const address = location.hash
+    await renderApp('#/teach')
+    await edit(id, write(FIRST, INSERTED, LAST))
+    await renderApp(address)
+    expect(readTitle()).toBe('Last')
+  })
+
+  test('follows edits without leaving its slide, or hiding the answer on it', async () => {
+    const id = addLesson(write(FIRST, ASKED, LAST))
+    await renderApp(`#/learn/${id}/asked`)
+    await press('p{PageDown}')
+    const readPosition = () => readTexts('.presentation-position').join()
+    await edit(id, write(INSERTED, FIRST, ASKED, LAST))
+    await expect.poll(readPosition).toContain('3 / 4')
+    expect(readTitle()).toBe('S1 won the election')
+    await edit(id, write(INSERTED, FIRST, LAST))
+    await expect.poll(readTitle).toBe('Last')
+    expect(location.hash).toBe(`#/learn/${id}/last`)
+  })
+
+  test('holds an edit back while the presenter tries something out', async () => {
+    const id = addLesson(write(FIRST, LAST))
+    await renderApp(`#/learn/${id}/start`)
+    await press('p')
+    await clickButton('Crash the leader')
+    await edit(id, write(FIRST.replace('S1 leads.', 'S1 is in charge.'), LAST))
+    expect(queryServer(1, 'crashed')).not.toBeNull()
+    await press('{PageDown}')
+    await expect.poll(() => readTexts('.slide-words').join()).toContain('S1 is in charge.')
+  })
 })

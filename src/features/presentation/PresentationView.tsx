@@ -18,6 +18,7 @@ import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hook
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { returnToSlide } from './control/navigation.ts'
+import { getShownAnswers } from './control/shown-answers.ts'
 import { useIdling } from './control/use-idling.ts'
 import { PresentationFooter } from './PresentationFooter.tsx'
 import { isOutsideSteps, PresentedSlide, showsCluster } from './slides/PresentedSlide.tsx'
@@ -31,7 +32,10 @@ import './presentation.css'
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
   const run = useRun()
-  useEffect(() => void getGoalPlayer(run), [run])
+  useEffect(() => {
+    getGoalPlayer(run)
+    getShownAnswers(run)
+  }, [run])
   const step = useCurrentStep()
   const hasCluster = useLessonState(showsCluster)
   const typed = usePresentationCommands({ hasCluster })

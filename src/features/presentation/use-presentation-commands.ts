@@ -1,23 +1,14 @@
-import { useEffect, useState } from 'react'
-import { t } from '#core/i18n/translate.ts'
-import type { Run } from '#engine/client/run/run.ts'
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
-import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { openDialog } from '#services/ui-state/ui-store.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { experimentControlOwnsKey } from '#ui/lesson/ExperimentStep.tsx'
-import {
-  advancePresentation,
-  getMainLesson,
-  goBackInPresentation,
-  goToPresentationStep,
-} from './control/navigation.ts'
+import { advancePresentation, goBackInPresentation, goToPresentationStep } from './control/navigation.ts'
+import { useTypedStep } from './control/use-typed-step.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
-
-const STEP_NUMBER_TIMEOUT_MS = 4000
 
 /** An experiment or a slide of text hides the cluster, so the commands that act on a cluster are off. */
 const SCOPE_WITHOUT_CLUSTER = {
@@ -30,25 +21,7 @@ const SCOPE_WITHOUT_CLUSTER = {
  */
 export function usePresentationCommands({ hasCluster }: { hasCluster: boolean }): string {
   const run = useRun()
-  const [typed, setTyped] = useState('')
-  useEffect(() => {
-    if (typed === '') return
-    const timer = setTimeout(() => setTyped(''), STEP_NUMBER_TIMEOUT_MS)
-    // Any non-digit key ends the number. Enter and Escape are consumed here, regardless of focus.
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (/^\d$/.test(event.key)) return
-      setTyped('')
-      if (event.defaultPrevented || (event.key !== 'Enter' && event.key !== 'Escape')) return
-      event.preventDefault()
-      event.stopPropagation()
-      if (event.key === 'Enter') goToStepNumber(run, Number(typed))
-    }
-    addEventListener('keydown', onKeyDown, true)
-    return () => {
-      clearTimeout(timer)
-      removeEventListener('keydown', onKeyDown, true)
-    }
-  }, [typed, run])
+  const { typed, bindings } = useTypedStep((stepNumber) => goToPresentationStep(run, stepNumber))
   const next = () => advancePresentation(run)
   const back = () => goBackInPresentation(run)
   const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
@@ -63,18 +36,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
-      {
-        id: 'presentation.goToStep',
-        enabled: hasSteps,
-        run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-3)),
-      },
-      // When a clicked button has the focus, the command handler sees Enter before the listener above does.
-      {
-        id: 'presentation.goToStep',
-        keys: ['Enter'],
-        enabled: () => typed !== '',
-        run: () => goToStepNumber(run, Number(typed)),
-      },
+      ...bindings,
       {
         id: 'page.cancel',
         enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),
@@ -83,11 +45,4 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
     ],
   })
   return typed
-}
-
-function goToStepNumber(run: Run, stepNumber: number): void {
-  const { length } = getMainLesson(getLessonStore(run).getState()).lesson.steps
-  if (stepNumber > length)
-    showToast(t('{length, plural, one {There is only # step.} other {There are only # steps.}}', { length }))
-  else goToPresentationStep(run, stepNumber)
 }

@@ -258,7 +258,7 @@ function DifferenceButtons() {
 const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => [
   ...createPresentationKeyBindings(
     () => advanceComparison(comparison),
-    () => cancelRunComparison(comparison),
+    () => goBackFromComparison(comparison),
   ),
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
   { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
@@ -284,6 +284,13 @@ function advanceComparison(comparison: RunComparison): void {
   const isExplained = getAskedQuestion(comparison) !== null && original.player.now >= until
   cancelRunComparison(comparison)
   if (isExplained) void jumpToStep(original, getLessonStore(original).getState().index + 1)
+}
+
+/** Handles a presenter's "Back". A comparison that answers a step's question returns to that question. */
+function goBackFromComparison(comparison: RunComparison): void {
+  const isAnswer = getAskedQuestion(comparison) !== null
+  cancelRunComparison(comparison)
+  if (isAnswer) void jumpToStep(comparison.original, getLessonStore(comparison.original).getState().index)
 }
 
 /** Seeks to the next difference between the two runs or, if none has been found yet, toggles playback. */

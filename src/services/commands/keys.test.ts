@@ -13,6 +13,18 @@ test.for([
   ['a bracket with Command', { key: '[', altKey: true, metaKey: true }, null],
   ['a digit with Alt', { key: '1', altKey: true }, null],
   ['with Alt', { key: 'x', altKey: true }, null],
+  ['B in Russian', { key: 'и', code: 'KeyB' }, 'b'],
+  ['Ctrl+Z in Russian', { key: 'я', code: 'KeyZ', ctrlKey: true }, 'Control+z'],
+  ['a clicker’s period in Russian', { key: 'ю', code: 'Period' }, '.'],
+  ['the Russian period', { key: '.', code: 'Slash' }, '.'],
+  ['a clicker’s period in French', { key: ':', code: 'Period' }, '.'],
+  ['the French period', { key: '.', code: 'Comma', shiftKey: true }, '.'],
+  ['a French digit without Shift', { key: 'é', code: 'Digit2' }, '2'],
+  ['a French digit with Shift', { key: '2', code: 'Digit2', shiftKey: true }, '2'],
+  ['a French A', { key: 'a', code: 'KeyQ' }, 'a'],
+  ['a French question mark', { key: '?', code: 'KeyM', shiftKey: true }, '?'],
+  ['a Dvorak V', { key: 'v', code: 'Period' }, 'v'],
+  ['a symbol above a digit', { key: '!', code: 'Digit1', shiftKey: true }, '!'],
 ] as const)('%s', ([, event, shortcut]) => {
   expect(shortcutFromKeyEvent({ ...none, ...event })).toBe(shortcut)
 })

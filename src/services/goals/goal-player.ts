@@ -158,9 +158,16 @@ class GoalPlayer {
       this.setAttempt({ isAtDeadEnd: true, hintCount: Math.max(1, attempt.hintCount) })
   }
 
-  /** Begins an attempt. The first one continues from the last move of a saved attempt, if there is one. */
+  /**
+   * Begins an attempt. The first one continues from the last move of a saved attempt, if there is one. A step that is
+   * entered with its answer starts where the solution ends.
+   */
   private start(current: GoalStep): void {
     const { scene, step, question } = current
+    if (getLessonStore(this.run).getState().isAnswerRevealed && question.solution.length > 0) {
+      const solved = withGoalMoves(scene, step, question.solution)
+      return void this.openAt(solved, findSolutionEnd(scene, step, question), 'shown')
+    }
     const script = this.scenario === null ? this.loadScript(scene) : []
     const last = script.at(-1)
     if (last === undefined) return void this.open(current, 'ready', [])

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
+import { isModifierKey } from '#services/commands/keys.ts'
 import { toggleBlankScreen } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../hooks/run-context.ts'
 import './presentation-blackout.css'
@@ -11,7 +12,8 @@ export function PresentationBlackout() {
   useEffect(() => {
     const { playing } = run.state.getState()
     pausePlayback(run)
-    const leave = (event: Event) => {
+    const leave = (event: KeyboardEvent) => {
+      if (isModifierKey(event.key)) return
       event.preventDefault()
       event.stopImmediatePropagation()
       toggleBlankScreen()

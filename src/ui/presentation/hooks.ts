@@ -27,7 +27,7 @@ type PresenterActivity = 'pointer' | 'clicker' | 'idle'
 let isUsingClicker = false
 
 /** What a clicker sends, or someone who uses the keyboard as one. */
-const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft']
+const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'ArrowDown', 'ArrowUp']
 
 /**
  * Returns what the presenter last did, as the `data-activity` attribute of `.presentation`. That decides whether the

@@ -13,6 +13,7 @@ import {
   finishLesson,
   getCurrentStep,
   getLessonStore,
+  getReachedStepIndex,
   goToAdjacentStep,
   isAtOrSeekingStep,
   isAtStep,
@@ -23,7 +24,7 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { buildOutline, presentedLessonStore } from '#services/lesson-player/outline.ts'
-import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
+import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { activeComparison } from '#services/ui-state/ui-store.ts'
@@ -31,6 +32,7 @@ import { executeUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/StepNavigation.tsx'
+import { getShownAnswers } from './shown-answers.ts'
 
 /**
  * Handles the "Next" command: moves to the next step or notable event. It stops at the end of a lesson, so
@@ -44,15 +46,65 @@ export function advancePresentation(run: Run): void {
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }
 
-/** Handles the "Back" command. A lesson's title slide comes before its first step. */
+/** Handles the "Back" command, which retraces what "Next" has shown, answers included, back to the title slide. */
 export function goBackInPresentation(run: Run): void {
   const state = getLessonStore(run).getState()
   if (isTryingSomething(run)) return returnToSlide(run)
+  if (goBackThroughAnswer(run, state)) return
   const isAtStart =
     state.index === 0 && state.detourFrom === null && !state.isFinished && isAtOrSeekingStep(run, state)
   if (isAtStart && !explainsScenario(state.lesson)) getLessonStore(run).setState({ isAtTitle: true })
   else if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
   else goToAdjacentStepOrEvent(run, -1)
+}
+
+/** Goes from an answer to its question, or from the slide after an answer to that answer. Returns false elsewhere. */
+function goBackThroughAnswer(run: Run, state: LessonState): boolean {
+  const { lesson, index, isFinished, isAnswerRevealed, isAnimating } = state
+  if (!isAnimating && !isAtOrSeekingStep(run, state)) return false
+  if (isAnswerRevealed && !isFinished) {
+    void jumpToStep(run, index)
+    return true
+  }
+  const previousIndex = isFinished ? index : index - 1
+  const previous = lesson.steps[previousIndex]
+  const answer = previous && getShownAnswers(run).get(previous)
+  if (!answer?.isAnswerRevealed) return false
+  void jumpToStep(run, previousIndex, answer)
+  return true
+}
+
+/** A slide that a presentation is about to show. Plain data, which can be sent to another window. */
+export interface UpcomingSlide {
+  readonly index: number
+  readonly kind: 'step' | 'answer' | 'end'
+  /** Whether `index` is that of the step to which a detour returns. */
+  readonly endsDetour?: true
+}
+
+/** Returns the slide at which `advancePresentation` will come to rest, or `null` if there is no further one. */
+export function getUpcomingSlide(run: Run): UpcomingSlide | null {
+  const state = getLessonStore(run).getState()
+  const { lesson, index, isAnswerRevealed, detourFrom } = state
+  if (lesson.steps.length === 0 || state.isFinished) return null
+  if (staysAtStep(run, state)) return { index, kind: isAnswerRevealed ? 'answer' : 'step' }
+  if (hasUnrevealedAnswer(state) && isAtOrSeekingStep(run, state)) return { index, kind: 'answer' }
+  const next = getReachedStepIndex(run, state) + 1
+  if (next < lesson.steps.length) return { index: next, kind: 'step' }
+  if (detourFrom === null) return { index, kind: 'end' }
+  return {
+    index: detourFrom.index,
+    kind: detourFrom.answer?.isAnswerRevealed ? 'answer' : 'step',
+    endsDetour: true,
+  }
+}
+
+/** Whether "Next" shows the current step, because something else covers it or playback has yet to get there. */
+function staysAtStep(run: Run, state: LessonState): boolean {
+  const comparison = activeComparison()
+  // The comparison that answers a what-if question leads on to the next step.
+  if (comparison !== null) return comparison.title !== getCurrentStep(state)?.question?.text
+  return state.isAtTitle || state.isAnimating || state.attempt?.phase === 'showing' || isTryingSomething(run)
 }
 
 /** Returns what `advancePresentation` will do, as the label of its button. */

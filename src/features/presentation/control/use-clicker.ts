@@ -2,7 +2,8 @@ import { useEffect } from 'react'
 import { closeDialog, isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeShortcut } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
-import { isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
+import { wasFocusedByPointer } from '#ui/keyboard/focus.ts'
+import { controlOwnsKey, isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
 
 /**
  * Gives a clicker's keys to the presentation, even if a click has left the focus in a slider, a log or a field.
@@ -12,8 +13,8 @@ export function useClicker(): void {
   const run = useRun()
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      const { key, ctrlKey, metaKey, altKey, shiftKey } = event
-      if ((key !== 'PageDown' && key !== 'PageUp') || ctrlKey || metaKey || altKey || shiftKey) return
+      const key = toClickerKey(event)
+      if (key === null) return
       const { dialog } = uiStore.getState()
       // Menus and other dialogs are opened with a pointer or keyboard at hand, and scroll with these keys.
       const scrolls = dialog !== null && dialog !== 'qrCode' && !isSideDialog(dialog)
@@ -27,3 +28,17 @@ export function useClicker(): void {
     return () => removeEventListener('keydown', onKeyDown, true)
   }, [run])
 }
+
+/** Some clickers send ↓ and ↑, which count unless the focused control needs them. */
+function toClickerKey(event: KeyboardEvent): 'PageDown' | 'PageUp' | null {
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event
+  if (ctrlKey || metaKey || altKey || shiftKey) return null
+  if (key === 'PageDown' || key === 'PageUp') return key
+  if ((key !== 'ArrowDown' && key !== 'ArrowUp') || needsArrowKeys(event)) return null
+  return key === 'ArrowDown' ? 'PageDown' : 'PageUp'
+}
+
+const needsArrowKeys = (event: KeyboardEvent): boolean =>
+  controlOwnsKey(event) ||
+  isKeyEventInsideElement(event, '[type=radio], table, .dialog.side') ||
+  (isKeyEventInsideElement(event, '[aria-haspopup]') && !wasFocusedByPointer())

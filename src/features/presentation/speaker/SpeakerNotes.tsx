@@ -6,8 +6,7 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
-import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
-import { getStepLabel } from '#services/lesson-player/outline.ts'
+import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { findCorrectAnswer } from '#services/lessons/grading.ts'
 import { formatServerName } from '#ui/components/format.ts'
 import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
@@ -15,7 +14,7 @@ import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
 
-/** Shows the presenter's private notes, the answer to the current question, and the next slide's title. */
+/** Shows the presenter's private notes and the answer to the current question. */
 export function SpeakerNotes({ isSuspended }: { readonly isSuspended: boolean }) {
   const state = useLessonState((state) => state)
   if (state.lesson.steps.length === 0)
@@ -26,7 +25,6 @@ export function SpeakerNotes({ isSuspended }: { readonly isSuspended: boolean })
     )
   const step = state.isAtTitle ? undefined : getCurrentStep(state)
   const question = isSuspended ? null : step?.question
-  const next = getNextStep(state)
   return (
     <div className="prompter">
       <h1>{step?.section || state.lesson.title}</h1>
@@ -54,24 +52,8 @@ export function SpeakerNotes({ isSuspended }: { readonly isSuspended: boolean })
             ))}
         </section>
       )}
-      <section aria-label={t('Next')}>
-        <h2>{t('Next')}</h2>
-        <p>
-          {next === undefined ? (
-            t('This is the last step.')
-          ) : (
-            <MarkupText text={next.question?.text ?? getStepLabel(next)} />
-          )}
-        </p>
-      </section>
     </div>
   )
-}
-
-/** Returns the step that follows. After the last one of a detour, that is the step that was left. */
-function getNextStep({ lesson, index, isAtTitle, detourFrom }: LessonState): LessonStep | undefined {
-  if (isAtTitle) return lesson.steps[index]
-  return lesson.steps[index + 1] ?? (detourFrom === null ? undefined : getCurrentStep(detourFrom))
 }
 
 /** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */

@@ -8,6 +8,7 @@ import { openDialog } from '#services/ui-state/ui-store.ts'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
@@ -15,9 +16,11 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
+import { useTypedStep } from '../control/use-typed-step.ts'
 import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
 import { mirrorPresentation } from './mirror.ts'
+import { NextSlide } from './NextSlide.tsx'
 import { SpeakerActions } from './SpeakerActions.tsx'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
 import './speaker.css'
@@ -27,7 +30,7 @@ const DISCONNECT_TIMEOUT_MS = 4000
 
 const MIN_FONT_SIZE_PX = 11
 
-/** The speaker window: mirrors the slide, shows notes, answers and the next step, and controls the presentation. */
+/** The speaker window: mirrors the slide, shows notes, answers and the next slide, and controls the presentation. */
 export function SpeakerNotesPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
   const [channel, setChannel] = useState<SpeakerWindowChannel<PresenterCommand> | null>(null)
@@ -70,6 +73,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
             <SpeakerClock />
             <SpeakerNotes isSuspended={status.isSuspended} />
           </aside>
+          {status.upcoming !== null && <NextSlide upcoming={status.upcoming} />}
         </div>
         <SpeakerControls status={status} send={channel.send} />
         <ToastRegion />
@@ -122,7 +126,7 @@ function SpeakerClock() {
  * need further input from the speaker. The edits that they make are forwarded.
  */
 const runsInSpeakerWindow = (id: UiCommandId): boolean =>
-  /^(tool\.|cluster\.|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
+  /^(tool\.|cluster\.|presentation\.goToStep|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
 
 /** Buttons and keys with which the speaker window controls the presentation in the audience window. */
 function SpeakerControls({
@@ -135,13 +139,16 @@ function SpeakerControls({
   const { isBlank, isSuspended, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
-  useOfferPresentedLesson((step) => send({ kind: 'goToStep', stepNumber: step }))
+  const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
+  useOfferPresentedLesson(goToStep)
+  const { typed, bindings } = useTypedStep(goToStep)
   useClicker()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
+      ...bindings,
       ...status.commands
         .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
         .map(remote),
@@ -172,7 +179,11 @@ function SpeakerControls({
           {t('Close the dialog on the projector')}
         </Button>
       )}
-      {stepNumber > 0 && <p>{t('Step {number} of {total}', { number: stepNumber, total: stepCount })}</p>}
+      {typed === '' ? (
+        stepNumber > 0 && <p>{t('Step {number} of {total}', { number: stepNumber, total: stepCount })}</p>
+      ) : (
+        <p role="status">{tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typed })}</p>
+      )}
     </footer>
   )
 }

@@ -4,6 +4,7 @@ import type { Position } from '#engine/protocol/protocol.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
+import type { UpcomingSlide } from '../control/navigation.ts'
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -18,6 +19,8 @@ export interface PresentationStatus {
 
   /** What Next does at the current step, such as "Show me". */
   readonly nextLabel: string
+  /** The slide that Next will show, if any. */
+  readonly upcoming: UpcomingSlide | null
   /** Whether the presenter has left the lesson to experiment. */
   readonly isSuspended: boolean
   readonly isBlank: boolean

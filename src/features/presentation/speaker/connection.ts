@@ -21,12 +21,14 @@ import {
   closeDialog,
   isScreenBlank,
   showToast,
+  toggleBlankScreen,
   uiStore,
 } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import {
   getPresentationNextLabel,
+  getUpcomingSlide,
   goToPresentationStep,
   useOfferPresentedLesson,
 } from '../control/navigation.ts'
@@ -117,6 +119,9 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
   const store = getLessonStore(run)
   switch (command.kind) {
     case 'command':
+      // As in the audience window, the first press of the clicker only brings a blank screen back.
+      if (isScreenBlank() && ['presentation.next', 'presentation.back'].includes(command.id))
+        return toggleBlankScreen()
       return void executeUiCommand(run, command.id)
     case 'closeDialog':
       return closeDialog()
@@ -147,6 +152,7 @@ function getStatus(run: Run, position: Status['position']): Status {
     position,
     playback: getPlaybackStatus(run),
     nextLabel: getPresentationNextLabel(run),
+    upcoming: getUpcomingSlide(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),
     hasDialog: uiStore.getState().dialog !== null,

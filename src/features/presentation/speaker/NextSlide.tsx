@@ -1,0 +1,79 @@
+import { useEffect, useRef, useState } from 'react'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
+import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { useElementSize } from '#ui/hooks/browser.ts'
+import { RunContext } from '#ui/hooks/run-context.ts'
+import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { Slide } from '#ui/slide/Slide.tsx'
+import { getSlideText } from '#ui/slide/slide-text.ts'
+import { getMainLesson, type UpcomingSlide } from '../control/navigation.ts'
+import { PresentedSlide } from '../slides/PresentedSlide.tsx'
+
+/** The slide is laid out at a projector's size, and scaled down. */
+const SLIDE_SIZE = { width: 1280, height: 720 }
+
+/** A still picture of what the next press will show. A screen reader gets its title. */
+export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
+  const { index, kind, endsDetour } = upcoming
+  const lesson = useLessonState((state) => (endsDetour ? getMainLesson(state) : state).lesson)
+  const frozen = useFrozenSlide(lesson, upcoming)
+  const frame = useRef<HTMLDivElement>(null)
+  const scale = useElementSize(frame, {}).width / SLIDE_SIZE.width
+  const title =
+    kind === 'end' ? t('The end') : kind === 'answer' ? t('Answer') : getSlideText({ lesson, index }).title
+  return (
+    <section className="speaker-upcoming" aria-label={t('Next')}>
+      <h2>{t('Next')}</h2>
+      <p className="visually-hidden">
+        <MarkupText text={title} />
+      </p>
+      <div className="speaker-upcoming-frame" ref={frame} inert aria-hidden="true">
+        <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>{frozen && <FrozenSlide run={frozen} />}</div>
+      </div>
+    </section>
+  )
+}
+
+function FrozenSlide({ run }: { readonly run: Run }) {
+  const { index, isFinished } = getLessonStore(run).getState()
+  return (
+    <RunContext key={index} value={run}>
+      {isFinished ? <PresentedSlide minFontSize={0} /> : <Slide />}
+    </RunContext>
+  )
+}
+
+/** Simulates a slide in a worker of its own. Returns the previous one meanwhile, and `null` at first or on failure. */
+function useFrozenSlide(lesson: Lesson, { index, kind }: UpcomingSlide): Run | null {
+  const [simulator, setSimulator] = useState<Run | null>(null)
+  const [frozen, setFrozen] = useState<Run | null>(null)
+  // The simulator can work on only one slide at a time.
+  const queue = useRef(Promise.resolve())
+  useEffect(() => {
+    const run = startRunToFreeze()
+    setSimulator(run)
+    return () => run.close()
+  }, [])
+  useEffect(() => {
+    if (simulator === null) return
+    let isWanted = true
+    const freeze = async () => {
+      if (!isWanted) return
+      const slide = { index, kind: kind === 'answer' ? kind : 'plain' } as const
+      const run = await freezeSlide(simulator, lesson, slide).catch(() => null)
+      if (run !== null) getLessonStore(run).setState({ isFinished: kind === 'end' })
+      if (isWanted) setFrozen(run)
+    }
+    queue.current = trackWork(queue.current.then(freeze))
+    return () => {
+      isWanted = false
+    }
+  }, [simulator, lesson, index, kind])
+  return frozen
+}
