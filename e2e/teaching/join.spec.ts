@@ -95,7 +95,7 @@ test('a phone joins a library scenario at its step, and an edited one at the sam
 test('a link too long for a readable QR code shows a warning and offers the original scenario', async ({
   page,
 }) => {
-  const script = Array.from({ length: 150 }, (_, i) => ({
+  const script = Array.from({ length: 320 }, (_, i) => ({
     at: millis(i * 13),
     skip: 0,
     act: {
@@ -152,6 +152,24 @@ test('a long lesson offers a QR code for its picture, and says so if it has no c
   await openApp(page, `#/print/learn/${id}`)
   await expect(page.getByText(sourceText('printHasNoQrCode'))).toBeVisible()
   await expect(qrCode(page)).toHaveCount(0)
+})
+
+test('an edited copy of a lecture has its own QR code, and a simpler one says what it opens', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await page.setViewportSize(PROJECTOR)
+  const included = '```include\nlesson: raft-in-90-minutes\nsteps: [majority]\n```\n\n## A leader'
+  await openApp(page, `#/learn/${await saveLesson(page, writeLesson(1).replace('## A leader', included))}`)
+  await press(page, 'p', 'PageUp', 'q')
+  await expect(dialogByTitle(page, 'Week 3')).toContainText(sourceText('qrCodeNeedsZoom'))
+  const phone = await newIsolatedPage(PHONE)
+  await phone.goto((await scanQrCode(page, 1)) ?? '')
+  await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Week 3')
+
+  await click(page.getByRole('button', { name: 'Show a simpler code for the original slide' }))
+  await expect(page.getByRole('dialog')).toContainText(sourceText('qrCodeOpensOriginal'))
+  expect(await readQrUrl(page)).toContain('#/learn/raft-in-90-minutes')
 })
 
 test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {

@@ -217,7 +217,6 @@ test('an earlier version’s lecture opens at its address, is presented and is j
 
   await test.step('a phone joins at the same step, and gets the teacher’s own run too', async () => {
     await press(page, 'q')
-    await click(page.getByRole('button', { name: 'Show the code anyway' }))
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
     const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')

@@ -2,10 +2,16 @@ import { Dialog } from '@base-ui/react/dialog'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
-import { createQrCode, isScannableWhenProjected, type QrCode } from '#services/sharing/qr.ts'
-import { buildQrCodeUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '#services/sharing/qr-target.ts'
+import { createQrCode, type QrCode, rateProjectedCode } from '#services/sharing/qr.ts'
+import {
+  buildQrCodeUrl,
+  getQrCodeTargetForRoute,
+  type QrCodeFallback,
+  type QrCodeTarget,
+} from '#services/sharing/qr-target.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
@@ -17,7 +23,25 @@ import './qr-code-dialog.css'
 /** Length of the longest URL that is also shown as text with its QR code. */
 const MAX_DISPLAYED_URL_LENGTH = 100
 /** Extra keys that close the QR code dialog, including those of presentation remotes, which lack Escape. */
-const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
+const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right|Up|Down))$/
+
+/** The button that switches to a fallback, and what the audience is then told. */
+const FALLBACK_TEXTS: Readonly<Record<QrCodeFallback['kind'], { label: string; note: string }>> = {
+  'original scenario': {
+    label: t('Show the QR code for the original scenario'),
+    note: t('This code opens the original scenario, without the changes made here.'),
+  },
+  'original step': {
+    label: t('Show a simpler code for the original slide'),
+    note: t(
+      /* id: qrCodeOpensOriginal */ 'This code opens the original slide, without the changes made here.',
+    ),
+  },
+  picture: {
+    label: t('Show a QR code for this picture only'),
+    note: t('This code opens only the picture, without the lesson.'),
+  },
+}
 
 const close = () => closeDialog()
 
@@ -25,15 +49,17 @@ const close = () => closeDialog()
 export function QrCodeDialog() {
   const target = useQrCodeTarget()
   // The user's fallback choice when the QR code is too dense.
-  const [fallback, setFallback] = useState<string | null>(null)
+  const [fallback, setFallback] = useState<QrCodeFallback | null>(null)
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
-  const to = fallback ?? target?.to ?? null
+  const to = fallback?.to ?? target?.to ?? null
   const url = to === null ? '' : buildQrCodeUrl(to)
   const code = to === null ? null : createQrCode(url)
-  const isShown = code !== null && (allowsDense || isScannableWhenProjected(code))
+  const rating = code === null ? 'too dense' : rateProjectedCode(code)
+  const isShown = code !== null && (allowsDense || rating !== 'too dense')
+  const offer = fallback === null && rating !== 'scans' ? target?.fallback : null
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!CLOSE_KEYS.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
+    if (!CLOSE_KEYS.test(shortcutFromKeyEvent(event) ?? '')) return
     event.preventDefault()
     close()
   }
@@ -51,16 +77,29 @@ export function QrCodeDialog() {
           {isShown && <QrCodeFigure code={code} url={url} />}
           <div className="qr-dialog-text">
             <Heading key={to} to={to} />
-            {isShown && <p>{t('Scan the code with your phone’s camera.')}</p>}
-            {target !== null && !isShown && (
-              <DenseCodeWarning
-                length={to === null ? null : url.length}
-                onShowFallback={
-                  target.fallback === null || fallback !== null ? null : () => setFallback(target.fallback)
-                }
-                onShowAnyway={code === null ? null : () => setAllowsDense(true)}
-              />
+            {fallback !== null && <p>{FALLBACK_TEXTS[fallback.kind].note}</p>}
+            {fallback === null && isShown && target?.lacksImages && (
+              <p>{t('This code opens the lesson without its images.')}</p>
             )}
+            {isShown && (
+              <p>
+                {rating === 'scans'
+                  ? t('Scan the code with your phone’s camera.')
+                  : t(/* id: qrCodeNeedsZoom */ 'Zoom in with your phone’s camera to scan the code.')}
+              </p>
+            )}
+            {target !== null && !isShown && <DenseCodeWarning length={to === null ? null : url.length} />}
+            <div className="qr-dialog-actions">
+              {offer && (
+                <Button variant={isShown ? 'plain' : 'primary'} onClick={() => setFallback(offer)}>
+                  {FALLBACK_TEXTS[offer.kind].label}
+                </Button>
+              )}
+              {target !== null && !isShown && <SaveScenarioButton isPrimary={!offer} />}
+              {code !== null && !isShown && (
+                <Button onClick={() => setAllowsDense(true)}>{t('Show the code anyway')}</Button>
+              )}
+            </div>
           </div>
           <DialogCloseButton />
         </Dialog.Popup>
@@ -133,49 +172,29 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
   )
 }
 
-interface DenseCodeWarningProps {
-  /** The link's length in characters, or `null` if there is no link. */
-  readonly length: number | null
-  /** Switches to the QR code of the target's `fallback`. `null` if no such link exists. */
-  readonly onShowFallback: (() => void) | null
-  /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
-  readonly onShowAnyway: (() => void) | null
-}
+/**
+ * Says why no QR code is shown.
+ * @param props.length The link's length in characters, or `null` if there is no link.
+ */
+const DenseCodeWarning = ({ length }: { readonly length: number | null }) => (
+  <p>
+    {length === null
+      ? t(
+          /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Share it as a file instead.',
+        )
+      : t(
+          /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',
+          { length: formatInteger(length) },
+        )}
+  </p>
+)
 
-/** Offers alternatives when the QR code would be too dense to scan from a distance. */
-function DenseCodeWarning({ length, onShowFallback, onShowAnyway }: DenseCodeWarningProps) {
+function SaveScenarioButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const run = useRun()
-  const isLesson = currentRoute().kind === 'lesson'
+  if (currentRoute().kind === 'lesson') return null
   return (
-    <>
-      <p>
-        {length === null
-          ? t(
-              /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Share it as a file instead.',
-            )
-          : t(
-              /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',
-              { length: formatInteger(length) },
-            )}
-      </p>
-      <div className="qr-dialog-actions">
-        {onShowFallback !== null && (
-          <Button variant="primary" onClick={onShowFallback}>
-            {isLesson
-              ? t('Show a QR code for this picture only')
-              : t('Show the QR code for the original scenario')}
-          </Button>
-        )}
-        {!isLesson && (
-          <Button
-            variant={onShowFallback === null ? 'primary' : 'plain'}
-            onClick={() => void downloadCurrentScenario(run)}
-          >
-            {t('Save to a file instead')}
-          </Button>
-        )}
-        {onShowAnyway !== null && <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>}
-      </div>
-    </>
+    <Button variant={isPrimary ? 'primary' : 'plain'} onClick={() => void downloadCurrentScenario(run)}>
+      {t('Save to a file instead')}
+    </Button>
   )
 }

@@ -1,4 +1,4 @@
-import { hasLink, type LessonStep } from '#content/lessons/lesson.ts'
+import { hasLink, type LessonStep, listImages } from '#content/lessons/lesson.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
@@ -11,11 +11,17 @@ import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from 
 export interface QrCodeTarget {
   /** The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link. */
   readonly to: string | null
-  /**
-   * A shorter URL fragment to offer if `to` does not fit in a QR code: that of what a lesson's step shows, or of the built-in
-   * scenario that the user has edited. It is `null` if there is none.
-   */
-  readonly fallback: string | null
+  /** What to offer if `to` makes a dense QR code, or `null` if there is nothing shorter. */
+  readonly fallback: QrCodeFallback | null
+  /** Whether the lesson has images, which would not fit in a QR code, so that `to` leaves them out. */
+  readonly lacksImages?: boolean
+}
+
+/** A shorter URL fragment that opens something else than what is shown, which the audience must be told. */
+export interface QrCodeFallback {
+  readonly to: string
+  /** The built-in scenario that the user has edited, the built-in step that a lesson includes, or a step's picture. */
+  readonly kind: 'original scenario' | 'original step' | 'picture'
 }
 
 /** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
@@ -34,27 +40,36 @@ export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)
   const short = await findBuiltInScenarioUrlFragment(scenario)
   if (short !== null) return { to: short, fallback: null }
-  return { to: await encodeScenarioLink(scenario, null), fallback: findUneditedScenarioUrlFragment(scenario) }
+  const original = findUneditedScenarioUrlFragment(scenario)
+  return {
+    to: await encodeScenarioLink(scenario, null),
+    fallback: original === null ? null : { to: original, kind: 'original scenario' },
+  }
 }
-
-/** The maximum length of a URL fragment in a QR code that must scan from across a room. */
-const MAX_PROJECTED_FRAGMENT_LENGTH = 550
 
 /**
  * Returns where a QR code for the current step of a lesson leads. It never holds the ID of a saved lesson, which no
- * other browser has. If the lesson's link is too long, an included step opens in the lesson that it comes from.
+ * other browser has.
  */
 async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
   const state = getLessonStore(run).getState()
   const { lesson, index } = state.detourFrom ?? state
-  const to = hasLink(lesson) ? lessonUrlFragment(lesson.id, index + 1) : null
   const step = lesson.steps[index]
-  if (step === undefined || (to !== null && to.length <= MAX_PROJECTED_FRAGMENT_LENGTH))
-    return { to, fallback: null }
+  return {
+    to: hasLink(lesson) ? lessonUrlFragment(lesson.id, index + 1) : null,
+    fallback: step === undefined ? null : await findStepFallback(step),
+    lacksImages: listImages(lesson).length > 0,
+  }
+}
+
+async function findStepFallback(step: LessonStep): Promise<QrCodeFallback | null> {
   const { origin } = step
-  if (origin === undefined) return { to, fallback: await linkToPicture(step) }
-  const toFragment = origin.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
-  return { to: toFragment(origin.id, origin.stepNumber), fallback: null }
+  if (origin !== undefined) {
+    const toFragment = origin.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
+    return { to: toFragment(origin.id, origin.stepNumber), kind: 'original step' }
+  }
+  const to = await linkToPicture(step)
+  return to === null ? null : { to, kind: 'picture' }
 }
 
 /** Resolves to the URL fragment of the experiment or moment that a step shows, or to `null` for a text step. */

@@ -1,6 +1,6 @@
 import jsQR from 'jsqr'
 import { expect, test } from 'vitest'
-import { createQrCode, isScannableWhenProjected, type QrCode } from './qr.ts'
+import { createQrCode, type QrCode, rateProjectedCode } from './qr.ts'
 
 /** Renders the path to RGBA pixels, three per module. */
 function rasterize({ path, width }: QrCode): Uint8ClampedArray {
@@ -21,12 +21,21 @@ test.for([40, 100, 644, 1500])('%i characters round-trip through a QR scanner', 
   expect(code !== null && read(code)).toBe(text)
 })
 
-test('up to 644 characters can be projected, and up to 2953 encoded', () => {
-  const isReadable = (length: number) => {
+test('up to 644 characters can be projected, up to 1732 for a camera that zooms, and up to 2953 encoded', {
+  tags: 'slow',
+}, () => {
+  const rate = (length: number) => {
     const code = createQrCode('a'.repeat(length))
-    return code === null ? null : isScannableWhenProjected(code)
+    return code === null ? null : rateProjectedCode(code)
   }
-  expect([100, 644, 645, 2953, 2954].map(isReadable)).toEqual([true, true, false, false, null])
+  expect([644, 645, 1732, 1733, 2953, 2954].map(rate)).toEqual([
+    'scans',
+    'needs zoom',
+    'needs zoom',
+    'too dense',
+    'too dense',
+    null,
+  ])
 })
 
 test('a lesson URL gives a small code', () => {

@@ -15,9 +15,14 @@ const MAX_TEXT_LENGTH = 2953
  * distance the code covers about 300 camera pixels, and each module needs three.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
+/** The same with the camera zoomed in twice. The limit is then a projector with 720 rows, at five for each module. */
+const MAX_ZOOMED_WIDTH = 137 + 2 * MARGIN
 
-/** Whether a projected QR code is coarse enough to scan from the back of a lecture room. */
-export const isScannableWhenProjected = ({ width }: QrCode): boolean => width <= MAX_PROJECTED_WIDTH
+/** Says whether a projected QR code scans from the back of a lecture room. */
+export function rateProjectedCode({ width }: QrCode): 'scans' | 'needs zoom' | 'too dense' {
+  if (width <= MAX_PROJECTED_WIDTH) return 'scans'
+  return width <= MAX_ZOOMED_WIDTH ? 'needs zoom' : 'too dense'
+}
 
 /**
  * Encodes `text` in the smallest possible QR code, with the best error correction for that size. Returns
