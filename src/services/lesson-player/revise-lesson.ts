@@ -38,7 +38,7 @@ export function reviseLesson(run: Run, revision: Lesson): () => void {
 const isAtRest = (run: Run, state: LessonState): boolean =>
   isAtStep(run, state) &&
   !state.isSeeking &&
-  !run.state.getState().playing &&
+  (state.isIdling || !run.state.getState().playing) &&
   state.attempt?.phase !== 'trying' &&
   state.detourFrom === null &&
   activeComparison() === null
