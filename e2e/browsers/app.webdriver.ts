@@ -229,7 +229,28 @@ test('edits a lesson in both views, and keeps it after a reload', async () => {
   await expectShown('.editor-markdown .editor-hint')
   await press(Key.ARROW_RIGHT, Key.ARROW_RIGHT, Key.ARROW_RIGHT, 'Now ')
   await driver.navigate().refresh()
-  await expect.poll(() => read('.step-thumbnail')).toEqual(['1. Now 5 servers start without a leader!'])
+  await expect
+    .poll(() => read('.step-thumbnail'))
+    .toEqual(['Title slide', '1. Now 5 servers start without a leader!'])
+})
+
+test('scales down a dropped image, and keeps it after a reload', async () => {
+  await open(`${site}#/write`)
+  await driver.executeAsyncScript(`
+    const [done] = arguments
+    const canvas = Object.assign(document.createElement('canvas'), { width: 3000, height: 1000 })
+    canvas.getContext('2d').fillRect(0, 0, 1500, 1000)
+    canvas.toBlob((blob) => {
+      const dataTransfer = { types: ['Files'], files: [new File([blob], 'wide.png', blob)] }
+      done(dispatchEvent(Object.assign(new Event('drop'), { dataTransfer })))
+    })`)
+  await expectShown('[name=step-alt]')
+  await settled()
+  await driver.navigate().refresh()
+  await expectShown('.thumbnail-frame [aria-busy=false] .lesson-image')
+  const measure = `const { naturalWidth, offsetWidth, offsetHeight } = document.querySelector('.lesson-image')
+    return [naturalWidth, Math.round(offsetWidth / offsetHeight)]`
+  expect(await driver.executeScript(measure)).toEqual([1920, 3])
 })
 
 test('presents a lesson, and Escape closes the QR code before it leaves present mode', async () => {

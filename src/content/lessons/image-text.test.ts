@@ -9,15 +9,16 @@ const ID = createImageId(URL)
 const toFile = (body: string, field = '') => `---\ntitle: A\n${field}\n---\n## B\n\n${body}\n`
 const read = (file: string) => parseLessonFile(extractImages(file).text)
 
-test.for([`![Two logs][logs]\n\n[logs]: <${URL}>`, `![Two logs](${URL})`])(
-  'a handwritten image opens: %s',
-  (body) => {
-    expect([...extractImages(toFile(body)).images]).toEqual([[ID, URL]])
-    expect(read(toFile(body))).toMatchObject({
-      lesson: { steps: [{ scene: null, text: '', image: { id: ID, alt: 'Two logs' } }] },
-    })
-  },
-)
+test.for([
+  `![Two logs][logs]\n\n[Logs]: <${URL}>`,
+  `![Two logs][]\n\n[two logs]: ${URL}`,
+  `![Two logs](${URL})`,
+])('a handwritten image opens: %s', (body) => {
+  expect([...extractImages(toFile(body)).images]).toEqual([[ID, URL]])
+  expect(read(toFile(body))).toMatchObject({
+    lesson: { steps: [{ scene: null, text: '', image: { id: ID, alt: 'Two logs' } }] },
+  })
+})
 
 test('a file cannot give its own data to the ID of another image', () => {
   const { text, images } = extractImages(toFile(`![][${ID}]\n\n[${ID}]: data:image/png;base64,BBBB`))
@@ -28,6 +29,8 @@ test.for([
   ['from another site', '![](https://example.com/a.png)'],
   ['that is an SVG', '![](data:image/svg+xml;base64,AAAA)'],
   ['defined as HTML', '[a]: data:text/html;base64,AAAA'],
+  ['that nothing shows', `[a]: ${URL}`],
+  ['that is too large', `![](${URL}${'A'.repeat(MAX_IMAGE_URL_LENGTH)})`],
   ['within a sentence', `See ![](${URL}) here.`],
 ])('an image %s is a mistake at its line', ([, body = '']) =>
   expect(read(toFile(body))).toEqual({ ok: false, line: 7, sentence: sourceText('unsupportedImage') }),
@@ -36,8 +39,10 @@ test.for([
 test('the title slide’s image cannot be on another site', () =>
   expect(read(toFile('', 'image: https://example.com/a.png'))).toMatchObject({ ok: false, line: 3 }))
 
-test('an image that is too large is not taken', () =>
-  expect(extractImages(toFile(`![](${URL}${'A'.repeat(MAX_IMAGE_URL_LENGTH)})`)).images.size).toBe(0))
+test('code is left as it is', () => {
+  const file = toFile(`\`\`\`\n![a][b] ![](${URL})\n[b]: ${URL}\n\`\`\``)
+  expect(extractImages(file)).toEqual({ text: file, images: new Map() })
+})
 
 test('a step has one image, and then no run', () => {
   expect(read(toFile(`![](${URL})\n\n![](${URL})`))).toMatchObject({
@@ -49,5 +54,8 @@ test('a step has one image, and then no run', () => {
   })
 })
 
-test('text that only resembles an image stays text', () =>
-  expect(read(toFile('![a][b]'))).toMatchObject({ lesson: { steps: [{ text: '![a][b]' }] } }))
+test.for(['![a][b]', 'Sources:\n[1]: Data: Ongaro 2014'])(
+  'text that only resembles an image stays text: %s',
+  (text) =>
+    expect(read(toFile(text))).toMatchObject({ lesson: { steps: [{ text: text.replace('\n', ' ') }] } }),
+)

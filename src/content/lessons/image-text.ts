@@ -2,7 +2,9 @@
 // derived from the image's data. The file ends with the definitions of those labels, as data URLs. Everywhere else the
 // text does without them, so that it stays small enough to be parsed, saved and compared at every key press.
 
-import { Hasher } from '#core/base/hash.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { blankCodeAndComments } from '#core/scenario/lesson-text.ts'
 import type { LessonImage } from './lesson.ts'
 
 /** The maximum length of an image's data URL, in characters. That is an image of about 1 MB. */
@@ -18,9 +20,14 @@ const ALT = String.raw`(?:[^\\[\]\n]|\\.){0,2000}`
 const DATA_URL = 'data:image/(?:png|jpeg|gif);base64,[A-Za-z0-9+/=]+'
 
 const IMAGE = new RegExp(String.raw`^!\[(${ALT})\]\[(${ID})\]$`)
-const DEFINITION = new RegExp(String.raw`(?:^\n)?^\[([\w -]{1,60})\]: *<?(${DATA_URL})>?[ \t]*$\n?`, 'gm')
+const DEFINITION = new RegExp(String.raw`^\[([\w -]{1,60})\]: *<?(${DATA_URL})>?\s*$`)
 const INLINE_IMAGE = new RegExp(String.raw`\]\((${DATA_URL})\)`, 'g')
+/** Matches the label that follows an image's description. */
 const LABEL = /\]\[([\w -]{1,60})\]/g
+/** Matches an image whose description is also its label. */
+const COLLAPSED_IMAGE = /!\[([\w -]{1,60})\]\[\]/g
+/** The number of bytes of the hash in an ID. */
+const ID_BYTES = 10
 
 /** Formats an image as one line of Markdown. */
 export const formatImage = ({ id, alt }: LessonImage): string =>
@@ -32,9 +39,12 @@ export function parseImage(text: string): LessonImage | null {
   return id === undefined ? null : { id, alt: alt.replace(/\\(.)/g, '$1') }
 }
 
-/** Returns the ID of the image with this data URL. It is the same in every lesson and browser. */
+/**
+ * Returns the ID of the image with this data URL, which is the same in every lesson and browser. The hash is
+ * cryptographic, so that nobody's file can replace another lesson's image. Web Crypto is missing over plain HTTP.
+ */
 export const createImageId = (url: string): string =>
-  `image-${new Hasher().string(url).value().toString(36)}${url.length.toString(36)}`
+  `image-${bytesToHex(sha256(utf8ToBytes(url)).subarray(0, ID_BYTES))}`
 
 /** Lists the IDs of the images that a lesson's text refers to, without parsing it. */
 export const listImageIds = (text: string): string[] => [
@@ -42,29 +52,41 @@ export const listImageIds = (text: string): string[] => [
 ]
 
 /**
- * Takes the images out of a lesson's file, whether they are defined at its end or inline. One that is too large or in
- * another format stays in the text, where the parser reports it.
+ * Takes the images out of a lesson's file, whether they are defined at its end or inline. One that is unused, too large
+ * or in another format stays in the text, where the parser reports it.
  * @returns The text, which refers to each image by its ID, and the data URLs by ID.
  */
 export function extractImages(file: string): { text: string; images: ReadonlyMap<string, string> } {
+  if (!file.includes('data:image/')) return { text: file, images: new Map() }
+  const proseLines = blankCodeAndComments(file).split('\n')
+  const lines = file.split('\n').map((text, i) => ({
+    text: proseLines[i] ? text.replace(COLLAPSED_IMAGE, '![$1][$1]') : text,
+    isProse: proseLines[i] !== '',
+  }))
+  const usedLabels = new Set(lines.flatMap(({ text }) => text.toLowerCase().match(LABEL) ?? []))
   const images = new Map<string, string>()
-  const idsByLabel = new Map<string, string>()
   const take = (url: string): string => {
     const id = createImageId(url)
     images.set(id, url)
     return id
   }
-  const text = file
-    .replace(DEFINITION, (definition, label: string, url: string) => {
-      if (url.length > MAX_IMAGE_URL_LENGTH) return definition
-      idsByLabel.set(label, take(url))
-      return ''
-    })
-    .replace(LABEL, (_, label: string) => `][${idsByLabel.get(label) ?? label}]`)
-    .replace(INLINE_IMAGE, (inline, url: string) =>
-      url.length > MAX_IMAGE_URL_LENGTH ? inline : `][${take(url)}]`,
-    )
-  return { text, images }
+  const idsByLabel = new Map<string, string>()
+  const kept: typeof lines = []
+  for (const line of lines) {
+    const [, label = '', url = ''] = (line.isProse && DEFINITION.exec(line.text)) || []
+    if (!usedLabels.has(`][${label.toLowerCase()}]`) || url.length > MAX_IMAGE_URL_LENGTH) kept.push(line)
+    else {
+      idsByLabel.set(label.toLowerCase(), take(url))
+      if (kept.at(-1)?.text === '') kept.pop()
+    }
+  }
+  const referToIds = (text: string): string =>
+    text
+      .replace(LABEL, (_, label: string) => `][${idsByLabel.get(label.toLowerCase()) ?? label}]`)
+      .replace(INLINE_IMAGE, (inline, url: string) =>
+        url.length > MAX_IMAGE_URL_LENGTH ? inline : `][${take(url)}]`,
+      )
+  return { text: kept.map(({ text, isProse }) => (isProse ? referToIds(text) : text)).join('\n'), images }
 }
 
 /** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */

@@ -1,6 +1,7 @@
 import { assert, expect, test } from 'vitest'
 import { CLUSTER_SITUATIONS, RUN_OCCURRENCE_KINDS } from '#core/scenario/conditions.ts'
 import GUIDE from '../../../docs/lessons.md?raw'
+import { extractImages } from '../lessons/image-text.ts'
 import { claimsSyntax } from '../lessons/markdown/claims.ts'
 import { STEP_FIELD_NAMES } from '../lessons/markdown/fields.ts'
 import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'
@@ -21,7 +22,7 @@ test('the guide’s examples are lessons without mistakes', () => {
   const examples = [...GUIDE.matchAll(/^(`{3,})(\w+)\n(.*?)^\1$/gms)]
   expect(examples.length).toBeGreaterThan(5)
   for (const [, , language = '', example = ''] of examples) {
-    const parsed = parseLessonFile(complete(language, example))
+    const parsed = parseLessonFile(extractImages(complete(language, example)).text)
     assert(parsed.ok, `${JSON.stringify(parsed.ok || parsed)}\n${example}`)
     const steps = parsed.lesson.steps.filter(({ origin }) => origin === undefined)
     expect([...parsed.missing, ...findLessonProblems({ ...parsed.lesson, steps })], example).toEqual([])

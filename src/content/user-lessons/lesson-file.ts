@@ -4,6 +4,7 @@ import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { findIncludable } from '../built-in/find-includable.ts'
 import { parseMarkdownDocument } from '../lessons/markdown/document.ts'
 import { MarkdownError } from '../lessons/markdown/error.ts'
+import { describeUnsupportedImage } from '../lessons/markdown/fields.ts'
 import { type ParsedLesson, parseLesson } from '../lessons/markdown/parse-lesson.ts'
 
 /** How many events checking a user's lesson in the editor may simulate. */
@@ -40,8 +41,11 @@ export type LessonFileResult =
 /** Parses an untrusted lesson file. The lesson belongs to no chapter of the course. Mistakes are returned, not thrown. */
 export function parseLessonFile(text: string): LessonFileResult {
   if (text.length > MAX_LESSON_FILE_LENGTH) {
-    const sentence = t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
-    return { ok: false, line: text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n').length, sentence }
+    const lines = text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n')
+    const sentence = lines.at(-1)?.includes('data:image/')
+      ? describeUnsupportedImage()
+      : t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
+    return { ok: false, line: lines.length, sentence }
   }
   try {
     // This counts only within `withSharedLessonBudget`.

@@ -9,3 +9,7 @@ const CODE_OR_COMMENT =
 
 /** Removes a lesson's speaker notes, which links never contain. A comment in a block of code is not a note. */
 export const removeSpeakerNotes = (text: string): string => text.replace(CODE_OR_COMMENT, '$1')
+
+/** Empties the lines of a lesson's fenced code and comments. The other lines keep their numbers. */
+export const blankCodeAndComments = (text: string): string =>
+  text.replace(CODE_OR_COMMENT, (match) => match.replace(/[^\n]+/g, ''))

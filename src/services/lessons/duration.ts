@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import { isSameScene, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { UNSPACED_CHARACTER } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
@@ -43,7 +43,7 @@ function estimateStepSeconds(
 ): number {
   if (experiment !== undefined) return 60 * MINUTES_PER_EXPERIMENT
   // Another run plays from its start.
-  const start = previous === undefined ? at : previous.scene === scene ? previous.at : 0
+  const start = previous === undefined ? at : isSameScene(previous.scene, scene) ? previous.at : 0
   const simulatedMs = scene === null ? 0 : Math.max(0, at - start) / 1000
   const playback = Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
   const words = countWords([text, notes, ...listSpokenTexts(question)].join(' '))

@@ -201,8 +201,10 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
 }
 
 /** Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid. */
-export const peekLessonTitle = (text: string): string =>
-  /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', ''))?.[2]?.trim() || t('Untitled lesson')
+export function peekLessonTitle(text: string): string {
+  const [, quote, title = ''] = /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', '')) ?? []
+  return (quote === '"' ? title.replace(/\\(["\\])/g, '$1') : title).trim() || t('Untitled lesson')
+}
 
 /** Downloads a lesson as a `.md` file, including the speaker notes and images, and confirms with a toast. */
 export async function downloadLesson(text: string): Promise<void> {

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { listImageIds } from '#content/lessons/image-text.ts'
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { toLessonFile } from '#services/lessons/images.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
@@ -96,7 +97,9 @@ function useLinkWithImages(text = ''): string | null | undefined {
   useEffect(() => {
     if (!hasImages) return
     const encode = async () =>
-      (await import('#services/lessons/lesson-links.ts')).encodeLessonLink(await toLessonFile(text))
+      (await import('#services/lessons/lesson-links.ts')).encodeLessonLink(
+        await toLessonFile(removeSpeakerNotes(text)),
+      )
     void trackWork(encode().catch(() => null)).then((link) => setEncoded({ text, link }))
   }, [text, hasImages])
   if (!hasImages) return null

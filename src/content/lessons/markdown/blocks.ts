@@ -5,7 +5,7 @@ import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens, type Token
 import { t } from '#core/i18n/translate.ts'
 import { parseImage } from '../image-text.ts'
 import { MarkdownError } from './error.ts'
-import { rejectImage, STEP_FIELD_NAMES } from './fields.ts'
+import { describeUnsupportedImage, STEP_FIELD_NAMES } from './fields.ts'
 
 /** A top-level block with its 1-based line in the file. It has no inline tokens. */
 export type Block = MarkedToken & { readonly line: number }
@@ -65,7 +65,7 @@ const INLINE_MARKUP = new RegExp(
     '\\\\.',
     '(?<!`)`+[^`]+`+',
     String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->)`,
-    String.raw`(?<image>!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])|^\[[^[\]]*\]: *<?data:)`,
+    String.raw`(?<image>!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])|^\[[^[\]]*\]: *<?data:\w+/)`,
     String.raw`(?<link>\[[^[\]]*\]\((?!https:)[a-z][\w+.-]*:)`,
   ].join('|'),
   'gim',
@@ -79,7 +79,7 @@ function rejectUnsupportedContent({ type, raw, line }: Block): void {
   if (type === 'html') throw errorAt(0, noHtml)
   for (const { groups, index } of raw.matchAll(INLINE_MARKUP)) {
     if (groups?.['html']) throw errorAt(index, noHtml)
-    if (groups?.['image']) rejectImage(line + countLines(raw.slice(0, index)))
+    if (groups?.['image']) throw errorAt(index, describeUnsupportedImage())
     if (groups?.['link'])
       throw errorAt(
         index,

@@ -48,14 +48,14 @@ const imageSyntax: Syntax<LessonImage> = {
   write: formatImage,
 }
 
-/** @throws MarkdownError For an image whose data is not in the file, or is not usable. */
-export function rejectImage(line: number): never {
-  throw new MarkdownError(
-    line,
-    t(
-      /* id: unsupportedImage */ 'An image must be a PNG, JPEG or GIF of up to 1 MB that is stored in the lesson, on a line of its own. Remove this one, and paste or drop it onto the slide instead.',
-    ),
+/** Says what is wrong with an image whose data is not in the file, or is not usable. */
+export const describeUnsupportedImage = (): string =>
+  t(
+    /* id: unsupportedImage */ 'An image must be a PNG, JPEG or GIF of up to 1 MB that is stored in the lesson, on a line of its own. Remove this one, and paste or drop it onto the slide instead.',
   )
+
+function rejectImage(line: number): never {
+  throw new MarkdownError(line, describeUnsupportedImage())
 }
 
 const sourceSyntax = objectSyntax<LessonSource>(

@@ -173,8 +173,12 @@ class SceneReader {
 
 /** Matches the YAML at the start of a piece, and captures what precedes it, the YAML, and what follows it. */
 const YAML_IN_PIECE = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)|^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
+/** Matches the quote that starts a quoted value. Any other is an ordinary character. */
+const OPENING_QUOTE = '(?<=^[ >]*|[:,-] |[[{])"'
 /** Captures a line's code and its comment. A `#` in a message's name follows no space, and one in quotes is text. */
-const YAML_COMMENT = /^((?:"(?:[^"\\]|\\.)*"|[^"])*?)(?:^|[ >])(#.*)$/
+const YAML_COMMENT = new RegExp(
+  String.raw`^((?:${OPENING_QUOTE}(?:[^"\\]|\\.)*"|(?!${OPENING_QUOTE}).)*?)(?:^|[ >])(#.*)$`,
+)
 
 /**
  * Copies the comments of a piece's former text into its new text. A YAML comment goes above the line that it was

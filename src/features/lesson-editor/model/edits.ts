@@ -6,6 +6,7 @@ import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/de
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
 import {
   BLANK_STEP,
+  isSameScene,
   isTextStep,
   type Lesson,
   type LessonImage,
@@ -97,10 +98,11 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
 export const needsRun = (question: Step['question']): boolean =>
   question !== null && question.kind !== 'choice' && question.kind !== 'number'
 
-/** Puts an image on the selected slide, unless that would replace a run or an experiment. It then gets a new step. */
+/** Puts an image on the selected slide, unless that would replace a step's picture. It then gets a new step. */
 export function placeImage(draft: Draft, image: LessonImage): Draft {
   const step = getSelected(draft)
-  return step === undefined || isTextStep(step) ? setImage(draft, image) : insertImageStep(draft, image)
+  const hasRoom = step === undefined || (isTextStep(step) && step.image === undefined)
+  return hasRoom ? setImage(draft, image) : insertImageStep(draft, image)
 }
 
 /** Adds a step with only an image after the selected one. */
@@ -121,9 +123,9 @@ export function insertSteps(draft: Draft, added: readonly LessonStep[], index = 
 /** Inserts a step among those of its run, in the order of their moments. */
 export function insertMoment(draft: Draft, step: LessonStep): Draft {
   const { steps } = draft.lesson
-  const isEarlier = (other: LessonStep) => other.scene === step.scene && other.at <= step.at
+  const isEarlier = (other: LessonStep) => isSameRun(other.scene, step.scene) && other.at <= step.at
   // A run can appear in several places. The step stays in the stretch that the selected one is in.
-  const isOtherRun = ({ scene }: LessonStep) => scene !== null && scene !== step.scene
+  const isOtherRun = ({ scene }: LessonStep) => scene !== null && !isSameRun(scene, step.scene)
   const start = steps.findLastIndex((other, i) => i < draft.index && isOtherRun(other)) + 1
   const end = steps.findIndex((other, i) => i > draft.index && isOtherRun(other))
   const stretch = steps.slice(start, end === -1 ? undefined : end)
@@ -215,7 +217,7 @@ export function changeRun(draft: Draft, scene: Scenario, edit: Moment): Draft {
 
 /** A run that another one interrupts is written twice, and read back as two equal scenes. New clusters are equal too. */
 const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
-  a === b || (a !== null && a.script.length > 0 && dequal(a, b))
+  a === b || (a !== null && a.script.length > 0 && isSameScene(a, b))
 
 function findDecisionAgain(step: LessonStep, scene: Scenario): LessonStep | null {
   if (step.question?.kind !== 'decide') return step

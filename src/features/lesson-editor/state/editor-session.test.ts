@@ -32,6 +32,7 @@ import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
 import {
   addLesson,
   findSavedLesson,
+  peekLessonTitle,
   savedLessonStore,
   updateLesson,
 } from '#services/lessons/saved-lessons.ts'
@@ -325,6 +326,33 @@ test('undo selects the step that it changes', () => {
     session.undoOrRedo('undo')
     expect(getSelected(getDraft())?.id).toBe('question')
   }
+})
+
+test('undo and redo select a reworded step in the middle of an include block', () => {
+  const { session, getDraft } = open('---\ntitle: A\n---\n\n```include\nlesson: raft-in-ten-minutes\n```\n')
+  for (const index of [3, 7]) {
+    session.select(index)
+    session.edit((draft) => updateStep(draft, { title: 'Mine' }))
+  }
+  const selected = (['undo', 'undo', 'redo', 'redo'] as const).map((direction) => {
+    session.undoOrRedo(direction)
+    return getDraft().index
+  })
+  expect(selected).toEqual([7, 3, 3, 7])
+})
+
+test('quotes in what is typed neither start a comment nor change the title', () => {
+  const block = [
+    'lesson: raft-in-90-minutes',
+    'steps: when-safe',
+    'options: {1: {text: 5" disk, reply: "See #2"}}',
+  ]
+  const { session, getText } = open(`---\ntitle: A\n---\n\n\`\`\`include\n${block.join('\n')}\n\`\`\`\n`)
+  session.edit((draft) =>
+    updateTitleSlide(updateStep(draft, { title: 'B' }), { title: 'Week 3: the "leader"' }),
+  )
+  expect(getText().match(/#2/g)).toHaveLength(1)
+  expect(peekLessonTitle(getText())).toBe('Week 3: the "leader"')
 })
 
 test('a run of typing is one undo step, whatever it contains', () => {

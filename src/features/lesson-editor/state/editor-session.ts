@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
-import { countLines } from '#content/lessons/markdown/blocks.ts'
+import { type Lesson, TITLE_SLIDE_FIELDS } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { NO_ORIGINAL, readOriginalText } from '#content/lessons/markdown/original-text.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
@@ -11,7 +11,6 @@ import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { takeImages } from '#services/lessons/images.ts'
 import { describeIncludedChanges, hashIncludedSteps } from '#services/lessons/included-changes.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
-import { diffText } from '#services/lessons/lesson-repository.ts'
 import {
   addLesson,
   findSavedLesson,
@@ -141,15 +140,12 @@ export class EditorSession {
 
   /** Undoes or redoes a change made in either view, and selects the step that it was made to. */
   undoOrRedo(direction: 'undo' | 'redo'): void {
-    const { id, text: before, view, draft: former } = this.state.getState()
+    const { id, text: before, view } = this.state.getState()
     if (id !== null) undoOrRedoLesson(id, direction)
     const { text, draft } = this.state.getState()
     if (view !== 'slides' || text === before || draft === null) return
-    const formerIds = former?.lesson.steps.map((step) => step.id) ?? []
-    const moved = draft.lesson.steps.findIndex((step, i) => step.id !== formerIds[i])
-    const index =
-      moved === -1 ? this.findStepAtLine(countLines(text.slice(0, diffText(before, text).start)) + 1) : moved
-    this.select(index)
+    const former = parseLessonFile(before)
+    if (former.ok) this.select(findChangedSlide(former.lesson, draft))
     this.recordIncluded()
   }
 
@@ -225,4 +221,13 @@ export class EditorSession {
     const included = hashIncludedSteps(draft.lesson)
     if (!dequal(included, saved.included ?? {})) updateLesson(saved.id, text, { included })
   }
+}
+
+/** Returns the index of the slide that differs between two lessons. Of several, the selected one comes first. */
+function findChangedSlide(former: Lesson, { lesson, index }: Draft): number {
+  if (TITLE_SLIDE_FIELDS.some((name) => !dequal(former[name], lesson[name]))) return TITLE_INDEX
+  const moved = lesson.steps.findIndex(({ id }, i) => id !== former.steps[i]?.id)
+  const changed = lesson.steps.flatMap((step, i) => (dequal(step, former.steps[i]) ? [] : i))
+  if (moved !== -1) return moved
+  return changed.includes(index) ? index : (changed[0] ?? index)
 }

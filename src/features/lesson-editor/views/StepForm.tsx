@@ -10,6 +10,7 @@ import {
   MAX_STEP_NOTES_LENGTH,
   type PictureId,
 } from '#core/scenario/step.ts'
+import { diffText } from '#services/lessons/lesson-repository.ts'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
 import {
@@ -17,7 +18,6 @@ import {
   getSelected,
   listSelected,
   needsRun,
-  setImage,
   toggleHighlight,
   updateStep,
 } from '../model/edits.ts'
@@ -133,6 +133,7 @@ interface ListFieldProps {
 /** The text of a text step. As on a slide elsewhere, it starts as a list, unless it is an image's caption. */
 function ListField({ value, startsAsList, onChange }: ListFieldProps) {
   const [offersBullet, setOffersBullet] = useState(false)
+  const shown = value === '' && offersBullet ? '- ' : value
   return (
     <TextField
       label={t('Text')}
@@ -141,7 +142,7 @@ function ListField({ value, startsAsList, onChange }: ListFieldProps) {
       placeholder={
         startsAsList ? t('Write one point per line.') : t('A caption, or points to show beside the image')
       }
-      value={value === '' && offersBullet ? '- ' : value}
+      value={shown}
       onChange={(text) => {
         setOffersBullet(false)
         onChange(text)
@@ -149,18 +150,23 @@ function ListField({ value, startsAsList, onChange }: ListFieldProps) {
       onFocus={() => setOffersBullet(startsAsList)}
       onBlur={() => setOffersBullet(false)}
       onKeyDown={continueList}
-      onInputCapture={({ currentTarget }) => removeSurplusMarker(currentTarget)}
+      onInputCapture={({ currentTarget }) => removeSurplusMarker(currentTarget, shown)}
     />
   )
 }
 
 /** Matches a list marker before another one, a table or code. */
-const SURPLUS_MARKER = /(?<=^ *)(?:[-*]|\d+\.) (?=[-*] |\d+\. |\||```)/m
+const SURPLUS_MARKER = /(?<=^ *)(?:[-*]|\d+\.) (?=[-*] |\d+\. |\||```)/
 
 /** The field supplies each item's marker. If the user types or pastes one of their own, that takes its place. */
-function removeSurplusMarker(field: HTMLTextAreaElement): void {
-  const surplus = SURPLUS_MARKER.exec(field.value)
-  if (surplus !== null) field.setRangeText('', surplus.index, surplus.index + surplus[0].length, 'preserve')
+function removeSurplusMarker(field: HTMLTextAreaElement, before: string): void {
+  const { value } = field
+  const lineStart = value.slice(0, diffText(before, value).start).lastIndexOf('\n') + 1
+  const isInCode = (value.slice(0, lineStart).match(/^ *```/gm)?.length ?? 0) % 2 === 1
+  const surplus = SURPLUS_MARKER.exec(value.slice(lineStart))
+  if (surplus === null || isInCode || SURPLUS_MARKER.test(before.slice(lineStart))) return
+  const start = lineStart + surplus.index
+  field.setRangeText('', start, start + surplus[0].length, 'preserve')
 }
 
 /** At the end of a list item, Enter starts the next one. In an empty item, it ends the list. */
@@ -258,7 +264,7 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
           small
           variant="quiet"
           className="editor-field-action"
-          onClick={() => chooseImageFile(session, setImage)}
+          onClick={() => chooseImageFile(session)}
         >
           {t('Use an image…')}
         </Button>

@@ -7,7 +7,7 @@ import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { addImage } from '#services/lessons/images.ts'
 import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
-import { type Draft, insertImageStep, placeImage } from '../model/edits.ts'
+import { type Draft, insertImageStep, placeImage, setImage } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { importImage, isPictureFile } from '../state/import-image.ts'
 import { focusStepField } from './TextField.tsx'
@@ -20,7 +20,7 @@ export async function addImageFiles(
   files: readonly File[],
   place: Placement = placeImage,
 ): Promise<void> {
-  const { view, mistake } = session.state.getState()
+  const { view, mistake, visit } = session.state.getState()
   if (view === 'markdown' || mistake !== null)
     return showToast(t('Images are added in the slides view. Close the Markdown first.'))
   for (const [i, file] of files.entries()) {
@@ -28,15 +28,17 @@ export async function addImageFiles(
     if ('error' in imported) return showToast(imported.error, 'bad')
     const image = { id: createImageId(imported.url), alt: '' }
     addImage(image.id, imported.url)
-    session.edit((draft) => (i === 0 ? place : insertImageStep)(draft, image))
+    // The user may have gone to another slide while a large image was being read.
+    const isAtTarget = i === 0 && session.state.getState().visit === visit
+    session.edit((draft) => (isAtTarget ? place : insertImageStep)(draft, image))
   }
   focusStepField('alt')
 }
 
-/** Shows the file picker, and adds the chosen image. */
-export function chooseImageFile(session: EditorSession, place: Placement = placeImage): void {
+/** Shows the file picker, and makes the chosen image the picture of the selected slide. */
+export function chooseImageFile(session: EditorSession): void {
   const input = Object.assign(document.createElement('input'), { type: 'file', accept: 'image/*' })
-  input.onchange = () => void addImageFiles(session, [...(input.files ?? [])], place)
+  input.onchange = () => void addImageFiles(session, [...(input.files ?? [])], setImage)
   input.click()
 }
 
