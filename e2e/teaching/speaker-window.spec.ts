@@ -264,8 +264,7 @@ test('a saved lesson has its own notes, through an edit in another tab and a rel
   await expect(notes).toContainText('For Monday.')
 
   const editor = await page.context().newPage()
-  await openApp(editor, `#/write/${id}`)
-  await editor.locator('.step-thumbnail', { hasText: 'Second' }).click()
+  await openApp(editor, `#/write/${id}/2`)
   await editor.getByRole('textbox', { name: /notes/i }).fill('For Tuesday.')
   await expect(notes).toContainText('For Tuesday.')
 
