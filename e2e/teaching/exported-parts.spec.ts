@@ -12,6 +12,7 @@ import { expect, test } from '../support/test.ts'
 
 const LECTURE_ID = 'raft-in-45-minutes'
 
+// Reduced motion keeps a slide's heartbeats from playing on.
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
 
 test('every exported slide of a lecture has the parts of the presented one', async ({ page }) => {
