@@ -292,6 +292,7 @@ test('images are pasted and dropped, scaled down, and reach another browser in t
   await expect(other.getByRole('img', { name: 'Logo' })).toHaveJSProperty('naturalHeight', 1920)
   await press(other, 'PageDown', 'PageDown')
   await expect(other.getByRole('img', { name: 'Noise' })).toHaveJSProperty('naturalWidth', 1920)
+  await reloadApp(other)
   await click(button(other, 'Leave present mode'))
   await expect(thumbnails(other).nth(1)).toHaveAttribute('aria-current', 'step')
 })

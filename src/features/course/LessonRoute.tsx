@@ -4,6 +4,7 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import { loadLesson, resolveLessonStep, withCourseNumber } from '#services/lessons/load-lesson.ts'
+import { returnToEditorAfterPresenting } from '#services/lessons/return-to-editor.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
@@ -56,6 +57,7 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   const savedId = route.id === opened.savedId ? route.id : undefined
   const revision = useSavedRevision(savedId)
   const lesson = revision ?? opened
+  useEffect(() => (savedId === undefined ? undefined : returnToEditorAfterPresenting(savedId)), [savedId])
   const isInCourse = findLessonEntry(lesson.id)?.kind === 'course'
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)

@@ -50,7 +50,10 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
   const shared = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
-  const saved = savedLessonStore.getState().all?.find(({ text }) => removeSpeakerNotes(text) === shared)
+  const matches =
+    savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === shared) ?? []
+  // A link does not say which of several lessons with different notes it came from.
+  const saved = matches.every(({ text }) => text === matches[0]?.text) ? matches[0] : undefined
   return { text: saved?.text ?? shared, saved }
 }
 

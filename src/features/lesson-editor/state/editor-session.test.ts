@@ -29,6 +29,7 @@ import { micros, millis, serverId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/step.ts'
 import { addImage, imageStore, toLessonFile } from '#services/lessons/images.ts'
 import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
+import { encodeLessonLink, loadLessonText } from '#services/lessons/lesson-links.ts'
 import {
   addLesson,
   findSavedLesson,
@@ -353,6 +354,15 @@ test('quotes in what is typed neither start a comment nor change the title', () 
   )
   expect(getText().match(/#2/g)).toHaveLength(1)
   expect(peekLessonTitle(getText())).toBe('Week 3: the "leader"')
+})
+
+test('a link has its author’s notes, unless two lessons differ only in theirs', async () => {
+  const withNotes = (notes: string) => `---\ntitle: Twins\n---\n\n## A\n\n<!-- ${notes} -->\n`
+  const link = (await encodeLessonLink(withNotes('Monday'))) ?? ''
+  addLesson(withNotes('Monday'))
+  expect(await loadLessonText(link)).toMatchObject({ text: withNotes('Monday') })
+  addLesson(withNotes('Friday'))
+  expect(await loadLessonText(link)).toEqual({ text: removeSpeakerNotes(withNotes('')), saved: undefined })
 })
 
 test('a run of typing is one undo step, whatever it contains', () => {

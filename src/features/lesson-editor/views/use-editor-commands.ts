@@ -6,17 +6,10 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
-import { presentedLessonStore } from '#services/lesson-player/outline.ts'
-import { currentRoute, navigate } from '#services/routing/navigation.ts'
-import { homeworkUrlFragment, lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
-import {
-  isPresenting,
-  openDialog,
-  setToast,
-  showToast,
-  startPresenting,
-  uiStore,
-} from '#services/ui-state/ui-store.ts'
+import { notePresentedFromEditor } from '#services/lessons/return-to-editor.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { homeworkUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
+import { openDialog, setToast, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { controlOwnsKey, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
@@ -87,16 +80,11 @@ function addText(session: EditorSession): void {
   focusStepField('title')
 }
 
-/** Presents the lesson from the selected step. Leaving present mode returns to the editor, at the slide that was shown. */
+/** Presents the lesson from the selected step, or from the title slide if that is the first. */
 function present(session: EditorSession): void {
   const id = session.save()
   setToast(null)
+  notePresentedFromEditor(id)
   startPresenting()
   navigate(lessonUrlFragment(id, Math.max(0, session.state.getState().draft?.index ?? 0) + 1))
-  const stop = uiStore.subscribe((state) => {
-    if (isPresenting(state)) return
-    stop()
-    const stepNumber = presentedLessonStore.getState()?.stepNumber
-    if (currentRoute().kind === 'lesson') navigate(lessonEditorUrlFragment(id, stepNumber), { replace: true })
-  })
 }
