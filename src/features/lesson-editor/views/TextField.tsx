@@ -21,7 +21,7 @@ export const focusStepField = (name: 'title' | 'text' | 'description' | 'author'
 /** Says why a field has refused what was typed or pasted. */
 export const describeExcessLength = (length: number, limit: number): string =>
   t(
-    /* id: fieldTooLong */ 'That was not added, because the text would have {length, number} characters. The limit is {limit, number}.',
+    'That was not added, because the text would have {length, number} characters. The limit is {limit, number}.',
     { length, limit },
   )
 
