@@ -1,9 +1,9 @@
 // A presentation that the editor has started ends in the editor, at the slide that was shown, even after a reload.
 
 import { presentedLessonStore } from '../lesson-player/outline.ts'
+import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { currentRoute, navigate } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
-import { safeSessionStorage } from '../storage/safe-storage.ts'
 import { isPresenting, uiStore } from '../ui-state/ui-store.ts'
 
 const STORAGE_KEY = 'whitewater.presentedFromEditor'
