@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useDeferredValue, useId, useState } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
+import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import type { NodeId } from '#core/base/ids.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -79,6 +80,8 @@ function StepFields({ step }: { readonly step: LessonStep }) {
         isLine
         rows={2}
         maxLength={MAX_TITLE_LENGTH}
+        // Without a title, the slide is headed by the first sentence of its text.
+        placeholder={isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]}
         value={step.title}
         onChange={type('title')}
       />

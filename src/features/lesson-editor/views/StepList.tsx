@@ -7,9 +7,18 @@ import { getStepLabel } from '#services/lesson-player/outline.ts'
 import { Button, KeyHint } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
-import { type Draft, getSelected, insertSteps, listSelected, moveSteps, TITLE_INDEX } from '../model/edits.ts'
+import {
+  type Draft,
+  getSelected,
+  insertImageStep,
+  insertSteps,
+  listSelected,
+  moveSteps,
+  TITLE_INDEX,
+} from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { createClusterStep } from '../state/moments.ts'
+import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import { STEP_ACTIONS } from './step-actions.ts'
@@ -84,6 +93,9 @@ export function StepList() {
         <CommandButton command="editor.addText" singleClick>
           <Plus aria-hidden="true" /> {t('Text step')}
         </CommandButton>
+        <Button singleClick onClick={() => chooseImageFile(session, insertImageStep)}>
+          <Plus aria-hidden="true" /> {t('Image')}
+        </Button>
         <CommandButton command="dialog.includeSteps">
           <Plus aria-hidden="true" /> {t('From the course…')}
         </CommandButton>

@@ -35,10 +35,10 @@ export async function addImageFiles(
   focusStepField('alt')
 }
 
-/** Shows the file picker, and makes the chosen image the picture of the selected slide. */
-export function chooseImageFile(session: EditorSession): void {
+/** Shows the file picker, and adds the chosen image. By default, it becomes the picture of the selected slide. */
+export function chooseImageFile(session: EditorSession, place: Placement = setImage): void {
   const input = Object.assign(document.createElement('input'), { type: 'file', accept: 'image/*' })
-  input.onchange = () => void addImageFiles(session, [...(input.files ?? [])], setImage)
+  input.onchange = () => void addImageFiles(session, [...(input.files ?? [])], place)
   input.click()
 }
 
