@@ -1,3 +1,4 @@
+import { readAsDataUrl } from '#services/persistence/files.ts'
 import { escapeXml, removeInvalidXmlCharacters } from '#ui/images/svg-attributes.ts'
 import { svgToDataUrl } from '#ui/images/svg-image.ts'
 import type { Box } from './shapes.ts'
@@ -59,7 +60,7 @@ async function inlineStyleSheet(element: Element): Promise<string> {
   for (const [reference, path = ''] of css.matchAll(FONT_URL))
     css = css.replace(
       reference,
-      `url(${await toDataUrl(await download(new URL(path, base ?? location.href)))})`,
+      `url(${await readAsDataUrl(await download(new URL(path, base ?? location.href)))})`,
     )
   return css
 }
@@ -69,11 +70,3 @@ async function download(url: string | URL): Promise<Blob> {
   if (!response.ok) throw new Error(`${url} could not be downloaded`)
   return response.blob()
 }
-
-const toDataUrl = (blob: Blob): Promise<string> =>
-  new Promise((resolve, reject) => {
-    const reader = new FileReader()
-    reader.onload = () => resolve(`${reader.result}`)
-    reader.onerror = () => reject(reader.error)
-    reader.readAsDataURL(blob)
-  })
