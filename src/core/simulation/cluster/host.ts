@@ -108,8 +108,8 @@ export interface Host {
   electionCause: number
   /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
-  /** The term and last log index of the latest leader when it last failed to reach this host. Only narration uses it. */
-  missed: { readonly term: Term; readonly upTo: LogIndex } | null
+  /** By server ID, a leader's term and last log index when it last failed to reach this host. Only narration uses it. */
+  missed: { readonly term: Term; readonly upTo: LogIndex }[]
 }
 
 /** Creates a host with the given disk contents, or with an empty disk if they are `null`. */
@@ -145,7 +145,7 @@ export function createHost(
     wakeAt: NEVER,
     electionCause: -1,
     sendCauses: [],
-    missed: null,
+    missed: [],
   }
 }
 
@@ -249,6 +249,7 @@ export function copyHost(host: Host): Host {
     writing: { ...host.writing, heldMessages: host.writing.heldMessages.slice() },
     inbox: host.inbox.slice(),
     sendCauses: host.sendCauses.slice(),
+    missed: host.missed.slice(),
   }
 }
 

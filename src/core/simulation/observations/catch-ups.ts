@@ -7,9 +7,8 @@ import type { Host } from '../cluster/host.ts'
 import type { FactAnnotations, FactOfKind } from '../model/facts.ts'
 
 /** Notes that a server has failed to reach a host. If it is a leader, the host has missed its entries so far. */
-export function noteMissedEntries(host: Host, { role, currentTerm, log }: Server): void {
-  if (role === 'leader' && currentTerm >= (host.missed?.term ?? 0))
-    host.missed = { term: currentTerm, upTo: lastIndex(log) }
+export function noteMissedEntries(host: Host, { id, role, currentTerm, log }: Server): void {
+  if (role === 'leader') host.missed[id] = { term: currentTerm, upTo: lastIndex(log) }
 }
 
 /**
@@ -18,9 +17,10 @@ export function noteMissedEntries(host: Host, { role, currentTerm, log }: Server
  */
 export function noteCatchUp(
   { first, last }: FactOfKind<'EntriesAppended'>,
-  { server: follower, missed }: Host,
+  { server: follower, missed: missedByLeader }: Host,
   leader: Server,
 ): FactAnnotations | null {
+  const missed = missedByLeader[leader.id]
   const wasMissed = ({ log }: Server, index: LogIndex): boolean => {
     const term = findTermAt(log, index)
     return term !== null && (term < follower.currentTerm || (term === missed?.term && index <= missed.upTo))

@@ -279,3 +279,21 @@ test('after random presses, a lesson tells every change in order and ends at res
   for (const scene of fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns }))
     checkAgainstStates(scene, (await narrate(scene)).steps)
 })
+
+test('a deposed leader’s catch-up is told, although a later leader also failed to reach the server', {
+  tags: 'slow',
+}, async () => {
+  const scene = createScene(
+    [
+      [320, partitionNetwork([1, 2])],
+      [920, send(1, 2)],
+      [1520, send(5, 3)],
+      [1540, crashServer(1)],
+      [2140, partitionNetwork([5, 1])],
+      [2160, send(5, 6)],
+      [2360, restartServer(1)],
+    ],
+    { seed: 97, servers: 5 },
+  )
+  checkAgainstStates(scene, (await narrate(scene)).steps)
+})
