@@ -23,7 +23,7 @@ export function useFullscreenWhilePresenting(): void {
     const onGesture = (event: Event) => {
       if (event instanceof KeyboardEvent && event.key === 'Escape') {
         if (event.isTrusted) lastEscapeAt = performance.now()
-      } else if (needsGesture) {
+      } else if (needsGesture && navigator.userActivation?.isActive !== false) {
         needsGesture = false
         enterFullscreen()
       }
@@ -41,7 +41,9 @@ export function useFullscreenWhilePresenting(): void {
     const listeners = new AbortController()
     const options = { capture: true, signal: listeners.signal }
     addEventListener('keydown', onGesture, options)
+    // A modifier key does not count as a gesture, and a touch counts only when it ends (HTML §6.4.2).
     addEventListener('pointerdown', onGesture, options)
+    addEventListener('pointerup', onGesture, options)
     document.addEventListener('fullscreenchange', onChange, options)
     return () => listeners.abort()
   }, [presenting])
