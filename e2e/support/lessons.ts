@@ -36,6 +36,7 @@ export async function saveLesson(page: Page, text: string): Promise<string> {
   const chooser = page.waitForEvent('filechooser')
   await page.getByRole('button', { name: 'Open file…' }).click()
   await (await chooser).setFiles({ name: 'lesson.md', mimeType: 'text/markdown', buffer: Buffer.from(text) })
+  await page.getByRole('banner').getByRole('button', { name: 'Edit', exact: true }).click()
   await expect(page).toHaveURL(/#\/write\/./)
   await settled(page)
   return page.url().split('/').at(-1) ?? ''

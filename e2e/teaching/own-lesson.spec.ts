@@ -30,11 +30,16 @@ const thumbnails = (page: Page): Locator =>
 const readTitles = (page: Page): Promise<string[]> =>
   thumbnails(page).evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel?.replace(/^\d+\. /, '') ?? ''))
 
-async function openFile(page: Page, text: string): Promise<void> {
+async function chooseFile(page: Page, text: string): Promise<void> {
   await openApp(page, '#/teach')
   const chooser = page.waitForEvent('filechooser')
   await button(page, 'Open file…').click()
   await (await chooser).setFiles({ name: 'week-1.md', mimeType: 'text/markdown', buffer: Buffer.from(text) })
+}
+
+async function openFile(page: Page, text: string): Promise<void> {
+  await chooseFile(page, text)
+  await page.getByRole('banner').getByRole('button', { name: 'Edit', exact: true }).click()
   await expect(button(page, 'Markdown')).toBeVisible()
   await settled(page)
 }
@@ -298,7 +303,7 @@ test('images are pasted and dropped, scaled down, and reach another browser in t
 })
 
 test('a file with a mistake opens in Markdown at its line, and survives a reload', async ({ page }) => {
-  await openFile(page, SAMPLE_LESSON.replace('at: 90 ms', 'at: soon'))
+  await chooseFile(page, SAMPLE_LESSON.replace('at: 90 ms', 'at: soon'))
   const line = SAMPLE_LESSON.split('\n').indexOf('> at: 90 ms') + 1
   const mistake = sourcePattern('lessonMistake', { line })
   await expect(page.getByRole('button', { name: mistake })).toBeVisible()

@@ -6,8 +6,7 @@ import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/i
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { isLectureFile } from '#services/compatibility/earlier-work.ts'
-import { saveImages, takeImages } from '#services/lessons/images.ts'
-import { addLesson, loadSavedLessons, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
 import {
@@ -70,22 +69,19 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
   return checked?.ok === true
 }
 
-/** The editor shows any mistake with its line. */
 async function openLessonFile(file: File): Promise<boolean> {
-  const content = file.size > MAX_LESSON_FILE_BYTES ? null : await file.text().catch(() => undefined)
-  const text = content && takeImages(content.replace(/\r\n?/g, '\n'))
-  if (text === null || text === undefined || text.length > MAX_SCENARIO_FILE_LENGTH) {
-    const tooLarge = t(/* id: lessonFileTooLarge */ 'This file is too large to be a lesson.')
-    showToast(text === undefined ? t('This file could not be read.') : tooLarge, 'bad')
-    return false
-  }
-  await loadSavedLessons()
-  const same = savedLessonStore.getState().all?.find((saved) => saved.text === text)
-  // The saved lesson may have come from a link, which had no room for the images.
-  if (same !== undefined) void saveImages(text)
-  navigate(lessonEditorUrlFragment(same?.id ?? addLesson(text)))
-  return true
+  const lessons = await loadLessonOpener()
+  if (lessons === undefined) return false
+  if (file.size > MAX_LESSON_FILE_BYTES) return lessons.rejectLargeLesson()
+  const markdown = await file.text().catch(() => null)
+  if (markdown !== null) return lessons.openLessonMarkdown(markdown)
+  showToast(t('This file could not be read.'), 'bad')
+  return false
 }
+
+/** It brings the lesson parser, which other kinds of file do not need. */
+const loadLessonOpener = async () =>
+  (await import('#services/lessons/open-lesson.ts').catch(notifyChunkLoadError)) ?? undefined
 
 async function openAsLesson(lectureFile: string): Promise<boolean> {
   const module = await import('#services/compatibility/convert-lecture.ts').catch(notifyChunkLoadError)

@@ -10,7 +10,6 @@ import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   COURSE_URL_FRAGMENT,
   EXERCISES_URL_FRAGMENT,
-  lessonEditorUrlFragment,
   lessonStepUrlFragment,
   lessonUrlFragment,
   OUTAGES_URL_FRAGMENT,
@@ -112,8 +111,7 @@ const savedLessonUrlFragment = (savedId: string, stepId: string | null): string 
   stepId === null ? lessonUrlFragment(savedId) : lessonStepUrlFragment(savedId, stepId)
 
 function getHomeLink(lesson: Lesson): HomeLink {
-  if (lesson.savedId !== undefined)
-    return { label: t('Back to your lesson'), fragment: lessonEditorUrlFragment(lesson.savedId) }
+  if (lesson.savedId !== undefined) return { label: t('Your lessons'), fragment: TEACH_URL_FRAGMENT }
   if (findLessonEntry(lesson.id)?.kind === 'lecture')
     return { label: t('All lectures'), fragment: TEACH_URL_FRAGMENT }
   return lesson.chapter === 'Outages'

@@ -48,6 +48,7 @@ export async function measureTyping(page: Page, url: string): Promise<{ slides: 
     mimeType: 'text/markdown',
     buffer: Buffer.from(formatLongLesson(await drawImages(page))),
   })
+  await page.getByRole('banner').getByRole('button', { name: 'Edit', exact: true }).click()
   await page.getByRole('button', { name: new RegExp(`^${TYPED_STEP_NUMBER}\\. `) }).click()
   await page.getByRole('textbox', { name: 'Text', exact: true }).click()
   const slides = await typeSentence(page)

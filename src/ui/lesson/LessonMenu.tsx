@@ -2,6 +2,7 @@ import { ChevronDown, Ellipsis } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { Button } from '../components/Button.tsx'
 import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
 import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -51,11 +52,22 @@ export function LessonMenu({ mode, open }: Props) {
       {canCopy && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
       <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
       {hasCluster && canCopy && <CommandMenuItem command="dialog.export" />}
-      {canCopy && lessonId !== '' && (
+      {canCopy && lessonId !== '' && (isSmallScreen || !isOwn) && (
         <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>
           {isOwn ? t('Edit') : t('Edit a copy')}
         </Menu.Item>
       )}
     </DropdownMenu>
+  )
+}
+
+/** Opens a lesson that is saved in this browser in the editor. A small screen has this in the menu instead. */
+export function EditLessonButton() {
+  const savedId = useLessonState((state) => state.lesson.savedId)
+  if (savedId === undefined) return null
+  return (
+    <Button variant="quiet" onClick={() => navigate(lessonEditorUrlFragment(savedId))}>
+      {t('Edit')}
+    </Button>
   )
 }

@@ -48,7 +48,7 @@ import { lazyComponent } from '../lazy/lazy-component.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './ExperimentStep.tsx'
 import { LessonLayout } from './LessonLayout.tsx'
-import { LessonMenu, type OpenAction } from './LessonMenu.tsx'
+import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
 import { getPermissions, isExercise, type LessonMode } from './lesson-mode.ts'
@@ -226,6 +226,7 @@ function LessonTools({ mode, onExplore }: Pick<ActiveLessonProps, 'mode' | 'onEx
           {open.label}
         </Button>
       )}
+      <EditLessonButton />
       {canPresent && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
     </>
   )

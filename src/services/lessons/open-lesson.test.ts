@@ -1,0 +1,39 @@
+// @vitest-environment jsdom
+
+import { expect, test } from 'vitest'
+import { createImageId } from '#content/lessons/image-text.ts'
+import { currentRoute } from '../routing/navigation.ts'
+import type { RouteOfKind } from '../routing/routes.ts'
+import { toLessonFile } from './images.ts'
+import { openLessonMarkdown } from './open-lesson.ts'
+import { findSavedLesson } from './saved-lessons.ts'
+
+const IMAGE_URL = 'data:image/png;base64,AAAA'
+const IMAGE_ID = createImageId(IMAGE_URL)
+const FILE = `---
+title: A puzzle
+---
+
+## A figure
+> focus: text
+
+![A figure][${IMAGE_ID}]
+
+<!-- Wait for questions. -->
+
+[${IMAGE_ID}]: ${IMAGE_URL}
+`
+
+test('a file opens to be read, and is saved once, with its notes and images', async () => {
+  expect(await openLessonMarkdown(FILE)).toBe(true)
+  const route = currentRoute() as RouteOfKind<'lesson'>
+  expect(route.kind).toBe('lesson')
+  expect(await toLessonFile(findSavedLesson(route.id)?.text ?? '')).toBe(FILE)
+  await openLessonMarkdown(FILE.replaceAll('\n', '\r\n'))
+  expect(currentRoute()).toEqual(route)
+})
+
+test('a file with a mistake opens in the editor', async () => {
+  await openLessonMarkdown(FILE.replace('focus: text', 'focus: nothing'))
+  expect(currentRoute().kind).toBe('lessonEditor')
+})
