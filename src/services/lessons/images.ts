@@ -2,8 +2,10 @@
 // restored lesson and a copy in another tab all still find theirs.
 
 import { embedImages, extractImages, listImageIds } from '#content/lessons/image-text.ts'
+import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { IndexedDbStore, STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
+import { showToast } from '../ui-state/ui-store.ts'
 
 /** The data URLs of the images that this page has seen, by ID. `null` stands for one that it could not find. */
 export const imageStore = createErrorIsolatingStore<Readonly<Record<string, string | null>>>({})
@@ -36,11 +38,25 @@ export async function loadImage(id: string): Promise<void> {
   await withTimeout(reading, STORAGE_TIMEOUT_MS, () => settle(null))
 }
 
-/** Resolves to a lesson's file: its text, followed by the data of its images. */
+/**
+ * Resolves to a lesson's file: its text, followed by the data of its images. Warns with a toast if one cannot be read.
+ * Check `hasMissingImage` before you show another toast, which would replace that one.
+ */
 export async function toLessonFile(text: string): Promise<string> {
   await Promise.all(listImageIds(text).map(loadImage))
+  if (hasMissingImage(text))
+    showToast(
+      t(
+        /* id: imageLeftOut */ 'An image was left out because this browser could not read it. Try again, or add the image again in the editor.',
+      ),
+      'bad',
+    )
   return embedImages(text, (id) => imageStore.getState()[id])
 }
+
+/** Whether a lesson's text refers to an image that this page has looked for in vain. */
+export const hasMissingImage = (text: string): boolean =>
+  listImageIds(text).some((id) => imageStore.getState()[id] === null)
 
 /** Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries again. */
 export async function saveImages(text: string): Promise<boolean> {

@@ -1,12 +1,15 @@
 // @vitest-environment jsdom
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { createImageId } from '#content/lessons/image-text.ts'
 import { currentRoute } from '../routing/navigation.ts'
 import type { RouteOfKind } from '../routing/routes.ts'
+import { uiStore } from '../ui-state/ui-store.ts'
 import { toLessonFile } from './images.ts'
 import { openLessonMarkdown } from './open-lesson.ts'
-import { findSavedLesson } from './saved-lessons.ts'
+import { downloadLesson, findSavedLesson } from './saved-lessons.ts'
+
+vi.mock('../persistence/files.ts')
 
 const IMAGE_URL = 'data:image/png;base64,AAAA'
 const IMAGE_ID = createImageId(IMAGE_URL)
@@ -36,4 +39,11 @@ test('a file opens to be read, and is saved once, with its notes and images', as
 test('a file with a mistake opens in the editor', async () => {
   await openLessonMarkdown(FILE.replace('focus: text', 'focus: nothing'))
   expect(currentRoute().kind).toBe('lessonEditor')
+})
+
+test('saving to a file warns if an image cannot be read', async () => {
+  await downloadLesson('![Lost][image-lost]\n')
+  expect(uiStore.getState().toast).toMatchObject({ tone: 'bad', text: expect.stringContaining('left out') })
+  await downloadLesson('No images\n')
+  expect(uiStore.getState().toast?.text).toBe('Saved as untitled-lesson.md')
 })

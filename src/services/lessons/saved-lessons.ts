@@ -10,7 +10,7 @@ import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
-import { saveImages, takeImages, toLessonFile } from './images.ts'
+import { hasMissingImage, saveImages, takeImages, toLessonFile } from './images.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
   applyTextPatch,
@@ -210,7 +210,7 @@ export function peekLessonTitle(text: string): string {
 export async function downloadLesson(text: string): Promise<void> {
   const name = `${toFileNameStem(peekLessonTitle(text)) ?? 'lesson'}.md`
   downloadFile(name, await toLessonFile(text), 'text/markdown')
-  showToast(t('Saved as {name}', { name }))
+  if (!hasMissingImage(text)) showToast(t('Saved as {name}', { name }))
 }
 
 const without = (list: readonly SavedLesson[] | null, id: string) =>
