@@ -4,6 +4,7 @@ import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle
 import { listIsolatedTestFiles, listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
+import { hostedAddressPlugin } from './src/tooling/vite/hosted-address-plugin.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './src/tooling/vite/license-plugin.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
@@ -37,6 +38,7 @@ export default defineConfig({
     browserSupportPlugin(),
     preloadPlugin(),
     startupBudgetPlugin(),
+    hostedAddressPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),
     licenses.emit,

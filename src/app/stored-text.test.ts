@@ -11,7 +11,6 @@ async function loadPage() {
     ...(await import('#core/scenario/site-presets.ts')),
     ...(await import('#core/scenario/stored-text.ts')),
     ...(await import('#services/persistence/names.ts')),
-    ...(await import('#services/routing/navigation.ts')),
     ...(await import('#services/sharing/library-links.ts')),
     ...(await import('#services/sharing/built-in-links.ts')),
   }
@@ -73,12 +72,4 @@ test('Chinese names and steps of the maximum length survive links and files', as
   expect(await english.decodeScenarioLink(link)).toMatchObject({ ok: true, scenario })
   expect(english.parseScenarioFile(chinese.serializeScenario(scenario))).toEqual({ ok: true, scenario })
   expect(english.toScenarioFileName('日志修复（图 7）')).toBe('日志修复-图-7.whitewater.json')
-})
-
-test.each([
-  ['https://here/?lang=zh-CN#/learn', 'https://here/#/teach'],
-  ['https://here/app.html?theme=dark&lang=en', 'https://here/app.html?theme=dark#/teach'],
-])('a link made at %s does not set the recipient’s language', (href, shared) => {
-  vi.stubGlobal('location', { href })
-  expect(chinese.toAbsoluteUrl('#/teach')).toBe(shared)
 })

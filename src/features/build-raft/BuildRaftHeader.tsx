@@ -2,8 +2,8 @@ import { ChevronDown } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { toAbsoluteUrl } from '#services/routing/navigation.ts'
 import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -75,7 +75,7 @@ async function copyLink({ run, state }: ProgramSession, source: string | null): 
   }).then((encoded) =>
     encoded === null
       ? Promise.reject(new RangeError('too long'))
-      : toAbsoluteUrl(`${BUILD_URL_FRAGMENT}/${encoded}`),
+      : buildPublicUrl(`${BUILD_URL_FRAGMENT}/${encoded}`),
   )
   try {
     if (!(await copyTextToClipboard(url)))

@@ -4,8 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
-import { toAbsoluteUrl } from '#services/routing/navigation.ts'
 import { experimentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import {
   isPresenting,
@@ -135,7 +135,7 @@ async function copyExperimentLink(): Promise<void> {
   const source = encodeExperimentSource(definition)
   // Safari allows copying only if it starts within the click, so the text is passed as a promise.
   const url = source.then((encoded) =>
-    encoded === null ? Promise.reject(new Error('no link')) : toAbsoluteUrl(experimentUrlFragment(encoded)),
+    encoded === null ? Promise.reject(new Error('no link')) : buildPublicUrl(experimentUrlFragment(encoded)),
   )
   const isCopied = await copyTextToClipboard(url).catch(() => false)
   if ((await source) === null)

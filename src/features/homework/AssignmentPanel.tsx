@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
-import { navigate, toAbsoluteUrl } from '#services/routing/navigation.ts'
+import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -46,7 +47,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   const points = listQuestionIds(assignment).length + challenges.length + lastStage
   const problem = describeProblem(draft, assignment, encoded?.isTooLong === true)
   const url =
-    problem === null && encoded?.draft === draft ? toAbsoluteUrl(assignmentUrlFragment(encoded.link)) : ''
+    problem === null && encoded?.draft === draft ? buildPublicUrl(assignmentUrlFragment(encoded.link)) : ''
   // The buttons wait for the link, which may still be being encoded.
   const getFragment = (toFragment: (link: string) => string) => encodeAssignmentLink(draft).then(toFragment)
   const remember = async () => {
@@ -54,7 +55,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
     return saveAssignment({ id, title, link, savedAt: Date.now(), itemCount: countItems(draft), points })
   }
   const copy = async () => {
-    if (!(await copyTextToClipboard(getFragment(assignmentUrlFragment).then(toAbsoluteUrl))))
+    if (!(await copyTextToClipboard(getFragment(assignmentUrlFragment).then(buildPublicUrl))))
       showToast(t('The link could not be copied. Select it and copy it manually.'), 'bad')
     else if (await remember()) showToast(t('Link copied. The assignment is saved under Teach.'))
     else showToast(t('Link copied. Keep it for grading, because this browser cannot store it.'))

@@ -3,7 +3,6 @@ import { useState } from 'react'
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { toAbsoluteUrl } from '#services/routing/navigation.ts'
 import {
   EXERCISES_URL_FRAGMENT,
   LOG_BOARD_URL_FRAGMENT,
@@ -11,6 +10,7 @@ import {
   puzzleUrlFragment,
   type RouteOfKind,
 } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import {
   isPresenting,
@@ -79,7 +79,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   usePasteLogs(enterText)
   usePageTitle(t('Log board'))
   const share = async () => {
-    const url = toAbsoluteUrl(LOG_BOARD_URL_FRAGMENT)
+    const url = buildPublicUrl(LOG_BOARD_URL_FRAGMENT)
     const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeClusterLogsForUrl(board)}`))
     showToast(
       isCopied

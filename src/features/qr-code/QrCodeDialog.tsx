@@ -5,9 +5,9 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { createQrCode, type QrCode, rateProjectedCode } from '#services/sharing/qr.ts'
 import {
-  buildQrCodeUrl,
   getQrCodeTargetForRoute,
   type QrCodeFallback,
   type QrCodeTarget,
@@ -53,7 +53,7 @@ export function QrCodeDialog() {
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
   const to = fallback?.to ?? target?.to ?? null
-  const url = to === null ? '' : buildQrCodeUrl(to)
+  const url = to === null ? '' : buildPublicUrl(to, { keepsLanguage: true })
   const code = to === null ? null : createQrCode(url)
   const rating = code === null ? 'too dense' : rateProjectedCode(code)
   const isShown = code !== null && (allowsDense || rating !== 'too dense')

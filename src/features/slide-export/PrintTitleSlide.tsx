@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { createQrCode } from '#services/sharing/qr.ts'
-import { buildQrCodeUrl } from '#services/sharing/qr-target.ts'
 import { LessonSources } from '#ui/lesson/LessonSources.tsx'
 import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 import type { Deck } from './deck.ts'
@@ -18,7 +18,7 @@ export function PrintTitleSlide({ deck: { lesson, fragment } }: { readonly deck:
 
 /** A QR code that opens the live lesson, or a note on screen if there is no link that fits in one. */
 function LessonQrCode({ to }: { readonly to: string | null }) {
-  const url = to === null ? '' : buildQrCodeUrl(to)
+  const url = to === null ? '' : buildPublicUrl(to, { keepsLanguage: true })
   const code = url === '' ? null : createQrCode(url)
   if (code === null)
     return (

@@ -1,6 +1,7 @@
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
-import { buildQrCodeUrl, linkToPicture } from '#services/sharing/qr-target.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { linkToPicture } from '#services/sharing/qr-target.ts'
 import type { Deck } from './deck.ts'
 import { isUsableUrl } from './powerpoint/usable-url.ts'
 
@@ -31,7 +32,7 @@ export const findDeckLink = ({ fragment }: Deck): SlideLink | null =>
   createLink(tInContext('link', 'See it run'), fragment)
 
 function createLink(label: string, fragment: string | null | undefined): SlideLink | null {
-  const url = fragment == null ? '' : buildQrCodeUrl(fragment)
+  const url = fragment == null ? '' : buildPublicUrl(fragment, { keepsLanguage: true })
   return isUsableUrl(url) ? { label, url } : null
 }
 

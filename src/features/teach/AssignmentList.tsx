@@ -1,13 +1,14 @@
 import { Link, Plus } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { navigate, toAbsoluteUrl } from '#services/routing/navigation.ts'
+import { navigate } from '#services/routing/navigation.ts'
 import {
   assignmentUrlFragment,
   GRADING_URL_FRAGMENT,
   gradingUrlFragment,
   HOMEWORK_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -81,7 +82,7 @@ function AssignmentRow({ assignment }: { readonly assignment: SavedAssignment })
 }
 
 async function copyLink(link: string): Promise<void> {
-  const url = toAbsoluteUrl(assignmentUrlFragment(link))
+  const url = buildPublicUrl(assignmentUrlFragment(link))
   if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
   else
     showToast(

@@ -1,6 +1,5 @@
 // The only module that reads or writes the URL fragment and the session history.
 import { unwrapJoinLink } from '../compatibility/addresses.ts'
-import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { parseRoute, type Route } from './routes.ts'
 
 /** One browser navigation: a page load, a followed link, an edited URL, or Back or Forward. */
@@ -91,14 +90,6 @@ export function writeBrowserHistoryEntry(
 ): void {
   history[`${mode}State`]({ whitewater: scenarioId }, '', location.pathname + location.search + fragment)
   lastFragment = currentUrlFragment()
-}
-
-/** Returns the absolute URL of a fragment, for sharing. It opens in the recipient's language, not the sender's. */
-export function toAbsoluteUrl(fragment: string): string {
-  const url = new URL(location.href)
-  url.hash = ''
-  if (url.searchParams.has(LANGUAGE_PARAMETER)) url.searchParams.delete(LANGUAGE_PARAMETER)
-  return url.href + fragment
 }
 
 /** Whether the page is the simulator itself. A lesson, lecture or embed plays scenarios that must not be replaced. */

@@ -77,9 +77,3 @@ export async function linkToPicture({ experiment, scene, at, skip }: LessonStep)
   if (experiment !== undefined) return experimentUrlFragment(experiment)
   return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)
 }
-
-/**
- * Returns the absolute URL of the fragment `to` for a QR code. Unlike other shared
- * links, it keeps a `?lang=` parameter, so that the audience sees the same words as on the projector or on paper.
- */
-export const buildQrCodeUrl = (to: string): string => location.href.replace(/#.*$/s, '') + to

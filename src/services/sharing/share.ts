@@ -12,7 +12,7 @@ import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
-import { currentBrowserNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
+import { currentBrowserNavigation } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
 import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { reloadPage } from '../ui-state/reload.ts'
@@ -26,6 +26,7 @@ import {
   showLinkIntroduction,
 } from './link-introduction.ts'
 import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
+import { buildPublicUrl } from './public-address.ts'
 
 /** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
 export interface ShareLink {
@@ -64,7 +65,7 @@ export async function createShareLink(
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }
   const stateHash = await fetchStateHash(run, scenario.view)
-  const url = toAbsoluteUrl(await encodeScenarioLink(scenario, stateHash, options))
+  const url = buildPublicUrl(await encodeScenarioLink(scenario, stateHash, options))
   return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
 }
 

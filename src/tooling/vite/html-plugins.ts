@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto'
 import type { HtmlTagDescriptor, Plugin } from 'vite'
+import { readHostedAddress } from './hosted-address-plugin.ts'
 
 /**
  * Adds Open Graph tags to index.html. The preview image needs an absolute URL, so it is included only if the
  * deployment URL is set: `WHITEWATER_ADDRESS=https://example.org/raft/ npm run build`.
  */
-export const linkPreviewPlugin = (siteUrl = process.env['WHITEWATER_ADDRESS'] ?? ''): Plugin => ({
+export const linkPreviewPlugin = (siteUrl = readHostedAddress()): Plugin => ({
   name: 'whitewater-link-preview',
   apply: 'build',
   transformIndexHtml(html, { path }) {

@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin, type Rolldown } from 'vite'
 import { BUILD_CHECKS, compiledContentPlugin } from '../bundle/bundle.mjs'
 import { catalogPlugin } from './catalog-plugin.ts'
+import { hostedAddressPlugin } from './hosted-address-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES, LICENSES_FILE } from './license-plugin.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
@@ -91,6 +92,7 @@ export default defineConfig({
     compiledContentPlugin(process.cwd()),
     catalogPlugin(),
     browserSupportPlugin(),
+    hostedAddressPlugin(),
     inlineWorkersPlugin(),
     licenses.emit,
     singleFilePlugin(),

@@ -7,8 +7,9 @@ import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { toLessonFile } from '#services/lessons/images.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
-import { onNavigation, toAbsoluteUrl } from '#services/routing/navigation.ts'
+import { onNavigation } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
@@ -32,7 +33,7 @@ export function ShareLessonDialog({ link, getLocalId, text, mistake }: Props) {
   useEffect(() => onNavigation(closeDialog), [])
   const linkWithImages = useLinkWithImages(text)
   const id = linkWithImages === undefined ? undefined : (linkWithImages ?? link)
-  const url = id && toAbsoluteUrl(lessonUrlFragment(id))
+  const url = id && buildPublicUrl(lessonUrlFragment(id))
   const showsLink = mistake === undefined && url !== null
   const lacksImages = linkWithImages === null && listImageIds(text ?? '').length > 0
   const isFileBest = !showsLink || lacksImages

@@ -14,9 +14,9 @@ import {
   currentUrlFragment,
   getHistoryEntryScenarioId,
   replaceUrlFragment,
-  toAbsoluteUrl,
 } from '#services/routing/navigation.ts'
 import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { copyTextToClipboard, createShareLink } from '#services/sharing/share.ts'
 import { type ComparisonOptions, showToast, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
@@ -117,5 +117,5 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   if (fitsShareUrlLimit(both)) return both
   // Too long: drop the steps, whose text can be larger than the script.
   const linkWithoutSteps = await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null)
-  return toAbsoluteUrl(linkWithoutSteps) + COMPARISON_LINK_SEPARATOR + link.slice(1)
+  return buildPublicUrl(linkWithoutSteps) + COMPARISON_LINK_SEPARATOR + link.slice(1)
 }

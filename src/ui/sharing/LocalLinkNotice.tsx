@@ -1,0 +1,106 @@
+import { type FormEvent, useId, useRef, useState } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { parseHostedAddress } from '#services/sharing/hosted-address.ts'
+import { setHostedAddress } from '#services/sharing/public-address.ts'
+import { Button } from '../components/Button.tsx'
+import { tRich } from '../components/rich-message.ts'
+import { useLinkReach } from '../hooks/use-link-reach.ts'
+import './local-link-notice.css'
+
+/** On a local address, says in one line where a shared link works. A click on it shows the ways to reach other people. */
+export function LocalLinkNotice() {
+  const reach = useLinkReach()
+  const [isOpen, setOpen] = useState(false)
+  const summary = useRef<HTMLElement>(null)
+  if (reach.kind === 'public') return null
+  const collapse = () => {
+    setOpen(false)
+    summary.current?.focus()
+  }
+  return (
+    <details
+      className="local-link-notice"
+      open={isOpen}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary ref={summary}>
+        {reach.kind === 'hosted'
+          ? t('Links lead to {address}', { address: reach.address.replace(/^https:\/\/|\/$/g, '') })
+          : t('This link works only on this computer.')}{' '}
+        <span className="local-link-action">
+          {reach.kind === 'hosted' ? tInContext('address', 'Change') : t('Reach others')}
+        </span>
+      </summary>
+      {isOpen && <WaysToReachOthers onSaved={collapse} />}
+    </details>
+  )
+}
+
+/** Lists the three ways to reach other people, with the field for the address of a hosted copy. */
+function WaysToReachOthers({ onSaved }: { readonly onSaved: () => void }) {
+  return (
+    <ul className="ways-to-reach">
+      <li>
+        {tRich('<b>A hosted copy.</b> Enter its address once, and your links will lead there.')}
+        <HostedAddressForm onSaved={onSaved} />
+      </li>
+      <li>
+        {tRich(
+          '<b>The classroom network.</b> Run <code>{command}</code>, and enter the network address that it prints.',
+          { command: 'npm start -- --host' },
+        )}
+      </li>
+      <li>{tRich('<b>No host at all.</b> Choose <i>Save as a web page</i>, and send the file.')}</li>
+    </ul>
+  )
+}
+
+function HostedAddressForm({ onSaved }: { readonly onSaved: () => void }) {
+  const reach = useLinkReach()
+  const [text, setText] = useState(reach.kind === 'hosted' ? reach.address : '')
+  const [problem, setProblem] = useState<'invalid' | 'local' | null>(null)
+  const problemId = useId()
+  const save = (address: string) => {
+    setHostedAddress(address)
+    onSaved()
+  }
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    const parsed = parseHostedAddress(text)
+    if (parsed.ok) save(parsed.address)
+    else if (reach.kind === 'hosted' && text.trim() === '') save('')
+    else setProblem(parsed.problem)
+  }
+  return (
+    <form className="hosted-address-form" onSubmit={submit}>
+      <input
+        className="field"
+        inputMode="url"
+        autoCapitalize="off"
+        spellCheck={false}
+        aria-label={t('Address of a hosted copy')}
+        aria-invalid={problem !== null}
+        aria-describedby={problem === null ? undefined : problemId}
+        placeholder="https://name.github.io/whitewater/"
+        value={text}
+        onChange={({ currentTarget }) => {
+          setText(currentTarget.value)
+          setProblem(null)
+        }}
+      />
+      <Button onClick={submit}>{t('Use this address')}</Button>
+      {reach.kind === 'hosted' && (
+        <Button variant="quiet" onClick={() => save('')}>
+          {t('Remove')}
+        </Button>
+      )}
+      {problem !== null && (
+        <p id={problemId} role="alert">
+          {problem === 'local'
+            ? t('That address also works only on this computer. Enter one that others can open.')
+            : t('Enter a web address that starts with https:// or http://.')}
+        </p>
+      )}
+    </form>
+  )
+}
