@@ -23,13 +23,14 @@ import {
   openUrlAndStartPlayback,
   sampleMemoryMb,
   throttleCpu,
+  visitOnPhone,
   withFreshBrowserPage,
 } from './browser-metrics.ts'
 import { measureTyping } from './editor-metrics.ts'
 import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
 import { gradeClassOnPage } from './grading-metrics.ts'
 
-const SECTIONS = { startup, frames, cpu, idle, memory, headless, experiments, grading, editor }
+const SECTIONS = { startup, download, frames, cpu, idle, memory, headless, experiments, grading, editor }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
   --baseline  a built checkout of the last release, measured alternately with this one
@@ -119,9 +120,32 @@ async function startup(): Promise<void> {
     }
 }
 
+async function download(): Promise<void> {
+  const fragments = {
+    scenario: '#/scenario/figure-8',
+    // It has a close-up, which makes it one of the largest.
+    slide: '#/learn/raft-in-90-minutes/1',
+  }
+  for (const [name, fragment] of Object.entries(fragments))
+    for (const language of ['en', 'zh-CN']) {
+      // Counted at the server, because a page does not see its service worker's requests.
+      const visits = await Promise.all(
+        checkouts.map(async ({ url, requests }) => {
+          const firstRequest = requests.length
+          await visitOnPhone(browser, `${url}?lang=${language}${fragment}`)
+          return requests.slice(firstRequest)
+        }),
+      )
+      const counts = visits.map((requests) => requests.length)
+      const kilobytes = visits.map((requests) => sum(requests, ({ bytes }) => bytes) / 1000)
+      report(`${name}, ${language}, requests`, counts, { max: 100 })
+      report('  in that first minute, kB', kilobytes, { max: 800 })
+    }
+}
+
 async function frames(): Promise<void> {
   for (const hasDebugger of [false, true]) {
-    const rates = await alternatePages(3, async (page, checkout) => {
+    const rates = await alternatePages(4, async (page, checkout) => {
       await playSlowly(page, checkout, DEFAULT_SCENARIO, hasDebugger)
       await page.getByRole('button', { name: 'Send a command', exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
@@ -129,7 +153,7 @@ async function frames(): Promise<void> {
     report(`frames/s, a command, ${hasDebugger ? 'debugger, ' : ''}slow`, rates, NO_LOWER)
   }
   for (const scenario of [STEADY, CROWDED]) {
-    const rates = await alternatePages(3, async (page, checkout) => {
+    const rates = await alternatePages(4, async (page, checkout) => {
       await playSlowly(page, checkout, scenario, true)
       return measureFrameRate(page)
     })
@@ -259,16 +283,19 @@ async function serve(folder: string): Promise<Checkout> {
 }
 
 /**
- * Measures each checkout `rounds` times and returns the medians. Alternates between them to even out machine
- * load.
+ * Measures each checkout `rounds` times and returns the medians. They take turns, and take turns going first, to even
+ * out machine load and warm-up.
  */
 async function alternate(
   rounds: number,
   measure: (checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
   const samples = checkouts.map((): number[] => [])
-  for (let round = 0; round < rounds; round++)
-    for (const [i, checkout] of checkouts.entries()) samples[i]?.push(await measure(checkout))
+  for (let round = 0; round < rounds; round++) {
+    const turns = [...checkouts.entries()]
+    if (round % 2 === 1) turns.reverse()
+    for (const [i, checkout] of turns) samples[i]?.push(await measure(checkout))
+  }
   return samples.map((series) => median(series) ?? Number.NaN)
 }
 

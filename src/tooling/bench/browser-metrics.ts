@@ -7,6 +7,7 @@ import { sum } from 'd3-array'
 
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
+const VISIT_MS = 60_000
 const MEMORY_SECONDS = 45
 /** A phone in a lecture hall. The benchmark's server compresses with gzip, and a fresh profile has an empty cache. */
 const SLOW_PROFILE = { cpuThrottling: 4, bytesPerSecond: 4e6 / 8, latencyMs: 80 }
@@ -19,6 +20,21 @@ export async function withFreshBrowserPage<T>(
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   try {
     return await measure(page)
+  } finally {
+    await page.close()
+  }
+}
+
+/** Opens `url` on a phone with a new profile, and stays for a minute. Service workers are allowed. */
+export async function visitOnPhone(browser: Browser, url: string): Promise<void> {
+  const page = await browser.newPage({
+    viewport: { width: 390, height: 844 },
+    isMobile: true,
+    hasTouch: true,
+  })
+  try {
+    await page.goto(url)
+    await sleep(VISIT_MS)
   } finally {
     await page.close()
   }
