@@ -24,7 +24,12 @@ const testSize =
 const otherSizeTests = process.env['WHITEWATER_SIZE'] === 'quick' ? listSlowTestFiles() : []
 
 // Workbox is in the service worker, which is built afterward.
-const licenses = createLicensePlugins([...FONT_PACKAGES, 'workbox-precaching', 'workbox-routing'])
+const licenses = createLicensePlugins([
+  ...FONT_PACKAGES,
+  'workbox-precaching',
+  'workbox-routing',
+  'workbox-strategies',
+])
 
 export default defineConfig({
   base: './', // Relative URLs let the build work from any directory.

@@ -28,7 +28,7 @@ export default defineConfig({
   forbidOnly: isCi,
   use: {
     baseURL: URL_BASE,
-    // Every test uses a fresh profile, so precaching would only waste time.
+    // Every test uses a fresh profile, so saving the app would only waste time.
     serviceWorkers: 'block',
     launchOptions: chromiumLaunchOptions(findHeadlessShell()),
   },

@@ -1,22 +1,24 @@
-import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { debuggerToggle, serverButton, waitForCluster } from '../support/app.ts'
+import { debuggerToggle, press, serverButton, settled, waitForCluster } from '../support/app.ts'
 import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
 import { chromiumLaunchOptions } from '../support/chromium.mjs'
-import { startStaticServer } from '../support/serve.mjs'
+import { encodeLessonId } from '../support/presentation.ts'
+import { type ServedRequest, startStaticServer } from '../support/serve.mjs'
 import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
 
-// Installing the service worker downloads the whole build.
+// Saving the app downloads the whole build.
 const expect = baseExpect.configure({ timeout: 60_000 })
 
-/** What makes caching hard: GitHub Pages lets browsers keep files, and `vite preview` varies them by origin. */
+/** What makes caching hard: GitHub Pages lets browsers keep files, and some hosts vary them by origin. */
 const HOST_HEADERS = { 'cache-control': 'max-age=600', vary: 'Accept-Encoding, Origin' }
 
 interface Site {
   readonly folder: string
   readonly url: string
+  readonly requests: readonly ServedRequest[]
   readonly close: () => void
 }
 
@@ -54,12 +56,12 @@ const filesIn = async (folder: string) =>
 /** Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision. */
 async function deploy(folder: string, version: string): Promise<void> {
   await rm(join(folder, 'assets'), { recursive: true, force: true })
-  const rename = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css|wasm)\b/g, `$1-${version}.$2`)
+  const stamp = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css|wasm)\b/g, `$1-${version}.$2`)
   for (const name of await filesIn(DIST_DIR)) {
-    const [from, to] = [join(DIST_DIR, name), join(folder, rename(name))]
+    const [from, to] = [join(DIST_DIR, name), join(folder, stamp(name))]
     await mkdir(dirname(to), { recursive: true })
     if (/\.(js|html)$/.test(name)) {
-      const text = rename(await readFile(from, 'utf8'))
+      const text = stamp(await readFile(from, 'utf8'))
       await writeFile(
         to,
         text
@@ -76,6 +78,21 @@ async function install(page: Page, url: string, fragment = '#/board'): Promise<v
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL), { intervals: [100] })
     .toBe(`${url}service-worker.js`)
+}
+
+const offlineStatus = (page: Page, id: string) => page.getByRole('status').getByText(sourceText(id))
+
+/** Opens Teach and waits until the whole app is saved. */
+async function save(page: Page, url: string): Promise<void> {
+  await install(page, url, '#/teach')
+  await expect(offlineStatus(page, 'readyOffline')).toBeVisible()
+}
+
+/** Makes the host lose the file whose name starts with `prefix`, and returns a function that brings it back. */
+async function removeFile({ folder }: Site, prefix: string): Promise<() => Promise<void>> {
+  const path = join(folder, (await filesIn(folder)).find((name) => name.startsWith(prefix)) ?? prefix)
+  await rename(path, `${folder}.removed`)
+  return () => rename(`${folder}.removed`, path)
 }
 
 /** Stops the server and clears the HTTP cache, so that only the service worker can answer. */
@@ -108,18 +125,38 @@ const cachedUrls = (page: Page) =>
       .join('\n')
   })
 
-/** Finds the editor and the interpreter by their content, since the service worker goes by their names. */
-async function listBuildRaftFiles(folder: string): Promise<string[]> {
-  const found = []
-  for (const name of await filesIn(folder))
-    if (/cm-scroller|QTS_Eval|^\0asm/.test(await readFile(join(folder, name), 'latin1'))) found.push(name)
-  expect(found.length).toBeGreaterThanOrEqual(3)
-  return found
+async function listUncached(page: Page, files: readonly string[]): Promise<string[]> {
+  const cached = await cachedUrls(page)
+  return files.filter((name) => !cached.includes(name))
 }
 
-async function expectBuildRaftCached(page: Page, site: Site): Promise<void> {
-  for (const name of await listBuildRaftFiles(site.folder))
-    await expect.poll(() => cachedUrls(page)).toContain(name)
+/** Lists the assets of a deployment that are not in the cache. */
+const listUnsaved = async (page: Page, { folder }: Site) =>
+  (await listUncached(page, await filesIn(folder))).filter((name) => name.startsWith('assets/'))
+
+const listServed = ({ requests }: Pick<Site, 'requests'>) =>
+  requests.map(({ file }) => file).filter((file) => file !== 'service-worker.js')
+
+const expectServedFilesCached = (page: Page, site: Pick<Site, 'requests'>) =>
+  expect
+    .poll(() =>
+      listUncached(
+        page,
+        listServed(site).filter((name) => !name.startsWith('icon')),
+      ),
+    )
+    .toEqual([])
+
+const isChinese = (name: string) => name.includes('zh-CN')
+
+/** Presses Page Down until the presentation ends, and checks that nothing fails to load on the way. */
+async function finishLecture(page: Page): Promise<void> {
+  const failures: string[] = []
+  page.on('requestfailed', (request) => failures.push(request.url()))
+  while (!(await page.getByRole('heading', { name: 'The end' }).isVisible())) {
+    await press(page, 'PageDown')
+    expect(failures).toEqual([])
+  }
 }
 
 test('the app can be installed', async ({ playwright, baseURL }) => {
@@ -136,60 +173,146 @@ test('the app can be installed', async ({ playwright, baseURL }) => {
   }
 })
 
-test('every entry point works offline after the first visit', async ({ page, site }) => {
-  await install(page, site.url)
-  await goOffline(page, site)
-  for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
-    await expectLessonAt(page, site.url + path)
+test.describe('a visitor', () => {
+  test.use({ viewport: { width: 390, height: 844 } })
+
+  const edited = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-90-minutes\nsteps: [win]\n```\n'
+
+  for (const [name, getPath] of Object.entries<() => Promise<string>>({
+    'a scenario': async () => '#/scenario/figure-8',
+    'a Chinese slide': async () => '?lang=zh-CN#/learn/raft-in-90-minutes/17',
+    'an edited slide': async () => `#/learn/${await encodeLessonId(edited)}`,
+  }))
+    test(`of ${name} downloads only that, once, and can reload it offline`, async ({ page, site }) => {
+      const path = await getPath()
+      const host = await startStaticServer(DIST_DIR, 0, { gzip: true })
+      try {
+        await install(page, host.url, path)
+        await settled(page)
+        await expectServedFilesCached(page, host)
+      } finally {
+        await goOffline(page, { ...site, ...host })
+      }
+      const files = listServed(host)
+      expect(files).toEqual([...new Set(files)])
+      expect(files.join()).not.toContain('/course-')
+      expect(files.some(isChinese)).toBe(isChinese(path))
+      expect(host.requests.length).toBeLessThanOrEqual(100)
+      expect(host.requests.reduce((total, { bytes }) => total + bytes, 0)).toBeLessThanOrEqual(800_000)
+      await page.reload()
+      await expect(page.getByRole('main')).toContainText('S5')
+      await settled(page)
+    })
+
+  test('gets a new deployment at once, and keeps that instead', async ({ page, site }) => {
+    await install(page, site.url)
+    await expectServedFilesCached(page, site)
+    await deploy(site.folder, 'v2')
+    const firstRequest = site.requests.length
+    await page.goto('about:blank')
+    await expectLessonAt(page, site.url)
+    await expectVersion(page, 'v2')
+    await expect.poll(() => cachedUrls(page)).not.toContain('-v1.')
+    await expectServedFilesCached(page, { requests: site.requests.slice(firstRequest) })
+    expect(site.requests.length - firstRequest).toBeLessThan(50)
+    expect(await updateButton(page).count()).toBe(0)
+    await goOffline(page, site)
+    await expectLessonAt(page, `${site.url}index.html`)
+  })
 })
 
 test('Build Raft works offline if it was the first page visited', async ({ page, site }) => {
   await install(page, site.url, '#/build')
-  await expectBuildRaftCached(page, site)
+  await expectBuildRaftToRun(page, site.url)
+  await expectServedFilesCached(page, site)
   await goOffline(page, site)
   await expectBuildRaftToRun(page, `${site.url}index.html`)
 })
 
-test('an update waits until it is accepted, and then replaces the old files, including Build Raft’s', async ({
+test('Teach saves everything but other languages and the single file', async ({ page, site }) => {
+  await writeFile(join(site.folder, 'whitewater.html'), 'old')
+  await save(page, site.url)
+  expect(await listUnsaved(page, site)).toEqual((await filesIn(site.folder)).filter(isChinese))
+
+  await test.step('the single file always comes from the host', async () => {
+    const read = () =>
+      page.evaluate(async () => (await fetch('whitewater.html', { cache: 'no-cache' })).text())
+    expect(await read()).toBe('old')
+    await writeFile(join(site.folder, 'whitewater.html'), 'new')
+    expect(await read()).toBe('new')
+    expect(await readFile(join(site.folder, 'service-worker.js'), 'utf8')).not.toContain('whitewater.html')
+  })
+  await test.step('another language is saved once it is used, on any page', async () => {
+    await page.goto(`${site.url}?lang=zh-CN#/board`)
+    await expect.poll(() => listUnsaved(page, site)).toEqual([])
+  })
+  await goOffline(page, site)
+  for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
+    await expectLessonAt(page, site.url + path)
+  await expectBuildRaftToRun(page, site.url)
+})
+
+test('installing saves the app', async ({ page, site }) => {
+  await install(page, site.url)
+  await page.evaluate(() => dispatchEvent(new Event('appinstalled')))
+  await expect.poll(async () => (await listUnsaved(page, site)).every(isChinese)).toBe(true)
+})
+
+test('a failed download is retried, and loses no other file', async ({ page, site }) => {
+  const restore = await removeFile(site, 'assets/export-powerpoint-')
+  await page.goto(`${site.url}#/teach`)
+  await expect(offlineStatus(page, 'offlineInterrupted')).toBeVisible()
+  expect((await listUnsaved(page, site)).every(isChinese)).toBe(true)
+  const firstRequest = site.requests.length
+  await restore()
+  await expect(offlineStatus(page, 'readyOffline')).toBeVisible()
+  expect(listServed({ requests: site.requests.slice(firstRequest) })).toEqual([
+    expect.stringContaining('export-powerpoint'),
+    'index.html',
+  ])
+})
+
+test('Teach says that storage is full', async ({ page, site }) => {
+  const devtools = await page.context().newCDPSession(page)
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin, quotaSize: 2e6 })
+  await page.goto(`${site.url}#/teach`)
+  await expect(offlineStatus(page, 'offlineStorageFull')).toBeVisible()
+})
+
+test('an update waits until it is complete and accepted, and then replaces the old files', async ({
   page,
   site,
 }) => {
-  await install(page, site.url)
-  await page.goto(`${site.url}#/build`)
-  await expectBuildRaftCached(page, site)
-  await page.goto(`${site.url}#/board`)
+  await save(page, site.url)
   await deploy(site.folder, 'v2')
+  const restore = await removeFile(site, 'assets/export-powerpoint-')
   await page.reload()
+  await expect.poll(async () => (await listUnsaved(page, site)).every(isChinese)).toBe(true)
+  await expect(offlineStatus(page, 'readyOffline')).toBeVisible()
+  expect(await updateButton(page).count()).toBe(0)
+  await restore()
   await updateButton(page).waitFor()
   await expectVersion(page, 'v1')
   await acceptUpdate(page, 'v2')
   expect(await cachedUrls(page)).not.toContain('-v1.')
-  await expectBuildRaftCached(page, site)
+  expect((await listUnsaved(page, site)).every(isChinese)).toBe(true)
   await goOffline(page, site)
   await expectLessonAt(page, `${site.url}index.html`)
   await expectVersion(page, 'v2')
 })
 
-test.describe('until Build Raft is opened', () => {
-  test.use({ expectedErrors: /ERR_FAILED|Failed to fetch/ })
-
-  test('its editor and interpreter are not downloaded, and it says so offline', async ({ page, site }) => {
-    const host = await startStaticServer(site.folder)
-    try {
-      await install(page, host.url, '')
-      for (const fragment of ['#/learn', '#/homework']) {
-        await page.goto(`${host.url}?page=${fragment.slice(2)}${fragment}`)
-        await page.getByRole('heading').first().waitFor()
-      }
-      await expectLessonAt(page, host.url)
-    } finally {
-      await goOffline(page, { ...site, ...host })
-    }
-    const buildRaftFiles = await listBuildRaftFiles(site.folder)
-    expect(host.requests.filter(({ file }) => buildRaftFiles.includes(file))).toEqual([])
-    await page.goto(`${host.url}#/build`)
-    await expect(page.getByText(sourceText('buildRaftNotDownloaded'))).toBeVisible()
-  })
+test('those who have all of version 1.0 get all of its successor', async ({ page, site }) => {
+  // Part of what its service worker left, under the names that it used.
+  await install(page, site.url)
+  await page.evaluate(async (scope) => {
+    const cache = await caches.open(`workbox-precache-v2-${scope}`)
+    for (const key of ['index.html?__WB_REVISION__=1', 'assets/zh-CN-12345678.js'])
+      await cache.put(key, new Response())
+  }, site.url)
+  await deploy(site.folder, 'v2')
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready).update())
+  await updateButton(page).waitFor()
+  expect(await listUnsaved(page, site)).toEqual([])
 })
 
 test('a lecture keeps running and loading its chunks while another tab updates twice', async ({
@@ -201,6 +324,7 @@ test('a lecture keeps running and loading its chunks while another tab updates t
   // The board's chunk brings its keyboard shortcuts.
   await expect(page.getByText(sourceText('logsReachable'))).toBeVisible()
   await page.keyboard.press('p')
+  await expect.poll(() => cachedUrls(page)).toContain('index.html?')
   const other = await context.newPage()
   await install(other, site.url)
   for (const version of ['v2', 'v3']) {
@@ -217,10 +341,10 @@ test('a lecture keeps running and loading its chunks while another tab updates t
 })
 
 test('nested and sibling deployments keep their own caches', async ({ page, site }) => {
-  await install(page, site.url)
+  await save(page, site.url)
   for (const name of ['spring', 'fall']) {
     await deploy(join(site.folder, name), name)
-    await install(page, `${site.url}${name}/`)
+    await save(page, `${site.url}${name}/`)
     expect(await updateButton(page).count()).toBe(0)
   }
   await deploy(site.folder, 'v2')
@@ -231,6 +355,68 @@ test('nested and sibling deployments keep their own caches', async ({ page, site
     await expectLessonAt(page, `${site.url}${name}/`)
     await expectVersion(page, name)
   }
+})
+
+test.describe('without a service worker', () => {
+  test.use({ serviceWorkers: 'block' })
+
+  /** Presents a lesson, and drops the connection once the page has stopped downloading. */
+  async function presentOffline(page: Page, site: Site, id: string): Promise<void> {
+    await page.goto(`${site.url}#/learn/${id}`)
+    await settled(page)
+    await press(page, 'p')
+    await expect(async () => {
+      const count = site.requests.length
+      await page.waitForTimeout(1000)
+      expect(site.requests).toHaveLength(count)
+    }).toPass()
+    await goOffline(page, site)
+  }
+
+  test('a lecture that has started can finish', async ({ page, site }) => {
+    await presentOffline(page, site, 'raft-in-90-minutes')
+    await finishLecture(page)
+  })
+
+  test('so can one with an experiment', async ({ page, site }) => {
+    const text = '## Before\n> focus: text\n\nWords.\n\n## Timeouts\n> experiment: figure-16\n\nWords.\n'
+    await presentOffline(page, site, await encodeLessonId(`---\ntitle: Plots\n---\n\n${text}`))
+    await press(page, 'PageDown')
+    await expect(page.getByText(/^([1-9][\d,]*) of \1 runs$/)).toBeVisible()
+  })
+
+  test('Teach says that plain HTTP cannot work offline', async ({ page, site }) => {
+    await page.addInitScript(() => Object.defineProperty(window, 'isSecureContext', { value: false }))
+    await page.goto(`${site.url}#/teach`)
+    await expect(offlineStatus(page, 'offlineNeedsHttps')).toBeVisible()
+  })
+
+  test.describe(() => {
+    test.use({ expectedErrors: /ERR_INTERNET_DISCONNECTED/ })
+
+    test('only the pane that cannot be downloaded fails, and can be tried again', async ({
+      page,
+      context,
+      site,
+    }) => {
+      const markdown = page.getByRole('button', { name: 'Markdown', exact: true })
+      await page.goto(`${site.url}#/teach`)
+      await page.getByRole('button', { name: 'Edit a copy' }).first().click()
+      await markdown.waitFor()
+      await settled(page)
+      await context.setOffline(true)
+      await markdown.click()
+      await page.getByRole('button', { name: 'Try again' }).click()
+      await expect(page.getByRole('alert')).toContainText(sourceText('paneNotLoaded'))
+      await expect(markdown).toBeVisible()
+      await context.setOffline(false)
+      await page.getByRole('button', { name: 'Try again' }).click()
+      await expect(async () => {
+        await markdown.click()
+        await expect(page.locator('.cm-scroller')).toBeVisible({ timeout: 2000 })
+      }).toPass()
+    })
+  })
 })
 
 test.describe('after a redeploy without a service worker', () => {

@@ -188,8 +188,9 @@ test.describe('a chunk that fails to load', () => {
   test('leaves the rest of the page working', async ({ page }) => {
     await page.route('**/assets/ExportPanel-*.js', (route) => route.fulfill({ status: 404 }))
     await openPaused(page)
-    await openExport(page)
-    await expect(page.getByText(sourceText('partNotLoaded'))).toBeVisible()
+    const dialog = await openExport(page)
+    await expect(dialog.getByRole('alert')).toContainText(sourceText('paneNotLoaded'))
+    await page.keyboard.press('Escape')
     await expectToPlay(page)
   })
 

@@ -15,7 +15,7 @@ import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { useGlobalShortcuts } from '#ui/keyboard/use-keyboard-commands.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPage } from '#ui/lazy/lazy-component.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
@@ -44,40 +44,36 @@ function resetUiMode(): void {
   stopPresenting()
 }
 
-const CoursePage = lazyComponent(() =>
+const CoursePage = lazyPage(() =>
   import('#features/course/CoursePage.tsx').then((module) => module.CoursePage),
 )
-const LessonRoute = lazyComponent(() =>
+const LessonRoute = lazyPage(() =>
   import('#features/course/LessonRoute.tsx').then((module) => module.LessonRoute),
 )
-const PracticePage = lazyComponent(() =>
+const PracticePage = lazyPage(() =>
   import('#features/course/PracticePage.tsx').then((module) => module.PracticePage),
 )
-const TeachPage = lazyComponent(() =>
-  import('#features/teach/TeachPage.tsx').then((module) => module.TeachPage),
-)
-const LogBoardPage = lazyComponent(() =>
+const TeachPage = lazyPage(() => import('#features/teach/TeachPage.tsx').then((module) => module.TeachPage))
+const LogBoardPage = lazyPage(() =>
   import('#features/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
 )
-const ExperimentsPage = lazyComponent(() =>
+const ExperimentsPage = lazyPage(() =>
   import('#features/experiments/ExperimentsPage.tsx').then((module) => module.ExperimentsPage),
 )
-const TracePage = lazyComponent(() =>
-  import('#features/trace/TracePage.tsx').then((module) => module.TracePage),
-)
-const BuildRaftRoute = lazyComponent(() =>
+const TracePage = lazyPage(() => import('#features/trace/TracePage.tsx').then((module) => module.TracePage))
+const BuildRaftRoute = lazyPage(() =>
   import('#features/build-raft/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
 )
-const LessonEditorRoute = lazyComponent(() =>
+const LessonEditorRoute = lazyPage(() =>
   import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),
 )
-const HomeworkRoute = lazyComponent(() =>
+const HomeworkRoute = lazyPage(() =>
   import('#features/homework/HomeworkRoute.tsx').then((module) => module.HomeworkRoute),
 )
-const PrintPage = lazyComponent(() =>
+const PrintPage = lazyPage(() =>
   import('#features/slide-export/PrintPage.tsx').then((module) => module.PrintPage),
 )
-const SpeakerNotesPage = lazyComponent(() =>
+const SpeakerNotesPage = lazyPage(() =>
   import('#features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => module.SpeakerNotesPage),
 )
 

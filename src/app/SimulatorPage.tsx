@@ -11,7 +11,7 @@ import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.ts
 import { useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
 import { STEP_BINDINGS } from '#ui/lesson/step-keys.ts'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
@@ -26,7 +26,7 @@ import './forced-colors.css'
 const ScenarioLesson = lazyComponent(() =>
   import('./ScenarioLesson.tsx').then((module) => module.ScenarioLesson),
 )
-const ScenarioStepPanel = lazyComponent(() =>
+const ScenarioStepPanel = lazyPane(() =>
   import('./ScenarioLesson.tsx').then((module) => module.ScenarioStepPanel),
 )
 
@@ -126,9 +126,7 @@ function Caption({ hasSteps }: { hasSteps: boolean }) {
   )
 }
 
-const Timeline = lazyComponent(() =>
-  import('#ui/cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
-)
+const Timeline = lazyPane(() => import('#ui/cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
 
 const TimelinePane = () => (
   <PanelErrorBoundary name={t('The timeline')}>

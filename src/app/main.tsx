@@ -15,7 +15,6 @@ import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App, preloadLessonPage } from './App.tsx'
-import { enableOfflineSupport } from './offline.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 import './tokens.css'
 // Last, so that the style sheets of features override those of the shared UI.
@@ -50,7 +49,10 @@ export async function mountApp(root: Root): Promise<void> {
     showToast(
       t(/* id: translationNotLoaded */ 'The translation could not be loaded. Reload the page to try again.'),
     )
-  enableOfflineSupport()
+  import('#services/offline/offline.ts').then(
+    ({ enableOfflineSupport }) => enableOfflineSupport(),
+    notifyChunkLoadError,
+  )
 }
 
 /** Resolves once the page is not a lesson. A lesson has a run of its own, which should get the spare worker. */

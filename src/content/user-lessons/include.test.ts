@@ -1,11 +1,12 @@
 import { assert, expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { LIBRARY_LESSONS } from '../built-in/find-includable.ts'
+import { LIBRARY_LESSONS } from '../built-in/library-lessons.ts'
 import { READY_LECTURES } from '../lectures/ready-lectures.ts'
 import { formatLesson } from '../lessons/markdown/format-lesson.ts'
 import { MAX_LESSON_STEPS } from '../lessons/markdown/parse-lesson.ts'
 import { getLesson } from '../lessons/testing/lesson-text.ts'
 import { parseLessonFile } from './lesson-file.ts'
+import { loadLessonFile } from './read-lesson-file.ts'
 
 const INTRODUCTION = getLesson('raft-in-ten-minutes')
 const include = (...fields: string[]) => ['```include', ...fields, '```'].join('\n')
@@ -144,5 +145,20 @@ test.for([
     const ids = ['one-server', ...dropped.split(' ')]
     expect(listOriginIds(include(`lesson: ${lesson}`, `steps: [${ids.join(', ')}]`))).toEqual(ids)
     expect(listOriginIds(include(`lesson: ${lesson}`))).not.toContain('when-safe')
+  },
+)
+
+test.each([
+  [`lesson: ${INTRODUCTION.id}`],
+  ['scenario: figure-8'],
+  ['lesson: raft-in-15-minutes', 'steps: [uses]'],
+  ['lesson: no-such-lesson'],
+  ['steps: [uses]'],
+])(
+  'a link, which loads only what it includes, reads “%s” as the editor does',
+  { tags: 'slow' },
+  async (...fields) => {
+    const text = `---\ntitle: A\n---\n${include(...fields)}`
+    expect(await loadLessonFile(text)).toEqual(parseLessonFile(text))
   },
 )

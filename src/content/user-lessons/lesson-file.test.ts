@@ -14,7 +14,8 @@ import { interventionSyntax } from '../lessons/markdown/interventions.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
 import { toLesson } from '../lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
-import { parseLessonFile, withSharedLessonBudget } from './lesson-file.ts'
+import { parseLessonFile } from './lesson-file.ts'
+import { withSharedLessonBudget } from './read-lesson-file.ts'
 
 function parse(text: string): Lesson {
   const parsed = parseLessonFile(text)

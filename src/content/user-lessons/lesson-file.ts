@@ -1,68 +1,8 @@
-import { EventBudgetError, spendEvents, withEventBudget } from '#analysis/goals/event-budget.ts'
-import { t } from '#core/i18n/translate.ts'
-import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { findIncludable } from '../built-in/find-includable.ts'
-import { parseMarkdownDocument } from '../lessons/markdown/document.ts'
-import { MarkdownError } from '../lessons/markdown/error.ts'
-import { describeUnsupportedImage } from '../lessons/markdown/fields.ts'
-import { type ParsedLesson, parseLesson } from '../lessons/markdown/parse-lesson.ts'
-
-/** How many events checking a user's lesson in the editor may simulate. */
-export const MAX_LESSON_EVENTS = 300_000
-
-/** How many events reading a lesson may simulate, which any link can make the page do. The whole course needs 6,000. */
-const MAX_READING_EVENTS = 100_000
-/** How many characters can be parsed in about the time of one event. */
-const CHARACTERS_PER_EVENT = 2
+import { type LessonFileResult, readLessonFile } from './read-lesson-file.ts'
 
 /**
- * Calls a function that parses all the lessons of an assignment. Once they have together cost as much as
- * three of the longest, the rest are rejected at once.
+ * Parses an untrusted lesson file, which may include any built-in lesson. Importing this downloads all of those, so a
+ * page that shows one lesson uses `loadLessonFile`.
  */
-export const withSharedLessonBudget = <T>(parseAll: () => T): T =>
-  withEventBudget(3 * MAX_READING_EVENTS, parseAll)
-
-/** Says that a lesson exceeds its budget of events. */
-export const describeLongLesson = (): string =>
-  t(
-    /* id: lessonSimulatesTooMuch */ 'This lesson takes too long to simulate, so it was not checked. Use earlier times, shorter waits or fewer commands.',
-  )
-
-/** A mistake in a lesson file: its 1-based line, and a sentence for the author. */
-export interface LessonMistake {
-  readonly line: number
-  readonly sentence: string
-}
-
-/** A parsed lesson, or the first mistake in its file. */
-export type LessonFileResult =
-  ({ readonly ok: true } & ParsedLesson) | ({ readonly ok: false } & LessonMistake)
-
-/** Parses an untrusted lesson file. The lesson belongs to no chapter of the course. Mistakes are returned, not thrown. */
-export function parseLessonFile(text: string): LessonFileResult {
-  if (text.length > MAX_LESSON_FILE_LENGTH) {
-    const lines = text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n')
-    const sentence = lines.at(-1)?.includes('data:image/')
-      ? describeUnsupportedImage()
-      : t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
-    return { ok: false, line: lines.length, sentence }
-  }
-  try {
-    // This counts only within `withSharedLessonBudget`.
-    spendEvents(text.length / CHARACTERS_PER_EVENT)
-    const document = parseMarkdownDocument(text)
-    const parsed = withEventBudget(MAX_READING_EVENTS, () => parseLesson(document, findIncludable))
-    return { ok: true, ...parsed, lesson: { ...parsed.lesson, chapter: null, isDeck: true } }
-  } catch (error) {
-    if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }
-    if (error instanceof EventBudgetError) return { ok: false, line: 1, sentence: describeLongLesson() }
-    // A long enough text can exhaust the stack of a regular expression.
-    if (error instanceof RangeError)
-      return { ok: false, line: 1, sentence: t('This file could not be read.') }
-    throw error
-  }
-}
-
-/** Formats a mistake with its line. */
-export const describeLessonMistake = ({ line, sentence }: LessonMistake): string =>
-  t(/* id: lessonMistake */ 'Line {line}: {sentence}', { line, sentence })
+export const parseLessonFile = (text: string): LessonFileResult => readLessonFile(text, findIncludable)

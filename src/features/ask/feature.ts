@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { lazyDialog, lazyPane } from '#ui/lazy/lazy-component.tsx'
 import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
 
 /**
@@ -15,7 +15,7 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
     ),
   },
   slots: {
-    clusterQuestions: lazyComponent(() =>
+    clusterQuestions: lazyPane(() =>
       import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
     ),
   },

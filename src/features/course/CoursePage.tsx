@@ -19,7 +19,7 @@ import './course.css'
 export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {
   const done = useStore(courseProgressStore, (state) => state.done).map((id) => findLesson(id)?.id ?? id)
   return (
-    <PageLayout title={t('Learn Raft by running it')} tabs={<CourseTabs current={part} />}>
+    <PageLayout title={t('Learn Raft by running it')} aside={<CourseTabs current={part} />}>
       {part === 'lessons' && <Lessons done={done} />}
       {part === 'outages' && <Outages done={done} />}
       {part === 'exercises' && <Exercises done={done} />}

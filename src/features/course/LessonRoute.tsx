@@ -17,16 +17,14 @@ import {
   TEACH_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPage } from '#ui/lazy/lazy-component.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 import { useSavedRevision } from './use-saved-revision.ts'
 
-const ChallengeRoute = lazyComponent(() =>
-  import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute),
-)
+const ChallengeRoute = lazyPage(() => import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute))
 
 /** Plays the route's lesson from its step, or shows a not-found page. */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {

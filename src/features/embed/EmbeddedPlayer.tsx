@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
-import { type ReactNode, Suspense, useLayoutEffect } from 'react'
+import { type ReactNode, useLayoutEffect } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { needsCaption } from '#services/lesson-player/current-step.ts'
@@ -109,9 +109,8 @@ const SlideWithoutCluster = ({ step }: { step: LessonStep }) =>
     // biome-ignore lint/a11y/noNoninteractiveTabindex: It scrolls in a low frame.
     <div className="embed-experiment" tabIndex={0}>
       <h2>{step.title}</h2>
-      <Suspense>
-        <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
-      </Suspense>
+
+      <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
     </div>
   )
 

@@ -1,10 +1,11 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
+import { reserveTrialWorker } from './runner/trial-workers.ts'
 import { useExperimentFromSource } from './state/persistence.ts'
 import { useExperimentState } from './state/store.ts'
 import './experiments.css'
@@ -38,6 +39,12 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
       )}
     </div>
   )
+}
+
+/** Keeps a worker ready for the experiments of a lecture. Rendering it also downloads `ExperimentSlide`. */
+export function ExperimentPreloader() {
+  useEffect(reserveTrialWorker, [])
+  return null
 }
 
 function RunCount({ total }: { total: number }) {

@@ -1,6 +1,6 @@
-import { lazy } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
+import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the commands of experiments. The page supplies their handlers, and is loaded on demand. */
 export const experimentsFeatureModule: FeatureModule = {
@@ -13,11 +13,12 @@ export const experimentsFeatureModule: FeatureModule = {
     { id: 'experiment.lesson', label: t('Add the experiment to a new lesson'), keywords: [t('teach')] },
   ],
   slots: {
-    experimentView: lazy(() =>
-      import('./ExperimentSlide.tsx').then((module) => ({ default: module.ExperimentSlide })),
+    experimentView: lazyPane(() => import('./ExperimentSlide.tsx').then((module) => module.ExperimentSlide)),
+    experimentFigure: lazyPane(() =>
+      import('./ExperimentFigure.tsx').then((module) => module.ExperimentFigure),
     ),
-    experimentFigure: lazy(() =>
-      import('./ExperimentFigure.tsx').then((module) => ({ default: module.ExperimentFigure })),
+    experimentPreloader: lazyComponent(() =>
+      import('./ExperimentSlide.tsx').then((module) => module.ExperimentPreloader),
     ),
   },
 }

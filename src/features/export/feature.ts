@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPane } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the image and video export of the Share dialog, which loads on demand because its font data is large. */
 export const exportFeatureModule: FeatureModule = {
@@ -12,6 +12,6 @@ export const exportFeatureModule: FeatureModule = {
     },
   ],
   slots: {
-    imageExport: lazyComponent(() => import('./ExportPanel.tsx').then((module) => module.ExportPanel)),
+    imageExport: lazyPane(() => import('./ExportPanel.tsx').then((module) => module.ExportPanel)),
   },
 }

@@ -11,7 +11,7 @@ import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPage } from '#ui/lazy/lazy-component.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './AssignedItems.tsx'
 import { type Assignment, PROGRAM_ITEM_ID } from './data/assignment.ts'
@@ -30,7 +30,7 @@ import {
 } from './storage.ts'
 import { UpdateNotice } from './UpdateNotice.tsx'
 
-const AssignedProgram = lazyComponent(() =>
+const AssignedProgram = lazyPage(() =>
   import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),
 )
 

@@ -25,7 +25,7 @@ import { tRich } from '#ui/components/rich-message.ts'
 import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPane } from '#ui/lazy/lazy-component.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
@@ -40,7 +40,7 @@ import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
 import './log-board.css'
 
 /** It brings the outlines of the fonts with it. */
-const LogDiagramExport = lazyComponent(() =>
+const LogDiagramExport = lazyPane(() =>
   import('./LogDiagramExport.tsx').then((module) => module.LogDiagramExport),
 )
 

@@ -10,12 +10,14 @@ import { Button } from '#ui/components/Button.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerCaption, DebuggerPane } from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
+import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useIsLessonSuspended, useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { ExperimentStep } from '#ui/lesson/ExperimentStep.tsx'
 import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
+import { preloadSlideParts } from '#ui/slide/preload-slide-parts.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { returnToSlide } from './control/navigation.ts'
 import { getShownAnswers } from './control/shown-answers.ts'
@@ -52,11 +54,21 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
         {hasCluster && <ScreenReaderAnnouncer />}
       </Main>
       <PresentationFooter typedStep={typed} hasCluster={hasCluster} endAction={endAction} />
+      <LessonPreloader />
       <ToastRegion />
       <DialogAndFileDropOverlays />
       {isBlank && <PresentationBlackout />}
     </div>
   )
+}
+
+/** Loads what later steps need, so that the lecture can finish without a connection or a service worker. */
+function LessonPreloader() {
+  useEffect(() => void preloadSlideParts(), [])
+  const hasExperiment = useLessonState((state) =>
+    (state.detourFrom ?? state).lesson.steps.some(({ experiment }) => experiment !== undefined),
+  )
+  return hasExperiment && <FeatureSlot name="experimentPreloader" />
 }
 
 /** The slide with what only the audience window has: live experiments, the debugger and the timeline. */

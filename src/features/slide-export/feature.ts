@@ -1,11 +1,9 @@
 import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPane } from '#ui/lazy/lazy-component.tsx'
 
 /** Registers the part of the Share dialogs that saves slides as PowerPoint or prints them. */
 export const slideExportFeatureModule: FeatureModule = {
   slots: {
-    slideExport: lazyComponent(() =>
-      import('./SlideExportPanel.tsx').then((module) => module.SlideExportPanel),
-    ),
+    slideExport: lazyPane(() => import('./SlideExportPanel.tsx').then((module) => module.SlideExportPanel)),
   },
 }

@@ -39,6 +39,9 @@ export async function renderSlides<Result>(
   document.body.append(container)
   const failure = new AbortController()
   const root = createRoot(container, { onUncaughtError: (error) => failure.abort(error) })
+  // A part that cannot be downloaded leaves a notice or a gap, which must not end up on a slide.
+  const onLoadError = ({ payload }: VitePreloadErrorEvent) => failure.abort(payload)
+  addEventListener('vite:preloadError', onLoadError)
   const simulator = startRunToFreeze()
   const pageNames = getServerNames()
   // At once, because the next page sets names of its own.
@@ -81,6 +84,7 @@ export async function renderSlides<Result>(
     root.unmount()
     container.remove()
     simulator.close()
+    removeEventListener('vite:preloadError', onLoadError)
     signal.removeEventListener('abort', restoreNames)
     if (!signal.aborted) restoreNames()
   }

@@ -12,6 +12,7 @@ import { ShareLoadedLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignmentList } from './AssignmentList.tsx'
 import { LessonList, presentLesson } from './LessonList.tsx'
+import { OfflineStatus } from './OfflineStatus.tsx'
 import './teach.css'
 
 /** The page for teachers: the ready lectures, and the lessons and assignments that are saved in this browser. */
@@ -23,7 +24,7 @@ export function TeachPage() {
     openDialog('shareLesson')
   }
   return (
-    <PageLayout title={t('Teach with a live cluster')}>
+    <PageLayout title={t('Teach with a live cluster')} aside={<OfflineStatus />}>
       <p className="page-about">
         {t(
           'Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.',

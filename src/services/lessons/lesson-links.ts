@@ -1,7 +1,7 @@
 // A link to a user's lesson holds the lesson's Markdown in place of an ID, as in `#/learn/m1.…`.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { describeLessonMistake, parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { describeLessonMistake, loadLessonFile } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
@@ -75,7 +75,7 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   const found = await loadLessonText(idOrLink)
   if (typeof found === 'string') return found
   const { text, saved } = found
-  const parsed = parseLessonFile(text)
+  const parsed = await loadLessonFile(text)
   if (!parsed.ok) return joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed))
   const { formerIds: _, ...written } = parsed.lesson
   const lesson = { ...written, title: written.title || t('Untitled lesson') }

@@ -8,7 +8,14 @@ export function reloadPage(): void {
   activateUpdate().then(reload, reload)
 }
 
-async function activateUpdate(): Promise<void> {
+/** Like `reloadPage`, but only if the host answers. Otherwise the browser's error page might replace a working tab. */
+export function reloadPageIfOnline(): void {
+  // The service worker answers only GET requests.
+  fetch(location.href, { method: 'HEAD', cache: 'no-store' }).then(reloadPage, () => undefined)
+}
+
+/** Has a waiting service worker take over, if there is one. */
+export async function activateUpdate(): Promise<void> {
   const waiting = (await navigator.serviceWorker.getRegistration())?.waiting
   if (!waiting) return
   await new Promise((resolve) => {

@@ -23,7 +23,7 @@ export const CHUNK_GROUPS = Object.entries({ ...STARTUP_MODULES, ...LINK_MODULES
   }),
 )
 
-/** Returns a chunk's file name pattern. The service worker knows the code editor by its name, whichever pages share it. */
+/** Returns a chunk's file name pattern. The code editor keeps its name whichever pages share it, so that tests can tell when it loads. */
 export const nameChunkFile = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>
   `assets/${moduleIds.some((id) => id.includes('/@codemirror/')) ? 'build-raft-editor' : '[name]'}-[hash].js`
 

@@ -1,3 +1,5 @@
+import { readdirSync } from 'node:fs'
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
 import type { Plugin } from 'vite'
@@ -5,6 +7,7 @@ import { VitePWA } from 'vite-plugin-pwa'
 
 const EMBED_ELEMENT = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
 const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', import.meta.url))
+const LOCALES_FOLDER = fileURLToPath(new URL('../../content/locales', import.meta.url))
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */
 const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
 
@@ -49,7 +52,7 @@ export const browserSupportPlugin = (): Plugin => ({
   ],
 })
 
-/** Builds the service worker and injects the list of files to precache. The app registers the worker itself. */
+/** Builds the service worker and injects the list of the app's files. The app registers the worker itself. */
 export const serviceWorkerPlugin = (): Plugin[] =>
   VitePWA({
     // The generated worker would delete the chunks that a lecture in another tab has yet to load.
@@ -62,7 +65,15 @@ export const serviceWorkerPlugin = (): Plugin[] =>
     injectManifest: {
       rollupFormat: 'iife',
       globPatterns: ['**/*'],
-      // Only other sites and link previews request these.
-      globIgnores: ['raft-scenario.js', 'screenshot.png'],
+      // Only other sites and link previews request the first two. The single file always comes from the host.
+      globIgnores: ['raft-scenario.js', 'screenshot.png', 'whitewater.html'],
+      buildPlugins: { vite: [translatedLocalesPlugin()] },
     },
   })
+
+/** Tells the service worker which languages have a catalog. */
+function translatedLocalesPlugin(): Plugin {
+  const catalogs = readdirSync(LOCALES_FOLDER).filter((name) => name.endsWith('.po'))
+  const locales = JSON.stringify(catalogs.map((name) => basename(name, '.po')))
+  return { name: 'whitewater-locales', config: () => ({ define: { TRANSLATED_LOCALES: locales } }) }
+}

@@ -4,10 +4,10 @@ import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type Step } from '#core/scena
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
-import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { lazyPane } from '../lazy/lazy-component.tsx'
 
 /** `CloseUp`, which is downloaded when a step first shows one. */
-export const LazyCloseUp = lazyComponent(() => import('./CloseUp.tsx').then((module) => module.CloseUp))
+export const LazyCloseUp = lazyPane(() => import('./CloseUp.tsx').then((module) => module.CloseUp))
 
 /** Returns the close-up that a step shows, if any. */
 export const findCloseUp = ({ shows }: Pick<Step, 'shows'>): CloseUpId | undefined =>

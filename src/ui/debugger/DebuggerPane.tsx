@@ -10,7 +10,7 @@ import { Menu } from '../components/DropdownMenu.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
-import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { lazyPane } from '../lazy/lazy-component.tsx'
 import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import {
   type DebuggerTab,
@@ -39,7 +39,7 @@ export function DebuggerPane(props: DebuggerPaneProps) {
   )
 }
 
-const DebuggerTabs = lazyComponent(() => import('./DebuggerTabs.tsx').then((module) => module.DebuggerTabs))
+const DebuggerTabs = lazyPane(() => import('./DebuggerTabs.tsx').then((module) => module.DebuggerTabs))
 
 const DEBUGGER_LABEL = t('Algorithm and variables')
 

@@ -23,13 +23,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
     return (
       <div className="failure" role="alert">
         <h2>{t('This page could not be loaded')}</h2>
-        <p>
-          {currentRoute().kind === 'build'
-            ? t(
-                /* id: buildRaftNotDownloaded */ 'Build Raft works offline only after you have opened it online. Check your connection, then reload the page.',
-              )
-            : t('The site may have been updated. Check your connection, then reload the page.')}
-        </p>
+        <p>{t('Check your connection, then reload the page. Your work is safe.')}</p>
         <div className="button-row failure-actions">
           <ReloadButton />
         </div>

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'
 import { t } from '#core/i18n/translate.ts'
 import { notifyUnexpectedError } from '#services/ui-state/errors.ts'
@@ -67,7 +67,7 @@ export function ToastErrorBoundary({ children, onError }: ToastErrorBoundaryProp
   }
   return (
     <RunErrorBoundary fallback={() => null} onError={handleError}>
-      <Suspense>{children}</Suspense>
+      {children}
     </RunErrorBoundary>
   )
 }

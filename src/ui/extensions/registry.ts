@@ -36,6 +36,8 @@ export interface FeatureSlotProps {
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }
   /** Slot for a still image of an experiment's results.  */
   experimentFigure: { source: string }
+  /** Slot for the component that keeps experiments ready to run without a connection. It draws nothing. */
+  experimentPreloader: object
   /** Slot for the component that lets a presenter control the current view remotely. */
   remoteControl: object
   /** Slot for the tab of the Share dialog that exports an image or a video. */

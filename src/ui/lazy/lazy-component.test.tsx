@@ -1,8 +1,9 @@
 // @vitest-environment jsdom
-import { act, cleanup, fireEvent, render } from '@testing-library/react'
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { Component, type ComponentType, type PropsWithChildren } from 'react'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
-import { lazyComponent } from './lazy-component.tsx'
+import { CHUNK_LOAD_ERROR_MESSAGE, setToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { lazyComponent, lazyPane } from './lazy-component.tsx'
 
 afterEach(cleanup)
 
@@ -48,4 +49,28 @@ test('Escape cancels a stalled download, and the browser keeps its own keys', ()
   expect(onCancel).not.toHaveBeenCalled()
   fireEvent.keyDown(document.body, { key: 'Escape' })
   expect(onCancel).toHaveBeenCalledOnce()
+})
+
+test('a part that cannot be downloaded leaves its page in place', async () => {
+  onTestFinished(() => setToast(null))
+  const Lazy = lazyComponent<object>(() => Promise.reject(new Error('offline')))
+  await act(async () =>
+    render(
+      <main>
+        <Lazy />
+      </main>,
+      { wrapper: Boundary },
+    ),
+  )
+  expect(screen.queryByRole('main')).not.toBeNull()
+  expect(uiStore.getState().toast?.text).toBe(CHUNK_LOAD_ERROR_MESSAGE)
+})
+
+test('a pane that cannot be downloaded offers another try', async () => {
+  const load = vi.fn(async (): Promise<ComponentType> => () => 'The pane')
+  const Lazy = lazyPane(load.mockRejectedValueOnce(new Error('offline')))
+  const { container } = render(<Lazy />, { wrapper: Boundary })
+  const retry = await screen.findByRole('button', { name: 'Try again' })
+  await act(async () => fireEvent.click(retry))
+  expect(container.textContent).toBe('The pane')
 })

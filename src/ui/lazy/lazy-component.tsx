@@ -1,7 +1,9 @@
 import { type ComponentType, createElement, useLayoutEffect, useState } from 'react'
-import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { reloadPageIfOnline } from '#services/ui-state/reload.ts'
+import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { usePendingWork } from '../hooks/use-pending-work.ts'
 import { blockKeyPresses } from './block-keys.ts'
+import { LoadFailure } from './LoadFailure.tsx'
 
 interface LazyComponentOptions {
   /**
@@ -9,51 +11,79 @@ interface LazyComponentOptions {
    * ignored, and Escape calls this function.
    */
   readonly onCancel?: () => void
+  /**
+   * What a failed download does: show a `toast`, show a `notice` in the component's place, or `throw` to the nearest
+   * error boundary. The default is a toast or, with `onCancel`, to throw to the boundary that closes the component.
+   */
+  readonly onFailure?: 'toast' | 'notice' | 'throw'
 }
 
+type Load<Props> = () => Promise<ComponentType<Props>>
+
 /**
- * Returns a component that downloads its code when it is first rendered, and renders nothing until then. A failed
- * download is thrown to the nearest error boundary. Its `preload` downloads the code in advance, and never rejects.
+ * Returns a component that downloads its code when it is first rendered, and renders nothing until then or if that
+ * fails. Its `preload` downloads the code in advance, and never rejects.
  *
  * Unlike `React.lazy` it does not suspend, because React keeps a fallback on screen for at least 300 ms.
  */
 export function lazyComponent<Props extends object>(
-  load: () => Promise<ComponentType<Props>>,
-  { onCancel }: LazyComponentOptions = {},
+  load: Load<Props>,
+  { onCancel, onFailure = onCancel ? 'throw' : 'toast' }: LazyComponentOptions = {},
 ): ComponentType<Props> & { readonly preload: () => Promise<void> } {
-  const source: Source<Props> = { load, onCancel, loaded: null }
+  const source: Source<Props> = { load, onCancel, onFailure, loaded: null }
   const preload = async () => {
     source.loaded = await load().catch(() => null)
   }
   return Object.assign((props: Props) => createElement(LazyComponent<Props>, { source, props }), { preload })
 }
 
+/** Like `lazyComponent`, for a part of a page that has room to say that it failed, and to offer another try. */
+export const lazyPane = <Props extends object>(load: Load<Props>) =>
+  lazyComponent(load, { onFailure: 'notice' })
+
+/** Like `lazyComponent`, for a whole page. The router shows its failure. */
+export const lazyPage = <Props extends object>(load: Load<Props>) =>
+  lazyComponent(load, { onFailure: 'throw' })
+
 /** Like `lazyComponent`, for a dialog that `openDialog` opens. */
 export const lazyDialog = (load: () => Promise<ComponentType>): ComponentType =>
   lazyComponent(load, { onCancel: closeDialog })
 
 interface Source<Props> {
-  readonly load: () => Promise<ComponentType<Props>>
+  readonly load: Load<Props>
   readonly onCancel: (() => void) | undefined
+  readonly onFailure: LazyComponentOptions['onFailure']
   loaded: ComponentType<Props> | null
 }
 
+type Download<Props> =
+  | { readonly kind: 'loading'; readonly isRetry?: true }
+  | { readonly kind: 'loaded'; readonly Component: ComponentType<Props> }
+  | { readonly kind: 'failed'; readonly error: unknown }
+
 function LazyComponent<Props extends object>({ source, props }: { source: Source<Props>; props: Props }) {
-  const [Component, setComponent] = useState(() => source.loaded)
-  usePendingWork(Component === null)
+  const [download, setDownload] = useState<Download<Props>>(
+    source.loaded ? { kind: 'loaded', Component: source.loaded } : { kind: 'loading' },
+  )
+  usePendingWork(download.kind === 'loading')
   useLayoutEffect(() => {
-    if (Component !== null) return
+    if (download.kind !== 'loading') return
     source.load().then(
-      (component) => {
-        source.loaded = component
-        setComponent(() => component)
+      (Component) => {
+        source.loaded = Component
+        setDownload({ kind: 'loaded', Component })
       },
-      (error) =>
-        setComponent(() => {
-          throw error
-        }),
+      (error) => {
+        setDownload({ kind: 'failed', error })
+        if (source.onFailure === 'toast') notifyChunkLoadError()
+        // Some browsers remember a failed import, and a new deployment may have replaced the file.
+        if (download.isRetry) reloadPageIfOnline()
+      },
     )
     return source.onCancel && blockKeyPresses(source.onCancel)
-  }, [Component, source])
-  return Component && createElement(Component, props)
+  }, [download, source])
+  if (download.kind === 'loaded') return createElement(download.Component, props)
+  if (download.kind === 'loading' || source.onFailure === 'toast') return null
+  if (source.onFailure === 'throw') throw download.error
+  return <LoadFailure onRetry={() => setDownload({ kind: 'loading', isRetry: true })} />
 }

@@ -1,5 +1,4 @@
 import { Undo2 } from 'lucide-react'
-import { Suspense } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
 import { Button } from '../components/Button.tsx'
@@ -21,14 +20,12 @@ export const useDetourEndLabel = (): string | null =>
 export function ExperimentStep({ source }: { source: string }) {
   const run = useRun()
   return (
-    <Suspense fallback={<div aria-busy="true" />}>
-      <FeatureSlot
-        key={source}
-        name="experimentView"
-        source={source}
-        onWatch={(scenario) => startDetour(run, scenario)}
-      />
-    </Suspense>
+    <FeatureSlot
+      key={source}
+      name="experimentView"
+      source={source}
+      onWatch={(scenario) => startDetour(run, scenario)}
+    />
   )
 }
 

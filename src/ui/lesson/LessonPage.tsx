@@ -44,7 +44,7 @@ import {
 } from '../hooks/use-lesson-state.ts'
 import { useNotice } from '../hooks/use-notice.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
-import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { lazyComponent, lazyPane } from '../lazy/lazy-component.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './ExperimentStep.tsx'
 import { LessonLayout } from './LessonLayout.tsx'
@@ -59,9 +59,7 @@ import { StepPanel } from './StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 
-const Timeline = lazyComponent(() =>
-  import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline),
-)
+const Timeline = lazyPane(() => import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
 
 const ShareDialog = lazyComponent(
   () => import('./ShareLessonDialog.tsx').then((module) => module.ShareLoadedLessonDialog),

@@ -18,21 +18,19 @@ import { formatServerName } from '../components/format.ts'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
-import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { lazyPane } from '../lazy/lazy-component.tsx'
 import { Feedback, Reply } from './Feedback.tsx'
 
 import { ShuffleSeedContext, useStepQuestionId } from './lesson-answers.ts'
 import { MarkupText } from './MarkupText.tsx'
 import { useFamiliarTerms } from './use-familiar-terms.ts'
 
-const DecisionFeedback = lazyComponent(() =>
+const DecisionFeedback = lazyPane(() =>
   import('./DecisionFeedback.tsx').then((module) => module.DecisionFeedback),
 )
-const MajorityPicker = lazyComponent(() =>
-  import('./MajorityPicker.tsx').then((module) => module.MajorityPicker),
-)
+const MajorityPicker = lazyPane(() => import('./MajorityPicker.tsx').then((module) => module.MajorityPicker))
 
-const GoalTask = lazyComponent(() => import('./goal/GoalTask.tsx').then((module) => module.GoalTask))
+const GoalTask = lazyPane(() => import('./goal/GoalTask.tsx').then((module) => module.GoalTask))
 
 /**
  * Shows the text and question of the lesson's current step. While playback moves toward the step, it shows only the

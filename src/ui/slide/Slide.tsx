@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
-import { type CSSProperties, type ReactNode, Suspense, useMemo, useRef } from 'react'
+import { type CSSProperties, type ReactNode, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -126,11 +126,7 @@ function Picture({ fontSize }: { readonly fontSize: number }) {
   // A close-up needs the width more than the rules do.
   const hasRules = useCloseUp().ring === undefined
   if (step?.experiment !== undefined)
-    return (
-      <Suspense fallback={<div aria-busy="true" />}>
-        <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
-      </Suspense>
-    )
+    return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
   if (step?.scene === null) return <TextSlide key={step.id} step={{ ...step, title: '' }} />
   return (
     <>

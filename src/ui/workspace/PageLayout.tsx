@@ -5,13 +5,13 @@ import './page-layout.css'
 
 interface Props {
   readonly title: string
-  /** Links to the other pages of the same section, shown beside the title. */
-  readonly tabs?: ReactNode
+  /** Shown beside the title, such as links to the other pages of the same section. */
+  readonly aside?: ReactNode
   readonly children: ReactNode
 }
 
 /** The layout of a page that scrolls like a document: the site header, a title and the content. */
-export function PageLayout({ title, tabs, children }: Props) {
+export function PageLayout({ title, aside, children }: Props) {
   useFocusRecovery()
   return (
     <div className="page">
@@ -19,7 +19,7 @@ export function PageLayout({ title, tabs, children }: Props) {
       <main>
         <div className="page-top">
           <h1>{title}</h1>
-          {tabs}
+          {aside}
         </div>
         {children}
       </main>

@@ -6,12 +6,12 @@ import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
 import { Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun } from '../hooks/run-context.ts'
-import { lazyComponent } from '../lazy/lazy-component.tsx'
+import { lazyPane } from '../lazy/lazy-component.tsx'
 import { STATE_TABS } from './panel-names.ts'
 
 const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   variables: VariablesTable,
-  roles: lazyComponent(() => import('../close-up/Figure.tsx').then((module) => module.RolesPanel)),
+  roles: lazyPane(() => import('../close-up/Figure.tsx').then((module) => module.RolesPanel)),
   clients: ClientsPanel,
 }
 

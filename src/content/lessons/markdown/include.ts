@@ -57,7 +57,8 @@ const includeSyntax = objectSyntax<IncludeFields>({
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
 })
 
-const FULL_LECTURE: BuiltInId = { kind: 'lesson', id: 'raft-in-90-minutes' }
+/** The lecture in which `readInclude` also looks for the steps of any other. */
+export const FULL_LECTURE: BuiltInId = { kind: 'lesson', id: 'raft-in-90-minutes' }
 
 /**
  * Reads an `include` block. A lesson must still open after an update has removed something that it includes, so that
@@ -69,11 +70,9 @@ export function readInclude(
   block: IncludeBlock,
   find: FindIncludable,
 ): { steps: LessonStep[]; missing: string[] } {
-  const { line, fields, group } = block
-  const { lesson, scenario, sectionOf, steps: ids, ...overrides } = includeSyntax.read(fields)
-  const id = lesson ?? scenario
-  if (id === undefined) throw new MarkdownError(line, t('The field “{name}” is missing.', { name: 'lesson' }))
-  const kind = lesson === undefined ? 'scenario' : 'lesson'
+  const { fields, group } = block
+  const { lesson: _, scenario: __, sectionOf, steps: ids, ...overrides } = includeSyntax.read(fields)
+  const { kind, id } = readIncludeSource(block)
   const source = find({ kind, id })
   if (source === undefined) return { steps: [], missing: [id] }
   // A slide that an update has dropped from a shorter lecture is still in the longest.
@@ -94,6 +93,17 @@ export function readInclude(
       .flat()
       .flatMap((stepId) => (indexOf(stepId) === -1 ? `${id}/${stepId}` : [])),
   }
+}
+
+/**
+ * Returns the lesson or scenario that an `include` block names.
+ * @throws MarkdownError If the block is malformed.
+ */
+export function readIncludeSource({ line, fields }: IncludeBlock): BuiltInId {
+  const { lesson, scenario } = includeSyntax.read(fields)
+  if (lesson !== undefined) return { kind: 'lesson', id: lesson }
+  if (scenario !== undefined) return { kind: 'scenario', id: scenario }
+  throw new MarkdownError(line, t('The field “{name}” is missing.', { name: 'lesson' }))
 }
 
 /** @throws MarkdownError If the step is not valid with the overrides. */

@@ -11,7 +11,6 @@ import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { keepBuildRaftOffline } from '../state/offline-cache.ts'
 import { type BuildRaftOptions, ProgramSession } from '../state/program-session.ts'
 import { CodeEditor, type CodeEditorHandle } from './CodeEditor.tsx'
 import { ProgramClusterView } from './ProgramClusterView.tsx'
@@ -46,7 +45,6 @@ export function BuildRaftPage({ options, brief, header }: Props) {
   const cluster = useRef<HTMLDivElement>(null)
   const presenting = useUiState(isPresenting)
   useEffect(() => session.start(), [session])
-  useEffect(() => void keepBuildRaftOffline(), [])
   useKeyboardCommands({ target: session.run, only: COMMANDS })
   useFocusRecovery()
   usePageTitle(t('Build Raft'))

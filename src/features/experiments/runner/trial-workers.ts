@@ -13,6 +13,7 @@ const MAX_DRAIN_MS = 200
 const MAX_IDLE_MS = 30_000
 
 const spares = new Set<ReusableWorker>()
+let isReserved = false
 
 /**
  * Returns a connection to a spare worker, or to a new one. Its `terminate` makes the worker a spare again. A
@@ -21,6 +22,19 @@ const spares = new Set<ReusableWorker>()
 export function borrowTrialWorker(): TrialPort {
   const [worker = new ReusableWorker()] = spares
   return worker.lend()
+}
+
+/**
+ * Starts a worker, and terminates no healthy one until the returned function is called. A new worker needs its script,
+ * which may be out of reach by then.
+ */
+export function reserveTrialWorker(): () => void {
+  isReserved = true
+  borrowTrialWorker().terminate()
+  return () => {
+    isReserved = false
+    for (const worker of spares) worker.discard()
+  }
 }
 
 class ReusableWorker {
@@ -63,7 +77,7 @@ class ReusableWorker {
       } else if (--this.unwanted === 0) clearTimeout(this.drainTimer)
     }
     port.onerror = (event) => {
-      if (this.unwanted > 0) return this.discard()
+      if (this.unwanted > 0 || this.borrower === null) return this.discard()
       this.hasFailed = true
       this.borrower?.onerror?.(event)
     }
@@ -74,15 +88,15 @@ class ReusableWorker {
     this.borrower = null
     if (this.hasFailed) return this.discard()
     if (this.unwanted === 0 && this.pending.length > 0)
-      this.drainTimer = setTimeout(() => this.discard(), MAX_DRAIN_MS)
+      this.drainTimer = setTimeout(() => isReserved || this.discard(), MAX_DRAIN_MS)
     this.unwanted += this.pending.length
     this.pending = []
-    this.idleTimer = setTimeout(() => this.discard(), MAX_IDLE_MS)
+    this.idleTimer = setTimeout(() => isReserved || this.discard(), MAX_IDLE_MS)
     spares.add(this)
   }
 
   /** Terminates the worker. If it is borrowed, a new worker takes over the borrower's requests. */
-  private discard(): void {
+  discard(): void {
     clearTimeout(this.drainTimer)
     clearTimeout(this.idleTimer)
     spares.delete(this)

@@ -1,6 +1,6 @@
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
-import type { LessonMistake } from '#content/user-lessons/lesson-file.ts'
+import type { LessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'

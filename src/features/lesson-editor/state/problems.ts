@@ -3,12 +3,12 @@ import type { LessonStep } from '#content/lessons/lesson.ts'
 import { findStepProblems, type LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
 import { describeMissingIncludes } from '#content/lessons/markdown/parse-lesson.ts'
 import { readMap } from '#content/lessons/markdown/syntax.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import {
   describeLongLesson,
   type LessonMistake,
   MAX_LESSON_EVENTS,
-  parseLessonFile,
-} from '#content/user-lessons/lesson-file.ts'
+} from '#content/user-lessons/read-lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { listBrokenLinks } from './broken-links.ts'
 

@@ -1,6 +1,6 @@
 import { matchSorter } from 'match-sorter'
 import { Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
-import { LIBRARY_LESSONS } from '#content/built-in/find-includable.ts'
+import { LIBRARY_LESSONS } from '#content/built-in/library-lessons.ts'
 import { EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'

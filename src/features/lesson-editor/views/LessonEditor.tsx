@@ -1,7 +1,7 @@
 import { ChevronLeft, Redo2, Undo2, X } from 'lucide-react'
 import { use, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -22,7 +22,7 @@ import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext, useRun } from '#ui/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/hooks/use-file-picker.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import { lazyPane } from '#ui/lazy/lazy-component.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { updateTitleSlide } from '../model/edits.ts'
 import { EditorSession } from '../state/editor-session.ts'
@@ -39,7 +39,7 @@ import { describeExcessLength } from './TextField.tsx'
 import { useEditorCommands } from './use-editor-commands.ts'
 import './lesson-editor.css'
 
-const MarkdownView = lazyComponent(() => import('./MarkdownView.tsx').then((module) => module.MarkdownView))
+const MarkdownView = lazyPane(() => import('./MarkdownView.tsx').then((module) => module.MarkdownView))
 
 interface Props {
   readonly initial: LessonText

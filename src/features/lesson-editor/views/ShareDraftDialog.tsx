@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'

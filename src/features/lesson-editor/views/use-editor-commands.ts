@@ -1,6 +1,6 @@
 import type { RefObject } from 'react'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
-import { describeLessonMistake } from '#content/user-lessons/lesson-file.ts'
+import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'

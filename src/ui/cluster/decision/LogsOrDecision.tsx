@@ -1,5 +1,5 @@
 import { useShowsDecisionBoard } from '../../hooks/use-lesson-state.ts'
-import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { lazyPane } from '../../lazy/lazy-component.tsx'
 import { LogMatrix } from '../logs/LogMatrix.tsx'
 
 interface Props {
@@ -18,6 +18,4 @@ export function LogsOrDecision({ minFontSize, hasAudience = false }: Props) {
   )
 }
 
-const DecisionBoard = lazyComponent(() =>
-  import('./DecisionBoard.tsx').then((module) => module.DecisionBoard),
-)
+const DecisionBoard = lazyPane(() => import('./DecisionBoard.tsx').then((module) => module.DecisionBoard))

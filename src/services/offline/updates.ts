@@ -1,0 +1,58 @@
+import { t } from '#core/i18n/translate.ts'
+import { currentRoute } from '../routing/navigation.ts'
+import { activateUpdate, reloadPage } from '../ui-state/reload.ts'
+import { isPresenting, showToast, uiStore } from '../ui-state/ui-store.ts'
+import { hasSavedApp } from './protocol.ts'
+import { retryWithBackoff } from './retry.ts'
+
+/**
+ * Looks for a new version, and offers it in a toast once it is complete. It never forces a reload, unlike the PWA
+ * plugin's `registerSW`, which reloads every tab when one of them accepts an update.
+ */
+export function watchForUpdates(registration: ServiceWorkerRegistration): void {
+  const check = () => {
+    // A first installation also passes through `waiting`, but it has no active worker to replace.
+    if (registration.waiting !== null && registration.active !== null) void handleUpdate(registration.scope)
+  }
+  const watchInstallation = () => registration.installing?.addEventListener('statechange', check)
+  registration.addEventListener('updatefound', watchInstallation)
+  // The browser's own update check may have started, or finished, before this code runs.
+  watchInstallation()
+  check()
+  if (registration.active !== null) void retryWithBackoff(() => downloadUpdate(registration))
+}
+
+/** Resolves to `false` if there is a new version that could not be downloaded. */
+async function downloadUpdate(registration: ServiceWorkerRegistration): Promise<boolean> {
+  // Without a connection, the next visit is soon enough to ask.
+  await registration.update().catch(() => undefined)
+  const worker = registration.installing
+  if (worker === null) return true
+  await new Promise((resolve) => worker.addEventListener('statechange', resolve))
+  return worker.state !== 'redundant'
+}
+
+async function handleUpdate(scopeUrl: string): Promise<void> {
+  if (await hasSavedApp(scopeUrl)) whenNotPresenting(offerUpdate)
+  // Without a saved app the page comes from the network, so only the service worker is out of date.
+  else await activateUpdate()
+}
+
+function offerUpdate(): void {
+  // The speaker window is part of a running lecture.
+  if (currentRoute().kind === 'speaker') return
+  showToast(t('A new version of this page is available.'), 'plain', {
+    label: t('Update now'),
+    run: reloadPage,
+  })
+}
+
+/** Runs `callback` immediately or, in presentation mode, once the presentation ends. */
+function whenNotPresenting(callback: () => void): void {
+  if (!isPresenting()) return callback()
+  const unsubscribe = uiStore.subscribe(() => {
+    if (isPresenting()) return
+    unsubscribe()
+    callback()
+  })
+}

@@ -1,0 +1,20 @@
+import { useLayoutEffect } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { CHUNK_LOAD_ERROR_MESSAGE, setToast, uiStore } from '#services/ui-state/ui-store.ts'
+import '../errors/failure.css'
+
+/** Takes the place of a pane whose code could not be downloaded. */
+export function LoadFailure({ onRetry }: { readonly onRetry: () => void }) {
+  useLayoutEffect(() => {
+    // Every failed import raises this toast, which would say the same again.
+    if (uiStore.getState().toast?.text === CHUNK_LOAD_ERROR_MESSAGE) setToast(null)
+  }, [])
+  return (
+    <div className="panel-failure" role="alert">
+      <p>{t(/* id: paneNotLoaded */ 'This part could not be loaded. Check your connection.')}</p>
+      <button type="button" className="button small" onClick={onRetry}>
+        {t('Try again')}
+      </button>
+    </div>
+  )
+}

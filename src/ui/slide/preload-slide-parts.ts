@@ -1,0 +1,20 @@
+/**
+ * Downloads the code that slides load on demand, so that a lecture can finish if the connection drops. Experiments
+ * have a slot for that. Never rejects.
+ */
+export const preloadSlideParts = (): Promise<unknown> =>
+  Promise.allSettled([
+    import('../close-up/CloseUp.tsx'),
+    import('../close-up/Figure.tsx'),
+    import('../cluster/caption/caption-text.ts'),
+    import('../cluster/decision/DecisionBoard.tsx'),
+    import('../cluster/playback/EditableClock.tsx'),
+    import('../cluster/ring/BugsChip.tsx'),
+    import('../cluster/ring/drawing/StepMarks.tsx'),
+    import('../debugger/DebuggerTabs.tsx'),
+    import('../lesson/DecisionFeedback.tsx'),
+    import('../lesson/goal/GoalBar.tsx'),
+    import('../lesson/goal/GoalTask.tsx'),
+    import('../lesson/MajorityPicker.tsx'),
+    import('../lesson/StepRules.tsx'),
+  ])
