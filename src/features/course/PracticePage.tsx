@@ -13,7 +13,6 @@ import {
   isKnownPracticeRoute,
   openPracticeSession,
   savePracticeSession,
-  withSavedTally,
   withSubmittedAnswer,
 } from './practice-session.ts'
 
@@ -47,7 +46,7 @@ export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
       series={{ home: EXERCISES_HOME, status: tally, next: practiceUrlFragment(topic, nextSeed) }}
       question={question}
       answer={session.answer}
-      onAnswer={(answer) => setSession(withSubmittedAnswer(withSavedTally(session), answer))}
+      onAnswer={(answer) => setSession(withSubmittedAnswer(session, answer))}
     />
   )
 }

@@ -1,18 +1,30 @@
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
   getSessionQuestion,
   openPracticeSession,
   savePracticeSession,
-  withSavedTally,
   withSubmittedAnswer,
 } from './practice-session.ts'
 
 const open = (topic: string | null, seed: number | null) =>
   openPracticeSession({ kind: 'practice', topic, seed }, 99)
 
+beforeEach(() => {
+  for (const key of safeLocalStorage.keys()) safeLocalStorage.remove(key)
+})
+
+test('a question counts once, after going back to it and in a second tab', () => {
+  const [first, otherTab] = [open('vote', 7), open('vote', 7)]
+  const { solution } = getSessionQuestion(first)
+  savePracticeSession(withSubmittedAnswer(first, solution))
+  savePracticeSession(open('vote', 8))
+  const counted = { answer: solution, answered: 1, correct: 1 }
+  expect(open('vote', 7)).toMatchObject(counted)
+  expect(withSubmittedAnswer(otherTab, [99])).toMatchObject(counted)
+})
+
 test('an answer comes back with its question, and another question keeps only the tally', () => {
-  safeLocalStorage.set('whitewater.practice', '{}')
   const first = open('vote', 7)
   const answered = withSubmittedAnswer(first, getSessionQuestion(first).solution)
   savePracticeSession(answered)
@@ -34,10 +46,9 @@ test.each([
 })
 
 test('a tab that was opened earlier adds to the tally of the others', () => {
-  safeLocalStorage.set('whitewater.practice', '{}')
   const [earlier, later] = [open('vote', 7), open('vote', 8)]
   for (const session of [later, earlier])
-    savePracticeSession(withSubmittedAnswer(withSavedTally(session), getSessionQuestion(session).solution))
+    savePracticeSession(withSubmittedAnswer(session, getSessionQuestion(session).solution))
   expect(open(null, null)).toMatchObject({ seed: 7, answered: 2, correct: 2 })
 })
 
@@ -57,7 +68,6 @@ test('a session from version 0.1 keeps its tally, and its answer is still right'
 })
 
 test('asking for the solution closes the question, and leaves the tally alone', () => {
-  safeLocalStorage.set('whitewater.practice', '{}')
   savePracticeSession(withSubmittedAnswer(open('vote', 7), []))
   expect(open('vote', 7)).toMatchObject({ answer: [], answered: 0, correct: 0 })
 })

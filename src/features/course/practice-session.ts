@@ -5,6 +5,7 @@ import {
   type PracticeKind,
   type PracticeQuestion,
 } from '#analysis/practice/practice.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
 import { isCorrectAnswer } from '#services/lessons/grading.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
@@ -27,6 +28,9 @@ export interface PracticeSession {
 }
 
 const KEY = 'whitewater.practice'
+/** Holds the first answers to the latest questions, so that going back to one does not ask it again. */
+const ANSWERS_KEY = 'whitewater.practice.answers'
+const MAX_SAVED_ANSWERS = 200
 const MAX_SEED = 0xffffffff
 /** More numbers than any answer has. */
 const MAX_ANSWER_LENGTH = 32
@@ -37,33 +41,53 @@ const isAnswer = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.length <= MAX_ANSWER_LENGTH && value.every(Number.isInteger)
 const findTopic = (name: unknown) => PRACTICE_TOPICS.find((topic) => topic === name)
 
-/** Returns a session's question. In a mix, the seed also determines the kind. */
-export const getSessionQuestion = ({
-  topic,
-  seed,
-}: Pick<PracticeSession, 'topic' | 'seed'>): PracticeQuestion =>
-  generatePracticeQuestion(
-    topic === 'mix' ? (PRACTICE_KINDS[seed % PRACTICE_KINDS.length] as PracticeKind) : topic,
-    seed,
-  )
+type QuestionAddress = Pick<PracticeSession, 'topic' | 'seed'>
 
-/** Takes the tally from storage, where another tab may have added to it. Call it before changing a session. */
-export const withSavedTally = (session: PracticeSession): PracticeSession => ({ ...session, ...readTally() })
+/** Returns a session's question. */
+export const getSessionQuestion = (question: QuestionAddress): PracticeQuestion =>
+  generatePracticeQuestion(getKind(question), question.seed)
 
-/** Submits an answer to the current question, and counts it in the tally unless it is empty. */
-export const withSubmittedAnswer = (
-  session: PracticeSession,
-  answer: readonly number[],
-): PracticeSession => ({
-  ...session,
-  answer,
-  answered: session.answered + Number(answer.length > 0),
-  correct: session.correct + Number(isCorrectAnswer(answer, getSessionQuestion(session).solution)),
-})
+/** In a mix, the seed also determines the kind. */
+const getKind = ({ topic, seed }: QuestionAddress): PracticeKind =>
+  topic === 'mix' ? (PRACTICE_KINDS[seed % PRACTICE_KINDS.length] as PracticeKind) : topic
 
-/** Saves the session, so that it survives a reload or a visit to the simulator. */
-export const savePracticeSession = (session: PracticeSession): void =>
-  void safeLocalStorage.set(KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
+/**
+ * Submits an answer to the current question, and counts it in the tally unless it is empty. If another tab has
+ * answered the question, that answer stays. The tally comes from storage too, where other tabs add to it.
+ */
+export function withSubmittedAnswer(session: PracticeSession, answer: readonly number[]): PracticeSession {
+  const { answered, correct } = readTally()
+  const first = findSavedAnswer(session)
+  if (first !== null) return { ...session, answer: first, answered, correct }
+  return {
+    ...session,
+    answer,
+    answered: answered + Number(answer.length > 0),
+    correct: correct + Number(isCorrectAnswer(answer, getSessionQuestion(session).solution)),
+  }
+}
+
+/** Saves the session and its answer, so that they survive a reload, a visit to the simulator or going back. */
+export function savePracticeSession(session: PracticeSession): void {
+  safeLocalStorage.set(KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
+  if (session.answer === null) return
+  const answers = Object.entries({ ...readAnswers(), [getQuestionId(session)]: session.answer })
+  safeLocalStorage.set(ANSWERS_KEY, JSON.stringify(Object.fromEntries(answers.slice(-MAX_SAVED_ANSWERS))))
+}
+
+/** A question has the same ID in a mix as under its own topic. */
+const getQuestionId = (question: QuestionAddress): string =>
+  `${getKind(question)}-${question.seed}-v${PRACTICE_GENERATOR_VERSION}`
+
+function readAnswers(): Readonly<Record<string, unknown>> {
+  const answers = safeLocalStorage.getJson(ANSWERS_KEY)
+  return isJsonObject(answers) ? answers : {}
+}
+
+function findSavedAnswer(question: QuestionAddress): readonly number[] | null {
+  const answer = readAnswers()[getQuestionId(question)]
+  return isAnswer(answer) ? answer : null
+}
 
 function readStorage(): Partial<
   Record<keyof PracticeSession | 'version' | 'draft' | 'isSubmitted', unknown>
@@ -88,7 +112,7 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
   const savedSeed = saved.topic === topic && isSeed(saved.seed) ? saved.seed : null
   const seed = isSeed(route.seed) ? route.seed : (savedSeed ?? newSeed)
   const isSameQuestion = seed === savedSeed && saved.version === PRACTICE_GENERATOR_VERSION
-  const session = { topic, seed, answer: null, ...readTally() }
+  const session = { topic, seed, answer: findSavedAnswer({ topic, seed }), ...readTally() }
   if (!isSameQuestion) return session
   if (isAnswer(saved.answer)) return { ...session, answer: saved.answer }
   if (saved.isSubmitted !== true || !isAnswer(saved.draft)) return session
