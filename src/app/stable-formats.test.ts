@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
-// What version 1.0 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+// What versions 1.0 and 1.1 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
@@ -17,11 +17,13 @@ import { decodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { gradeFile } from '#features/homework/data/grading.ts'
 import { decodeClusterLogsFromUrl } from '#features/log-board/model/notation/board-url.ts'
 import { checkTrace, TraceParser } from '#features/trace/model/index.ts'
+import { imageStore, takeImages } from '#services/lessons/images.ts'
 import { parseRoute, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 
-const read = (name: string) => readFileSync(`${import.meta.dirname}/testing/version-1/${name}`, 'utf8')
+const read = (name: string, version = '1') =>
+  readFileSync(`${import.meta.dirname}/testing/version-${version}/${name}`, 'utf8')
 const LINKS = JSON.parse(read('links.json'))
 /** The state of the fixtures' one scenario at 200 ms. */
 const STATE_HASH = 3528959546
@@ -116,4 +118,45 @@ test('every built-in lesson, scenario and experiment keeps its address', async (
       route.kind === 'experiments' ? loadExperimentSource(route.source ?? '') : loadRouteContent(route)
     expect(await content, address).toBeTypeOf('object')
   }
+})
+
+describe('version 1.1', () => {
+  const links = JSON.parse(read('links.json', '1.1'))
+
+  function expectWeek4({ author, course, image, steps }: Lesson): void {
+    expect({ author, course }).toEqual({ author: 'Ada Lovelace', course: 'CS 425' })
+    for (const shown of [image, steps[0]?.image])
+      expect(imageStore.getState()[shown?.id ?? '']).toMatch(/^data:image\/gif;base64,R0lGOD/)
+    expect(steps[1]).toMatchObject({
+      origin: { id: 'which-can-win' },
+      title: 'My title',
+      text: 'My text.',
+      shows: ['ring'],
+      omits: ['timers'],
+      question: { text: 'My question?', options: { 1: { text: 'My option', reply: 'My reply to it.' } } },
+    })
+    expect(steps[2]?.question).toMatchObject({ reply: 'My reply.' })
+  }
+
+  test('a lesson has images, an author, a course and reworded steps, in its link and in its file', async () => {
+    const content = orFail(await loadRouteContent(parseRoute(links.lesson)))
+    expectWeek4(content.kind === 'lesson' ? content.lesson : expect.unreachable())
+    const file = parseLessonFile(takeImages(read('lesson.md', '1.1')))
+    expectWeek4(file.ok ? file.lesson : expect.unreachable(file.sentence))
+  })
+
+  // Two of the file's three scripts reach only the goals from before version 1.0.
+  test.for([
+    ['assignment', 1],
+    ['assignmentFromVersion1', 3],
+  ] as const)('the link “%s” gives a result with weak solutions %i of 3', async ([name, score]) => {
+    const assignment = orFail(await decodeAssignmentLink(parseAs('assignment', links[name]).source))
+    const text = read('result.json', '1.1')
+    const graded = await gradeFile(assignment, {
+      name: 'ada.json',
+      size: text.length,
+      text: async () => text,
+    })
+    expect(graded).toMatchObject({ grade: { score, total: 3 } })
+  })
 })

@@ -7,7 +7,7 @@ import { translateLesson } from '../lessons/translate-lesson.ts'
 
 /**
  * A lesson whose only step is a goal. Saved homework is replayed against its scene and goal, so never change the scene,
- * and keep a goal that you replace in `FORMER_GOALS`.
+ * and keep a goal that you replace in `FORMER_GOALS`, for the assignments that were made with it.
  */
 export interface CourseChallenge extends Lesson {
   /** The scene, whose script is the solution. */

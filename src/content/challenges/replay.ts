@@ -4,7 +4,7 @@ import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { CourseChallenge } from './challenges.ts'
 
-/** The goals that some challenges once had, by ID. Each is implied by the current one, and still earns the point. */
+/** The goals that some challenges had before version 1.0, by ID. Each is implied by the current one. */
 const FORMER_GOALS: Readonly<Record<string, ClusterConditions>> = {
   'three-crashes': {
     happened: [
@@ -18,13 +18,19 @@ const FORMER_GOALS: Readonly<Record<string, ClusterConditions>> = {
   'build-figure-8': { now: ['old-entry-on-majority'] },
 }
 
+/** Whether the challenge with this ID once had a weaker goal. */
+export const hasFormerGoal = (id: string): boolean => Object.hasOwn(FORMER_GOALS, id)
+
 /**
- * Whether a validated script reaches a challenge's goal, or its former one. It may act before the challenge's step and
- * with any intervention, as the solutions in older result files do.
+ * Whether a validated script reaches a challenge's goal. It may act before the challenge's step and with any
+ * intervention, as the solutions in older result files do.
+ * @param options.acceptsFormerGoals Set it for an assignment that may have been made with the former goal.
  */
-export const solvesChallenge = (
+export function solvesChallenge(
   { id, scenario, question }: CourseChallenge,
   script: readonly ScriptItem[],
-): boolean =>
-  findGoalOutcome({ ...scenario, script }, FORMER_GOALS[id] ?? question.goal, { at: micros(0), skip: 0 })
-    .kind === 'reached'
+  { acceptsFormerGoals = false }: { readonly acceptsFormerGoals?: boolean } = {},
+): boolean {
+  const goal = (acceptsFormerGoals && FORMER_GOALS[id]) || question.goal
+  return findGoalOutcome({ ...scenario, script }, goal, { at: micros(0), skip: 0 }).kind === 'reached'
+}

@@ -1,6 +1,7 @@
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
+import { hasFormerGoal } from '#content/challenges/replay.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
 import { withSharedLessonBudget } from '#content/user-lessons/read-lesson-file.ts'
@@ -59,6 +60,8 @@ export interface Assignment {
   readonly lastStage: number
   /** Set if the link does not list its points, and the lessons' questions may have changed since it was made. */
   readonly isRevised?: boolean
+  /** Set if the link does not state its goals, and so may have been made when a challenge had a weaker one. */
+  readonly acceptsFormerGoals?: boolean
 }
 
 /** Why an assignment link cannot be opened. */
@@ -68,6 +71,8 @@ const LINK_PREFIX = 'h'
 /** Starts the ID that one of the teacher's own lessons has within an assignment. */
 const OWN_LESSON_PREFIX = 'own-'
 const MAX_ITEMS = 200
+/** Which goals the challenges have. Since version 1.1, a link states this if one of its challenges had another goal. */
+const GOALS_VERSION = 1
 
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
@@ -105,22 +110,24 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
 /**
  * Encodes a definition. Later versions of the format added fields at the end, and leave them out where they can, so
  * that the IDs of existing assignments do not change.
- * @param questions The lessons' checksum, which a link has but an ID does not.
+ * @param link What a link has but an ID does not: the lessons' checksum, and whether to state `GOALS_VERSION`.
  */
 function toBytes(
   { ownLessons = [], lastStage = 0, counted = [], ...choices }: AssignmentDefinition,
-  questions?: string,
+  { questions, hasGoalsField = false }: { questions?: string | undefined; hasGoalsField?: boolean } = {},
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
-  const hasStageField = lastStage > 0 || counted.length > 0
+  const hasCountedField = counted.length > 0 || hasGoalsField
+  const hasStageField = lastStage > 0 || hasCountedField
   const hasQuestionsField = questions !== undefined || hasStageField
   const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
   writer.varint(PRACTICE_GENERATOR_VERSION)
   if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
   if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
   if (hasStageField) stageCodec.write(writer, lastStage)
-  if (counted.length > 0) countedCodec.write(writer, counted)
+  if (hasCountedField) countedCodec.write(writer, counted)
+  if (hasGoalsField) writer.varint(GOALS_VERSION)
   return writer.toBytes()
 }
 
@@ -176,7 +183,8 @@ const hashLessonQuestions = (assignment: Assignment): string =>
 export async function encodeAssignmentLink(definition: AssignmentDefinition): Promise<string> {
   const assignment = resolveAssignment(definition)
   const questions = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
-  return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, questions))).slice(1)
+  const hasGoalsField = definition.challenges.some(hasFormerGoal)
+  return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, { questions, hasGoalsField }))).slice(1)
 }
 
 /** Whether the result of `encodeAssignmentLink` is too long to be opened, as it is or once it is decompressed. */
@@ -199,7 +207,9 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
     const questions = reader.atEnd ? null : shortTextCodec.read(reader)
     const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
     if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
-    const counted = reader.atEnd ? undefined : countedCodec.read(reader)
+    const counted = reader.atEnd ? [] : (countedCodec.read(reader) as unknown[])
+    const goalsVersion = reader.atEnd ? 0 : reader.varint()
+    if (goalsVersion > GOALS_VERSION) return 'otherVersion'
     const definition: unknown = { ...choices, ownLessons, lastStage, counted }
     if (!isAssignmentDefinition(definition)) return 'damaged'
     const assignment = resolveAssignment(definition)
@@ -209,8 +219,14 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
       assignment.challenges.length + assignment.removedChallengeIds.length === definition.challenges.length
     // A link without the checksum is older than the current lessons.
     const isRevised =
-      counted === undefined && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
-    return isComplete ? { ...assignment, ...(isRevised && { isRevised }) } : 'otherVersion'
+      counted.length === 0 && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
+    if (!isComplete) return 'otherVersion'
+    const acceptsFormerGoals = goalsVersion === 0 && definition.challenges.some(hasFormerGoal)
+    return {
+      ...assignment,
+      ...(isRevised && { isRevised }),
+      ...(acceptsFormerGoals && { acceptsFormerGoals }),
+    }
   } catch (error) {
     if (error instanceof DecodeError) return 'damaged'
     throw error

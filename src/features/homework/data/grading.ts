@@ -91,7 +91,7 @@ export function gradeSubmission(
   const challenges = assignment.challenges.map((challenge) => {
     const { id, title, question } = challenge
     const script = scripts[id]
-    const isCorrect = script !== undefined && solvesChallenge(challenge, script)
+    const isCorrect = script !== undefined && solvesChallenge(challenge, script, assignment)
     return item('challenge', id, title, [
       { id, answerId: id, text: question.text, isAnswered: script !== undefined, isCorrect },
     ])

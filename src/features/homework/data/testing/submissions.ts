@@ -1,5 +1,4 @@
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
-import { CHALLENGE_SOLUTIONS } from '#content/challenges/testing/solutions.ts'
 import { listLessonPoints } from '#services/lessons/grading.ts'
 import type { Assignment } from '../assignment.ts'
 import type { Submission } from '../result-file.ts'
@@ -15,5 +14,5 @@ export const buildPerfectSubmission = (assignment: Assignment, student: string):
       generatePracticeQuestion(kind, seed).solution,
     ]),
   ]),
-  scripts: Object.fromEntries(assignment.challenges.map(({ id }) => [id, CHALLENGE_SOLUTIONS[id] ?? []])),
+  scripts: Object.fromEntries(assignment.challenges.map(({ id, scenario }) => [id, scenario.script])),
 })
