@@ -201,6 +201,9 @@ test('steps are reordered, duplicated and deleted by keyboard and by dragging', 
   await thumbnails(page).nth(0).dragTo(thumbnails(page).nth(2))
   expect((await readTitles(page)).slice(0, 4)).toEqual([b, b, c, d])
   expect(await readTitles(page)).not.toContain(a)
+  await thumbnails(page).first().focus()
+  await press(page, 'ControlOrMeta+a', 'Delete')
+  await expect(page.getByText('A lesson needs at least one step.').first()).toBeVisible()
 })
 
 test('several steps are selected, dragged and deleted together', async ({ page }) => {

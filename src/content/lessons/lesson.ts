@@ -218,6 +218,21 @@ export const listImages = (lesson: Pick<Lesson, 'image' | 'steps'>): LessonImage
 export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null | undefined): boolean =>
   a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
+/**
+ * Returns the steps around `index` that no other run interrupts, and the index of the first. A run can appear in
+ * several such stretches. Steps without a run interrupt none.
+ */
+export function findRunStretch(
+  steps: readonly LessonStep[],
+  index: number,
+  isThisRun: (scene: Scenario) => boolean,
+): { start: number; stretch: readonly LessonStep[] } {
+  const isOtherRun = ({ scene }: LessonStep) => scene !== null && !isThisRun(scene)
+  const start = steps.findLastIndex((step, i) => i < index && isOtherRun(step)) + 1
+  const end = steps.findIndex((step, i) => i > index && isOtherRun(step))
+  return { start, stretch: steps.slice(start, end === -1 ? undefined : end) }
+}
+
 /** Whether a step shows neither a run nor an experiment. */
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
   scene === null && experiment === undefined

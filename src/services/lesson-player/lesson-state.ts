@@ -1,6 +1,12 @@
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import { BLANK_LESSON, isSameScene, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
+import {
+  BLANK_LESSON,
+  findRunStretch,
+  isSameScene,
+  type Lesson,
+  type LessonStep,
+} from '#content/lessons/lesson.ts'
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -282,10 +288,7 @@ export function getReachedStepIndex(run: Run, state: LessonState): number {
 
 /** A run can appear in several places. This looks only at the stretch of steps around the current one. */
 function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: number): number {
-  const isOtherRun = ({ scene }: LessonStep) => scene !== null && !isSameScene(scene, steps[index]?.scene)
-  const start = steps.findLastIndex((step, i) => i < index && isOtherRun(step)) + 1
-  const end = steps.findIndex((step, i) => i > index && isOtherRun(step))
-  const stretch = steps.slice(start, end === -1 ? undefined : end)
+  const { start, stretch } = findRunStretch(steps, index, (scene) => isSameScene(scene, steps[index]?.scene))
   const passed = stretch.findLastIndex(({ scene, at }) => scene !== null && at <= now)
   return start + (passed === -1 ? stretch.findIndex(({ scene }) => scene !== null) - 1 : passed)
 }

@@ -6,6 +6,7 @@ import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/de
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
 import {
   BLANK_STEP,
+  findRunStretch,
   isSameScene,
   isTextStep,
   type Lesson,
@@ -125,10 +126,7 @@ export function insertMoment(draft: Draft, step: LessonStep): Draft {
   const { steps } = draft.lesson
   const isEarlier = (other: LessonStep) => isSameRun(other.scene, step.scene) && other.at <= step.at
   // A run can appear in several places. The step stays in the stretch that the selected one is in.
-  const isOtherRun = ({ scene }: LessonStep) => scene !== null && !isSameRun(scene, step.scene)
-  const start = steps.findLastIndex((other, i) => i < draft.index && isOtherRun(other)) + 1
-  const end = steps.findIndex((other, i) => i > draft.index && isOtherRun(other))
-  const stretch = steps.slice(start, end === -1 ? undefined : end)
+  const { start, stretch } = findRunStretch(steps, draft.index, (scene) => isSameRun(scene, step.scene))
   const place =
     stretch.findLastIndex(isEarlier) + 1 ||
     Math.max(

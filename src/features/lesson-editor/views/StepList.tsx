@@ -4,6 +4,7 @@ import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState }
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button, KeyHint } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
@@ -21,7 +22,7 @@ import { createClusterStep } from '../state/moments.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
-import { STEP_ACTIONS } from './step-actions.ts'
+import { STEP_ACTIONS, type StepAction } from './step-actions.ts'
 
 const CLUSTER_SIZES = [3, 5, 7]
 
@@ -130,12 +131,17 @@ function handleThumbnailKey(session: EditorSession, draft: Draft, event: Keyboar
   const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: TITLE_INDEX, End: lesson.steps.length - 1 }[
     key
   ]
-  if (action !== undefined) session.edit(action.apply)
+  if (action !== undefined) performAction(session, draft, action)
   else if (next !== undefined) session.select(next, shiftKey ? extendSelection(draft, next) : [next])
   else if (key === 'a' && (ctrlKey || metaKey)) session.select(index, range(lesson.steps.length))
   else if (key === 'Escape' && draft.selection !== undefined) session.select(index)
   else return false
   return true
+}
+
+function performAction(session: EditorSession, draft: Draft, { apply, refusal }: StepAction): void {
+  if (refusal !== undefined && listSelected(draft).length > 0 && apply(draft) === draft) showToast(refusal)
+  else session.edit(apply)
 }
 
 /** Returns the steps from the far end of the selection through the one at `to`. */

@@ -3,13 +3,16 @@ import { t } from '#core/i18n/translate.ts'
 import { formatShortcut } from '#services/commands/keys.ts'
 import { type Draft, deleteSteps, duplicateSteps, listSelected, moveSteps } from '../model/edits.ts'
 
-interface StepAction {
+/** Something that can be done with the selected steps. */
+export interface StepAction {
   readonly label: string
   /** The key that performs it on a thumbnail. */
   readonly hint: string
   readonly matches: (event: KeyboardEvent) => boolean
   /** Returns the same draft if there is nothing to do. */
   readonly apply: (draft: Draft) => Draft
+  /** What its key says if steps are selected and there is nothing to do, unless the reason is obvious. */
+  readonly refusal?: string
 }
 
 /** What can be done with the selected steps, by key, menu or button. */
@@ -37,5 +40,6 @@ export const STEP_ACTIONS: readonly StepAction[] = [
     hint: 'Delete',
     matches: ({ key }) => key === 'Delete' || key === 'Backspace',
     apply: deleteSteps,
+    refusal: t('A lesson needs at least one step.'),
   },
 ]
