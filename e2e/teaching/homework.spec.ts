@@ -13,8 +13,8 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
-const LESSON = COURSE_LESSONS.find((lesson) =>
-  listGradedQuestions(lesson).some(({ question }) => question.kind === 'choice'),
+const LESSON = COURSE_LESSONS.find(
+  (lesson) => listGradedQuestions(lesson)[0]?.question.kind === 'choice',
 ) as Lesson
 const QUESTIONS = listGradedQuestions(LESSON)
 /** The lesson's questions, two practice questions and one challenge. */

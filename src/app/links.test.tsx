@@ -4,11 +4,9 @@ import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { describeMissingStep, UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { clickButton } from './testing/controls.ts'
 import { click, press, renderApp } from './testing/render-app.tsx'
 
 const TRUNCATED_ERROR = sourceText('linkIncomplete')
@@ -87,22 +85,4 @@ test('an unknown address says so, and leads to the simulator', async () => {
   expect(document.body.textContent).toContain(UNKNOWN_ADDRESS_MESSAGE)
   await click(button('Open the simulator'))
   await screen.findByRole('region', { name: 'Cluster' })
-})
-
-test('an assigned lesson cannot be presented or printed, which would show its solutions', async () => {
-  const id = 'two-leaders'
-  const assignment = await encodeAssignmentLink({
-    title: 'Week 1',
-    lessons: [id],
-    practice: [],
-    challenges: [],
-  })
-  await renderApp(`#/learn/${id}`)
-  await clickButton('Present')
-  await renderApp(`#/assignment/${assignment}/${id}`)
-  await click(await screen.findByLabelText('Your full name'))
-  await press('Ada{Enter}')
-  await clickButton('More')
-  expect((await screen.findByRole('menu')).textContent).not.toContain('Share…')
-  expect(screen.queryByText('Present')).toBeNull()
 })

@@ -1,4 +1,4 @@
-import { type ComponentProps, useCallback, useMemo } from 'react'
+import { type ComponentProps, useCallback, useMemo, useState } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,6 +13,7 @@ import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { Assignment } from './data/assignment.ts'
 import type { Submission } from './data/result-file.ts'
 import { getAssignmentVariant, type PracticeSlot } from './data/variant.ts'
+import { loadFurthestIndex, saveSeenIndex } from './storage.ts'
 
 interface Props {
   readonly assignment: Assignment
@@ -35,16 +36,21 @@ export function AssignedLessonPage({
   lesson,
 }: Props & { lesson: Lesson }) {
   const { source, stepNumber } = route
+  const { student } = submission
+  const [furthestIndex, setFurthestIndex] = useState(() => loadFurthestIndex(assignment, student, lesson.id))
   const onStepChange = useCallback(
-    (step: number) => replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step)),
-    [source, lesson],
+    (step: number) => {
+      replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step))
+      setFurthestIndex(saveSeenIndex(assignment, student, lesson.id, step - 1))
+    },
+    [source, assignment, student, lesson],
   )
   const home = getHome(route)
-  const { shuffleSeed } = getAssignmentVariant(assignment, submission.student)
+  const { shuffleSeed } = getAssignmentVariant(assignment, student)
   return (
     <LessonPage
       lesson={lesson}
-      mode={{ kind: 'assignedLesson', shuffleSeed }}
+      mode={{ kind: 'assignedLesson', shuffleSeed, furthestIndex }}
       initialStep={stepNumber}
       onStepChange={onStepChange}
       home={home}

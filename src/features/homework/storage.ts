@@ -123,6 +123,27 @@ export function saveFirstAnswer(
   if (!isAnswer(safeLocalStorage.getJson(key))) saveHomeworkAnswer(key, answer)
 }
 
+const furthestKey = (assignment: Assignment, student: string, lessonId: string) =>
+  getAnswerKey(assignment, student, `furthest-${lessonId}`)
+
+/** Returns the index of the furthest step of a lesson that a student has seen in this browser, or 0. */
+export function loadFurthestIndex(assignment: Assignment, student: string, lessonId: string): number {
+  const index = safeLocalStorage.getJson(furthestKey(assignment, student, lessonId))
+  return typeof index === 'number' ? Math.max(0, Math.floor(index)) : 0
+}
+
+/** Notes that a student has seen the step at an index. Returns the index of the furthest one so far. */
+export function saveSeenIndex(
+  assignment: Assignment,
+  student: string,
+  lessonId: string,
+  index: number,
+): number {
+  const furthest = Math.max(index, loadFurthestIndex(assignment, student, lessonId))
+  safeLocalStorage.set(furthestKey(assignment, student, lessonId), JSON.stringify(furthest))
+  return furthest
+}
+
 /** Merges a result file's work into what its student has done in this browser, and saves the outcome. */
 export function importSubmission(assignment: Assignment, file: GradedSubmission): MergedSubmission {
   const { student } = file.submission

@@ -6,6 +6,7 @@ import type { CourseSearchResult } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
@@ -19,8 +20,7 @@ import './palette.css'
 /** The open command palette: a search field and its results. */
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
-  const lessons = useCourseLessons()
-  const searchCourse = useCourseSearch()
+  const { lessons, searchCourse } = useSearchableCourse()
   const mainRun = useRun()
   // The results must not change under the user's hands when the presentation moves on.
   const [state] = useState(presentedLessonStore.getState)
@@ -111,6 +111,14 @@ export function PaletteDialog() {
 type CourseSearch = (query: string) => readonly CourseSearchResult[]
 
 const FIND_NOTHING: CourseSearch = () => []
+
+const NO_COURSE = { lessons: [], searchCourse: FIND_NOTHING }
+
+/** Returns the lessons and their search. An assignment has neither, because they hold its answers. */
+function useSearchableCourse() {
+  const course = { lessons: useCourseLessons(), searchCourse: useCourseSearch() }
+  return currentRoute().kind === 'assignment' ? NO_COURSE : course
+}
 
 /** Returns the search of the lessons' text. It finds nothing until it has loaded. */
 function useCourseSearch(): CourseSearch {

@@ -52,22 +52,31 @@ import './what-if.css'
 type Props = FeatureSlotProps['comparisonView']
 
 /** Shows the current simulation beside a copy that the user can change, and plays both in sync. */
-export function WhatIfView({ whatIf, onExplore }: Props) {
+export function WhatIfView({ whatIf, ...options }: Props) {
   const comparison = useStartRunComparison(whatIf)
   // An effect starts the comparison, so this placeholder is replaced almost immediately.
   if (comparison === null) return <div className="what-if" aria-busy="true" />
   return (
     <RunComparisonContext value={comparison}>
-      <ComparisonLayout onExplore={onExplore} />
+      <ComparisonLayout {...options} />
     </RunComparisonContext>
   )
 }
 
-function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
+/** Homework keeps the commands that play the runs or act on them. */
+const HOMEWORK_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter((id) =>
+  /^(time|tool|cluster|page)\./.test(id),
+)
+
+function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf'>) {
   const comparison = useRunComparison()
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
-  useKeyboardCommands({ target: comparison.variant, bindings: comparisonBindings(comparison) })
+  useKeyboardCommands({
+    target: comparison.variant,
+    bindings: comparisonBindings(comparison),
+    ...(isHomework && { only: HOMEWORK_COMMANDS }),
+  })
   usePresentationZoom()
   const activity = usePresenterActivity()
   const question = useUiState(() => (presenting ? getAskedQuestion(comparison) : null))
@@ -83,7 +92,11 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
       className={presenting ? 'what-if presenting presentation' : 'what-if'}
       data-activity={question === null ? undefined : activity}
     >
-      {question === null ? <ComparisonHeader /> : <QuestionHeading question={question} />}
+      {question === null ? (
+        <ComparisonHeader isHomework={isHomework} />
+      ) : (
+        <QuestionHeading question={question} />
+      )}
       <main className="what-if-sides">
         <ComparisonPane side={0} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
@@ -146,7 +159,7 @@ function QuestionHeading({ question: { text, reply, until } }: { question: WhatI
 }
 
 /** Shows the what-if question, with buttons to leave, present and share. */
-function ComparisonHeader() {
+function ComparisonHeader({ isHomework }: { isHomework: boolean }) {
   const comparison = useRunComparison()
   const { question } = useWhatIfChangeSummary()
   const title = useUiState(({ mode }) => mode.comparison?.title)
@@ -163,12 +176,17 @@ function ComparisonHeader() {
             <X aria-hidden="true" />
           </Button>
           <h1 className="what-if-title">{title ?? question}</h1>
-          <CommandButton command="presentation.toggle" className="what-if-present">
-            {t('Present')}
-          </CommandButton>
-          <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
-            {t('Share')}
-          </Button>
+          {!isHomework && (
+            <>
+              {' '}
+              <CommandButton command="presentation.toggle" className="what-if-present">
+                {t('Present')}
+              </CommandButton>
+              <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
+                {t('Share')}
+              </Button>
+            </>
+          )}
         </>
       }
     />

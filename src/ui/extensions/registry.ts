@@ -28,8 +28,15 @@ export interface FeatureModule {
 
 /** Maps each slot (a place in the UI where features can render) to its props. `object` means no props. */
 export interface FeatureSlotProps {
-  /** Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. */
-  comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
+  /**
+   * Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. In homework, it
+   * cannot be presented, shared or exported.
+   */
+  comparisonView: {
+    whatIf: ComparisonOptions
+    onExplore: ((scenario: Scenario) => void) | null
+    isHomework?: boolean
+  }
   /** Slot for the full-page presentation view. `endAction` is the button shown after the last step. */
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
   /** Slot for an experiment in a lesson. `source` is its ID or encoding, and `onWatch` gets a run to replay. */

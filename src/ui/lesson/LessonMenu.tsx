@@ -7,7 +7,7 @@ import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.
 import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
-import { getPermissions, type LessonMode } from './lesson-mode.ts'
+import type { LessonPermissions } from './lesson-mode.ts'
 
 /** Opens a step's cluster or experiment on its own page. */
 export interface OpenAction {
@@ -16,18 +16,18 @@ export interface OpenAction {
 }
 
 interface Props {
-  readonly mode: LessonMode
+  readonly permissions: LessonPermissions
   /** `null` for a text step. A large screen has a button for this instead. */
   readonly open: OpenAction | null
 }
 
 /** The menu with everything that a lesson offers besides its steps. */
-export function LessonMenu({ mode, open }: Props) {
-  const { canCopy } = getPermissions(mode)
+export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props) {
   const hasCluster = useCurrentStep()?.scene !== null
   const isSmallScreen = useIsSmallScreen()
   const lessonId = useLessonState((state) => state.lesson.savedId ?? state.lesson.id)
   const isOwn = useLessonState((state) => state.lesson.savedId !== undefined)
+  if (!hasCluster && !canPresent && !(isSmallScreen && open)) return null
   const trigger = (
     <button type="button" className="button quiet lesson-menu" aria-label={t('More')}>
       {!isSmallScreen && t('More')}
@@ -46,11 +46,11 @@ export function LessonMenu({ mode, open }: Props) {
           <DebuggerMenuItem />
           <CommandMenuItem command="dialog.ask" />
           <CommandMenuItem command="whatIf.start" label={t('What if…')} />
-          <Menu.Separator className="menu-separator" />
+          {canPresent && <Menu.Separator className="menu-separator" />}
         </>
       )}
       {canCopy && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
-      <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />
+      {canPresent && <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />}
       {hasCluster && canCopy && <CommandMenuItem command="dialog.export" />}
       {canCopy && lessonId !== '' && (isSmallScreen || !isOwn) && (
         <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>

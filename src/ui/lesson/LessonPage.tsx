@@ -19,14 +19,7 @@ import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.
 import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
-import {
-  activeComparison,
-  closeDialog,
-  endComparison,
-  isPresenting,
-  stopPresenting,
-  useUiState,
-} from '#services/ui-state/ui-store.ts'
+import { closeDialog, endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
 import { WithServerNames } from '../cluster/WithServerNames.tsx'
 import { Button } from '../components/Button.tsx'
@@ -51,13 +44,20 @@ import { LessonLayout } from './LessonLayout.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
 import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
-import { getPermissions, isExercise, type LessonMode } from './lesson-mode.ts'
+import {
+  getPermissions,
+  isExercise,
+  type LessonMode,
+  type LessonPermissions,
+  STEP_LOCKED_MESSAGE,
+} from './lesson-mode.ts'
 import { type HomeLink, PlayerFrame } from './PlayerFrame.tsx'
 import { StepContent } from './StepContent.tsx'
 import { type LessonEndAction, StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
 import { StepPanel } from './StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
+import { useEnforcedPermissions } from './use-permissions.ts'
 
 const Timeline = lazyPane(() => import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
 
@@ -98,10 +98,13 @@ interface ActiveLessonProps extends Props {
  */
 export function LessonPage(props: Props) {
   const { lesson, revision, mode, initialStep, skipsTitleSlide, notice = '' } = props
-  const run = useLessonRun(lesson, initialStep, !isExercise(mode) && !skipsTitleSlide)
+  // Later changes to the step must not restart the lesson.
+  const [firstStep] = useState(() => findFirstStep(props))
+  const run = useLessonRun(lesson, firstStep, !isExercise(mode) && !skipsTitleSlide)
   useEffect(() => (run && revision ? reviseLesson(run, revision) : undefined), [run, revision])
   const explore = useOpenInSimulator()
-  useNotice(joinSentences(notice, describeLessonLinkChanges(lesson, initialStep)))
+  const lockNotice = firstStep < initialStep ? STEP_LOCKED_MESSAGE : ''
+  useNotice(joinSentences(notice, lockNotice, describeLessonLinkChanges(lesson, firstStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
   return (
     <RunContext value={run}>
@@ -110,6 +113,11 @@ export function LessonPage(props: Props) {
       </ShuffleSeedContext>
     </RunContext>
   )
+}
+
+/** Returns the 1-based step to start at, which is an earlier one than requested if that is not open yet. */
+function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
+  return Math.min(initialStep, getPermissions(mode, { lesson, index: 0 }, answers).lastOpenIndex + 1)
 }
 
 function ActiveLesson(props: ActiveLessonProps) {
@@ -127,30 +135,42 @@ function ActiveLesson(props: ActiveLessonProps) {
     restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
-  const { canPresent } = getPermissions(props.mode)
-  const mustStopPresenting =
-    useUiState((state) => isPresenting(state) && activeComparison(state) === null) && !canPresent
-  useEffect(() => {
-    if (mustStopPresenting) stopPresenting()
-  }, [mustStopPresenting])
+  const permissions = useEnforcedPermissions(props.mode, props.answers)
+  const isOwnStep = index >= 0 && index <= permissions.lastAllowedIndex && !isDetour
   useFocusRecovery()
   useLessonAnswers(props.answers, props.onAnswer)
   useEffect(() => {
-    if (index >= 0 && !isDetour) onStepChange(index + 1, index === count - 1, stepId)
-  }, [onStepChange, index, count, stepId, isDetour])
+    if (isOwnStep) onStepChange(index + 1, index === count - 1, stepId)
+  }, [onStepChange, index, count, stepId, isOwnStep])
   return (
     <WithServerNames>
-      <DisplayModeRouter endAction={endAction} onExplore={props.onExplore}>
-        <LessonView {...props} endAction={endAction} />
+      <DisplayModeRouter
+        endAction={endAction}
+        onExplore={permissions.canUseTools ? props.onExplore : null}
+        isHomework={!permissions.canPresent}
+      >
+        <LessonView {...props} endAction={endAction} permissions={permissions} />
       </DisplayModeRouter>
     </WithServerNames>
   )
 }
 
+interface LessonViewProps extends ActiveLessonProps {
+  readonly permissions: LessonPermissions
+}
+
 /** The page outside present mode. */
-function LessonView({ lesson, mode, home, endAction, onExplore, answers = {} }: ActiveLessonProps) {
-  const { canSkipQuestions, canUseTools, canCopy } = getPermissions(mode)
-  // A detour has a title and steps of its own, and its way back is among the tools.
+function LessonView({
+  lesson,
+  mode,
+  permissions,
+  home,
+  endAction,
+  onExplore,
+  answers = {},
+}: LessonViewProps) {
+  const { canSkipQuestions, canUseTools, canCopy, lastOpenIndex } = permissions
+  // A detour has a title and steps of its own.
   const isDetour = useIsDetour()
   const shownLesson = useLessonState((state) => state.lesson)
   const exercise = isExercise(mode) && !isDetour ? mode : null
@@ -159,12 +179,12 @@ function LessonView({ lesson, mode, home, endAction, onExplore, answers = {} }: 
   const summary = useSummary(mode, answers)
   const hasSummary = summary !== undefined
   const showsSummary = useLessonState((state) => state.isFinished) && hasSummary
-  useLessonKeys(mode, hasSummary)
+  useLessonKeys(permissions, hasSummary)
   useDiscardPresenterEdits()
   const navigation: StepNavigationProps = {
     endAction,
     requiresAnswer: !canSkipQuestions,
-    lastOpenStep: canSkipQuestions ? undefined : findUnansweredStep(shownLesson, index, answers),
+    lastOpenStep: lastOpenIndex,
     hotkey: getShortcutHint('step.next'),
   }
   return (
@@ -172,10 +192,15 @@ function LessonView({ lesson, mode, home, endAction, onExplore, answers = {} }: 
       home={home}
       title={shownLesson.title}
       status={exercise ? exercise.status : `${index + 1} / ${shownLesson.steps.length}`}
-      tools={(canUseTools || isDetour) && <LessonTools mode={mode} onExplore={onExplore} />}
+      tools={
+        <>
+          <BackToExperimentButton />
+          {canUseTools && <LessonTools permissions={permissions} onExplore={onExplore} />}
+        </>
+      }
     >
       {experiment === undefined || showsSummary ? (
-        <PictureLayout>
+        <PictureLayout canUseTools={canUseTools}>
           <StepPanel {...navigation} summary={summary} seriesButtons={exercise?.seriesButtons} />
         </PictureLayout>
       ) : (
@@ -208,24 +233,18 @@ function useDiscardPresenterEdits(): void {
   }, [run, isSuspended])
 }
 
-/** Returns the index of the next step with a point still to earn. The steps after it would give its answer away. */
-const findUnansweredStep = (lesson: Lesson, fromIndex: number, answers: LessonAnswers): number | undefined =>
-  listLessonPoints(lesson).find(({ id, stepIndex }) => stepIndex >= fromIndex && !answers[id])?.stepIndex
-
-function LessonTools({ mode, onExplore }: Pick<ActiveLessonProps, 'mode' | 'onExplore'>) {
-  const { canPresent } = getPermissions(mode)
+function LessonTools({ permissions, onExplore }: Pick<LessonViewProps, 'permissions' | 'onExplore'>) {
   const open = useOpenAction(onExplore)
   return (
     <>
-      <BackToExperimentButton />
-      <LessonMenu mode={mode} open={open} />
+      <LessonMenu permissions={permissions} open={open} />
       {open && (
         <Button variant="quiet" onClick={open.onSelect}>
           {open.label}
         </Button>
       )}
       <EditLessonButton />
-      {canPresent && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
+      {permissions.canPresent && <CommandButton command="presentation.toggle">{t('Present')}</CommandButton>}
     </>
   )
 }
@@ -244,12 +263,15 @@ function useOpenAction(onExplore: (scenario: Scenario) => void): OpenAction | nu
 }
 
 /** The step's picture, with `children` beside it. */
-function PictureLayout({ children }: { children: ReactNode }) {
+function PictureLayout({ canUseTools, children }: { canUseTools: boolean; children: ReactNode }) {
   const step = useCurrentStep()
   return (
     <main className="lesson-main">
-      <LessonLayout isLesson footer={step?.shows.includes('timeline') && <LessonTimeline />}>
-        {step?.scene !== null && <DebuggerPane />}
+      <LessonLayout
+        isLesson
+        footer={step?.shows.includes('timeline') && <LessonTimeline canSeek={canUseTools} />}
+      >
+        {step?.scene !== null && canUseTools && <DebuggerPane />}
         {children}
       </LessonLayout>
       <LazyScreenReaderAnnouncer />
@@ -257,8 +279,8 @@ function PictureLayout({ children }: { children: ReactNode }) {
   )
 }
 
-const LessonTimeline = () => (
-  <div className="lesson-time">
+const LessonTimeline = ({ canSeek }: { canSeek: boolean }) => (
+  <div className="lesson-time" inert={!canSeek}>
     <PanelErrorBoundary name={t('The timeline')}>
       <Timeline />
     </PanelErrorBoundary>
@@ -294,10 +316,8 @@ function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
 }
 
 /** Creates a separate run for a lesson and closes it on unmount. Returns `null` until it exists. */
-function useLessonRun(lesson: Lesson, step: number, hasTitleSlide: boolean): Run | null {
+function useLessonRun(lesson: Lesson, initialStep: number, hasTitleSlide: boolean): Run | null {
   const [run, setRun] = useState<Run | null>(null)
-  // Later changes to the step must not restart the lesson.
-  const [initialStep] = useState(step)
   useEffect(() => {
     // Given a copy, the lesson opens the scene again at its step. That is then the first frame that the worker sends.
     const lessonRun = new Run({ ...(listScenes(lesson)[0] ?? DEFAULT_SCENARIO) })

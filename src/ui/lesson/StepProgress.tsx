@@ -20,16 +20,15 @@ export function StepProgress({ lastOpenStep }: { lastOpenStep: number }) {
     <ol className="step-dots" aria-label={t('Steps')}>
       {segments.map(({ start, length, title }) => {
         const done = Math.max(0, Math.min(1, (index + 1 - start) / length))
-        const isOpen = start <= lastOpenStep
         return (
           <li key={start} style={{ '--done': `${100 * done}%` } as CSSProperties}>
             <button
               type="button"
               aria-label={t('Step {number}', { number: start + 1 })}
-              // The title of a later step could give an answer away.
-              title={isOpen ? title : undefined}
+              // The title of an unanswered question's step, or of a later one, could give the answer away.
+              title={start < lastOpenStep ? title : undefined}
               aria-current={index >= start && index < start + length ? 'step' : undefined}
-              disabled={!isOpen}
+              disabled={start > lastOpenStep}
               onClick={() => void jumpToStep(run, start)}
             />
           </li>

@@ -38,7 +38,9 @@ export function useLessonAnswers(
       if (chosenAnswers.length > 0 || !isPresenting()) onAnswer?.(id, chosenAnswers)
     })
   }, [run, id, saved, onAnswer])
-  const isFinished = useLessonState((state) => state.isFinished)
+  const isFinished = useLessonState(
+    (state) => state.isFinished && state.index === state.lesson.steps.length - 1,
+  )
   useEffect(() => {
     const { id, correct } = getCompletionPoint(lesson)
     if (isFinished && lesson.countedIds?.includes(id) && answers?.[id] === undefined) onAnswer?.(id, correct)

@@ -14,17 +14,17 @@ import { FeatureSlot, type FeatureSlotProps, listFeatureModules } from '../exten
 import { useRun } from '../hooks/run-context.ts'
 import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
-type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>
+type Props = FeatureSlotProps['presentationView'] & Omit<FeatureSlotProps['comparisonView'], 'whatIf'>
 
 /** Renders the comparison view or the presentation view if either is active, and `children` otherwise. */
-export function DisplayModeRouter({ endAction, onExplore, children }: PropsWithChildren<Props>) {
+export function DisplayModeRouter({ endAction, children, ...options }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
   const presenting = useUiState(isPresenting)
 
   if (comparison !== null)
     return (
       <ToastErrorBoundary key="comparison" onError={endComparison}>
-        <FeatureSlot name="comparisonView" whatIf={comparison} onExplore={onExplore} />
+        <FeatureSlot name="comparisonView" whatIf={comparison} {...options} />
       </ToastErrorBoundary>
     )
   if (!presenting) return children
