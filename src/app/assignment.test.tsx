@@ -99,6 +99,7 @@ test('the tools wait for the answer, and nothing ever presents, shares or export
   await press('4')
   await clickButton('Compare runs')
   await screen.findByRole('button', { name: 'Leave comparison' })
+  expect(readTexts('.what-if-keep')).toEqual([])
   expect(listTools()).toEqual([])
   expect(await searchPalette('')).not.toMatch(/^(Export|Share|Present|Show a QR)/m)
 })

@@ -27,7 +27,7 @@ import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
 import { keepWhatIfScenario } from './state/actions.ts'
 
-interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
+interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore' | 'isHomework'> {
   /** 0 for the original run, 1 for the what-if run. */
   readonly side: 0 | 1
   /** What to show below the ring. */
@@ -53,7 +53,7 @@ const PANE_LABELS = [
 ] as const
 
 /** Shows the cluster, logs, timeline and outcome of one of the two compared runs. */
-export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
+export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework }: Props) {
   const comparison = useRunComparison()
   const isVariant = side === 1
   const hasLogs = shows === 'logs' || shows === 'both'
@@ -84,7 +84,8 @@ export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
             {t('Keep this')}
           </Button>
         ) : (
-          isVariant && (
+          isVariant &&
+          !isHomework && (
             <Button
               small
               className="what-if-keep"

@@ -100,7 +100,13 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
       <main className="what-if-sides">
         <ComparisonPane side={0} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
-          <ComparisonPane side={1} shows={shows} logPosition={logPosition} onExplore={onExplore} />
+          <ComparisonPane
+            side={1}
+            shows={shows}
+            logPosition={logPosition}
+            onExplore={onExplore}
+            isHomework={isHomework}
+          />
         </RunContext>
         <div className="what-if-drawer" data-side-dialog-container />
       </main>

@@ -30,7 +30,7 @@ export interface FeatureModule {
 export interface FeatureSlotProps {
   /**
    * Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. In homework, it
-   * cannot be presented, shared or exported.
+   * cannot be presented, shared, exported or opened there.
    */
   comparisonView: {
     whatIf: ComparisonOptions

@@ -146,7 +146,7 @@ function ActiveLesson(props: ActiveLessonProps) {
     <WithServerNames>
       <DisplayModeRouter
         endAction={endAction}
-        onExplore={permissions.canUseTools ? props.onExplore : null}
+        onExplore={props.onExplore}
         isHomework={!permissions.canPresent}
       >
         <LessonView {...props} endAction={endAction} permissions={permissions} />
