@@ -57,6 +57,8 @@ export default defineConfig({
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
   optimizeDeps: { entries: ['*.html', 'src/features/build-raft/worker/main.ts'] },
+  // With `npm start -- --host`, the room may know this computer by any name. Only the built app is served.
+  preview: { allowedHosts: true },
   build: {
     outDir: 'dist',
     sourcemap: false,

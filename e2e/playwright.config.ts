@@ -1,15 +1,16 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from '@playwright/test'
+import { CLASSROOM_HOST, PORT } from './support/addresses.ts'
 import { chromiumLaunchOptions, findHeadlessShell } from './support/chromium.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
-const PORT = process.env['WHITEWATER_PORT'] || '4179'
 const URL_BASE = `http://127.0.0.1:${PORT}/`
 /** Set `WHITEWATER_DIST` to test a build in another folder. */
 const DIST = process.env['WHITEWATER_DIST'] || 'dist'
 /** Screenshots for manual review are opt-in: `WHITEWATER_SHOTS=some/folder npm run test:e2e -- screenshots`. */
 const hasShots = Boolean(process.env['WHITEWATER_SHOTS'])
 const isCi = Boolean(process.env['CI'])
+const { executablePath, args } = chromiumLaunchOptions(findHeadlessShell())
 
 export default defineConfig({
   testDir: '.',
@@ -30,7 +31,10 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Every test uses a fresh profile, so saving the app would only waste time.
     serviceWorkers: 'block',
-    launchOptions: chromiumLaunchOptions(findHeadlessShell()),
+    launchOptions: {
+      executablePath,
+      args: [...args, `--host-resolver-rules=MAP ${CLASSROOM_HOST} 127.0.0.1`],
+    },
   },
   webServer: {
     command: `node e2e/support/serve.mjs "${DIST}" ${PORT}`,

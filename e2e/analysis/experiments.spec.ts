@@ -6,7 +6,7 @@ import { type ExperimentDefinition, resolveExperiment } from '#features/experime
 import { summarizeSeries } from '#features/experiments/model/experiment.ts'
 import { encodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
 import { measureSeries } from '#features/experiments/model/testing/measure.ts'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   clickLastStep,
   findTextSmallerThan,
@@ -112,7 +112,7 @@ test('results follow edits, which survive a reload, a link and a file', async ({
   const file = await download(page, /to a file/)
   const link = await encodeExperimentLink(parseExperimentFile(file.toString()))
   await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByText(anyOf('Link copied', sourceText('copyExperimentAddress')))).toBeVisible()
+  await expect(page.getByText('Link copied')).toBeVisible()
   await expect.poll(() => page.url().split('/').at(-1)?.length).toBeCloseTo(link?.length ?? 0, -2)
   await reloadApp(page)
   await expect.poll(() => readMedians(page)).toEqual(expected)

@@ -177,7 +177,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await press(page, 'Home')
   await click(page.getByRole('button', { name: /^First difference/ }))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await expect(page.getByRole('status')).toContainText(['Comparison link copied'])
+  await expect(page.getByRole('status')).toContainText(['Link copied'])
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link.length).toBeLessThan(1900)
 

@@ -47,7 +47,7 @@ test('when the browser consumes Escape to exit full screen, only the topmost lay
   await press(page, 'p')
   await expect(page.locator('.presentation')).toBeVisible()
   await press(page, 'q')
-  await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
+  await expect(page.getByRole('dialog')).toBeVisible()
   await leaveFullScreen()
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(page.locator('.presentation')).toBeVisible()

@@ -7,6 +7,7 @@ import {
   expect,
   type Page,
 } from '@playwright/test'
+import { CLASSROOM_HOST } from './addresses.ts'
 import { CSP_REPORT_PATH } from './serve.mjs'
 
 /** Absolute path of the build under test. */
@@ -16,7 +17,7 @@ export const DIST_DIR = resolve(
 )
 
 /** A request to any other host fails the test. */
-const TEST_HOST = '127.0.0.1'
+const TEST_HOSTS = ['127.0.0.1', CLASSROOM_HOST]
 
 interface Options {
   /** Matches the errors and warnings that a test causes on purpose. */
@@ -72,7 +73,7 @@ function collectErrors(context: BrowserContext): string[] {
   context.on('request', (request) => {
     const { protocol, hostname, pathname } = new URL(request.url())
     if (pathname === CSP_REPORT_PATH) errors.push(`refused by the web server’s policy: ${request.postData()}`)
-    if (protocol.startsWith('http') && hostname !== TEST_HOST)
+    if (protocol.startsWith('http') && !TEST_HOSTS.includes(hostname))
       errors.push(`external request: ${request.url()}`)
   })
   return errors

@@ -8,6 +8,7 @@ import {
 } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { CLASSROOM_URL } from '../support/addresses.ts'
 import {
   click,
   dialogByTitle,
@@ -26,6 +27,8 @@ import { expect, test } from '../support/test.ts'
 
 const PROJECTOR = { width: 1280, height: 720 }
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
+
+test.use({ baseURL: CLASSROOM_URL })
 
 const qrCode = (page: Page) => page.getByRole('img', { name: 'QR code' })
 

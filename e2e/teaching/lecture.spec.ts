@@ -6,6 +6,7 @@ import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testin
 import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { enterHostedAddress } from '../support/addresses.ts'
 import {
   click,
   dialogByTitle,
@@ -217,6 +218,7 @@ test('an earlier version’s lecture opens at its address, is presented and is j
 
   await test.step('a phone joins at the same step, and gets the teacher’s own run too', async () => {
     await press(page, 'q')
+    await enterHostedAddress(page)
     await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
     const phone = await newIsolatedPage({ viewport: { width: 390, height: 844 }, isMobile: true })
     await phone.goto((await scanQrCode(page)) ?? '')

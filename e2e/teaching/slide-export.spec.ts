@@ -3,6 +3,7 @@ import type { Download, Page } from '@playwright/test'
 import { SAMPLE_LESSON_TEXT } from '#features/slide-export/testing/sample-lesson.ts'
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
+import { CLASSROOM_URL } from '../support/addresses.ts'
 import { click, dialogByTitle, openApp, press, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
@@ -58,7 +59,7 @@ const measureInk = (page: Page, png: Uint8Array | undefined) =>
     Buffer.from(png ?? []).toString('base64'),
   )
 
-test.use({ colorScheme: 'dark' })
+test.use({ colorScheme: 'dark', baseURL: CLASSROOM_URL })
 
 test('a lesson is saved as PowerPoint, with links to its live steps', async ({ page, newIsolatedPage }) => {
   await saveLesson(page, SAMPLE_LESSON_TEXT)
@@ -146,7 +147,7 @@ test('both exports have the title slide’s lines, and the images as they are', 
   const { slides, problems } = readPowerPoint(await readFile(await (await savePowerPoint(page)).path()))
   expect(problems).toEqual([])
   const [title, above, beside, missing] = slides
-  expect(title?.paragraphs).toEqual(['Images', 'Ada', 'CS 244', 'See it run'])
+  expect(title?.paragraphs).toEqual(['Images', 'Ada', 'CS 244', 'See it run (no images)'])
   expect(above?.paragraphs).toContain('A short caption.')
   expect(above?.find('a:pPr').map((it) => it.getAttribute('algn'))).toContain('ctr')
   expect(beside?.paragraphs).toEqual(expect.arrayContaining(['One', 'Two']))

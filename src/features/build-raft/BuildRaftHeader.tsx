@@ -3,8 +3,8 @@ import { t } from '#core/i18n/translate.ts'
 import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -48,12 +48,12 @@ export function BuildRaftHeader() {
         </CommandButton>
       </span>
       <DropdownMenu trigger={<Button variant="primary">{t('Share')}</Button>}>
-        <Menu.Item className="menu-item" onClick={() => void copyLink(session, null)}>
+        <Menu.Item className="menu-item" onClick={() => void copyProgramLink(session, null)}>
           {t('Copy link without the code')}
         </Menu.Item>
         <Menu.Item
           className="menu-item"
-          onClick={() => void copyLink(session, session.state.getState().source)}
+          onClick={() => void copyProgramLink(session, session.state.getState().source)}
         >
           {t('Copy link with the code')}
         </Menu.Item>
@@ -63,7 +63,7 @@ export function BuildRaftHeader() {
 }
 
 /** The link opens at the displayed moment only if it holds the code that led there. */
-async function copyLink({ run, state }: ProgramSession, source: string | null): Promise<void> {
+async function copyProgramLink({ run, state }: ProgramSession, source: string | null): Promise<void> {
   const { scenario, frame } = run.state.getState()
   const { stage, runningSource } = state.getState()
   const { at, skip } =
@@ -78,17 +78,9 @@ async function copyLink({ run, state }: ProgramSession, source: string | null): 
       : buildPublicUrl(`${BUILD_URL_FRAGMENT}/${encoded}`),
   )
   try {
-    if (!(await copyTextToClipboard(url)))
-      prompt(
-        t('The browser blocked access to the clipboard. Select the link and copy it manually.'),
-        await url,
-      )
-    else
-      showToast(
-        fitsShareUrlLimit(await url)
-          ? t('Link copied')
-          : t('Link copied. It is long, so some chat apps may cut it off.'),
-      )
+    await copyLink(url, (copied) =>
+      fitsShareUrlLimit(copied) ? '' : t('It is long, so some chat apps may cut it off.'),
+    )
   } catch {
     showToast(t('This is too long for a link. Save the code to a file instead.'), 'bad')
   }

@@ -5,8 +5,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { experimentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
 import {
   isPresenting,
   isScreenBlank,
@@ -132,21 +132,16 @@ function ExperimentsHeader() {
 async function copyExperimentLink(): Promise<void> {
   const { definition } = experimentStore.getState()
   if (definition === null) return
-  const source = encodeExperimentSource(definition)
   // Safari allows copying only if it starts within the click, so the text is passed as a promise.
-  const url = source.then((encoded) =>
-    encoded === null ? Promise.reject(new Error('no link')) : buildPublicUrl(experimentUrlFragment(encoded)),
+  const url = encodeExperimentSource(definition).then((encoded) =>
+    encoded === null
+      ? Promise.reject(new RangeError('too long'))
+      : buildPublicUrl(experimentUrlFragment(encoded)),
   )
-  const isCopied = await copyTextToClipboard(url).catch(() => false)
-  if ((await source) === null)
+  await copyLink(url).catch(() =>
     showToast(t('This experiment is too large for a link. Share it as a file instead.'), 'bad', {
       label: t('Save to file'),
       run: () => void exportExperiment('file'),
-    })
-  else
-    showToast(
-      isCopied
-        ? t('Link copied')
-        : t(/* id: copyExperimentAddress */ 'To share this experiment, copy the address of this page.'),
-    )
+    }),
+  )
 }

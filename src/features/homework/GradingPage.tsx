@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { navigate } from '#services/routing/navigation.ts'
+import { parsePastedLink } from '#services/routing/pasted-link.ts'
 import { gradingUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
@@ -26,7 +27,8 @@ export function AssignmentChooser() {
   const [link, setLink] = useState('')
   const [saved] = useState(listSavedAssignments)
   const submit = () => {
-    const route = parseRoute(link.trim().replace(/^[^#]*/, ''))
+    const pasted = parsePastedLink(link)
+    const route = parseRoute(pasted?.ok ? pasted.fragment : '')
     const source = route.kind === 'assignment' || route.kind === 'grading' ? route.source : null
     if (source === null)
       showToast(t('This is not an assignment link. Paste the link that you sent to your students.'), 'bad')

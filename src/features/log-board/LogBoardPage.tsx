@@ -10,15 +10,9 @@ import {
   puzzleUrlFragment,
   type RouteOfKind,
 } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
-import {
-  isPresenting,
-  showToast,
-  stopPresenting,
-  togglePresenting,
-  useUiState,
-} from '#services/ui-state/ui-store.ts'
+import { isPresenting, stopPresenting, togglePresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -78,15 +72,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   })
   usePasteLogs(enterText)
   usePageTitle(t('Log board'))
-  const share = async () => {
-    const url = buildPublicUrl(LOG_BOARD_URL_FRAGMENT)
-    const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeClusterLogsForUrl(board)}`))
-    showToast(
-      isCopied
-        ? t('Link to these logs copied')
-        : t('The link could not be copied. Copy it from the address bar instead.'),
-    )
-  }
+  const share = () => copyLink(buildPublicUrl(`${LOG_BOARD_URL_FRAGMENT}/${encodeClusterLogsForUrl(board)}`))
   return (
     <PageLayout title={t('Log board')}>
       <div className="board" data-presenting={presenting || undefined}>

@@ -7,12 +7,14 @@ import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
+import { type PastedLink, parsePastedLink } from '#services/routing/pasted-link.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
 import { closeDialog, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { getActiveViewRun } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
+import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems, withLessonMatches } from './palette-items.ts'
 import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
 import './palette.css'
@@ -31,14 +33,17 @@ export function PaletteDialog() {
     ],
     [mainRun, lessons, state],
   )
+  const link = useMemo(() => parsePastedLink(query), [query])
   const results = useMemo(
     () =>
       keepResultsInPresentation(
-        withLessonMatches(searchPaletteItems(items, query), searchCourse(query)),
+        link === null
+          ? withLessonMatches(searchPaletteItems(items, query), searchCourse(query))
+          : listLinkItems(link),
         state,
         query,
       ),
-    [items, query, searchCourse, state],
+    [items, query, link, searchCourse, state],
   )
   const findInLessons = (text: string) =>
     keepResultsInPresentation(withLessonMatches([], searchCourse(text)), state, text)[0]
@@ -79,7 +84,9 @@ export function PaletteDialog() {
               <DialogCloseButton />
             </div>
             <Autocomplete.Empty className="palette-empty">
-              {t(/* id: noMatches */ 'Nothing matches “{query}”.', { query: query.trim() })}
+              {link?.ok === false
+                ? link.sentence
+                : t(/* id: noMatches */ 'Nothing matches “{query}”.', { query: query.trim() })}
             </Autocomplete.Empty>
             <Autocomplete.List className="palette-results" aria-label={t('Results')}>
               {(item: PaletteItem) => (
@@ -107,6 +114,9 @@ export function PaletteDialog() {
     </Dialog.Root>
   )
 }
+
+const listLinkItems = (link: PastedLink): PaletteItem[] =>
+  link.ok ? [{ category: 'Page', label: t('Open this link'), run: () => openPastedLink(link.fragment) }] : []
 
 type CourseSearch = (query: string) => readonly CourseSearchResult[]
 

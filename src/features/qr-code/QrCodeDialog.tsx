@@ -17,6 +17,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { LocalLinkNotice } from '#ui/sharing/LocalLinkNotice.tsx'
 import { type LinkHeading, loadLinkHeading } from './link-heading.ts'
 import './qr-code-dialog.css'
 
@@ -24,6 +26,7 @@ import './qr-code-dialog.css'
 const MAX_DISPLAYED_URL_LENGTH = 100
 /** Extra keys that close the QR code dialog, including those of presentation remotes, which lack Escape. */
 const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right|Up|Down))$/
+const CLOSE_KEYS_IN_FIELD = /^Page(Up|Down)$/
 
 /** The button that switches to a fallback, and what the audience is then told. */
 const FALLBACK_TEXTS: Readonly<Record<QrCodeFallback['kind'], { label: string; note: string }>> = {
@@ -54,12 +57,15 @@ export function QrCodeDialog() {
   const popup = useRef<HTMLDivElement>(null)
   const to = fallback?.to ?? target?.to ?? null
   const url = to === null ? '' : buildPublicUrl(to, { keepsLanguage: true })
-  const code = to === null ? null : createQrCode(url)
+  const isLocal = useLinkReach().kind === 'local'
+  const code = to === null || isLocal ? null : createQrCode(url)
   const rating = code === null ? 'too dense' : rateProjectedCode(code)
   const isShown = code !== null && (allowsDense || rating !== 'too dense')
-  const offer = fallback === null && rating !== 'scans' ? target?.fallback : null
+  const isTooLong = target !== null && !isShown && !isLocal
+  const offer = fallback === null && !isLocal && rating !== 'scans' ? target?.fallback : null
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!CLOSE_KEYS.test(shortcutFromKeyEvent(event) ?? '')) return
+    const keys = event.target instanceof HTMLInputElement ? CLOSE_KEYS_IN_FIELD : CLOSE_KEYS
+    if (!keys.test(shortcutFromKeyEvent(event) ?? '')) return
     event.preventDefault()
     close()
   }
@@ -88,18 +94,25 @@ export function QrCodeDialog() {
                   : t(/* id: qrCodeNeedsZoom */ 'Zoom in with your phone’s camera to scan the code.')}
               </p>
             )}
-            {target !== null && !isShown && <DenseCodeWarning length={to === null ? null : url.length} />}
+            {isTooLong && <DenseCodeWarning length={to === null ? null : url.length} />}
             <div className="qr-dialog-actions">
               {offer && (
                 <Button variant={isShown ? 'plain' : 'primary'} onClick={() => setFallback(offer)}>
                   {FALLBACK_TEXTS[offer.kind].label}
                 </Button>
               )}
-              {target !== null && !isShown && <SaveScenarioButton isPrimary={!offer} />}
+              {isTooLong && <SaveScenarioButton isPrimary={!offer} />}
               {code !== null && !isShown && (
                 <Button onClick={() => setAllowsDense(true)}>{t('Show the code anyway')}</Button>
               )}
             </div>
+            <LocalLinkNotice
+              message={t(
+                /* id: qrCodeNeedsAddress */ 'There is no QR code, because the link works only on this computer.',
+              )}
+              startsOpen={isLocal}
+              offersWebPage={false}
+            />
           </div>
           <DialogCloseButton />
         </Dialog.Popup>

@@ -17,6 +17,7 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { LibraryCard } from './LibraryCard.tsx'
 import { NewClusterForm } from './NewClusterForm.tsx'
+import { OpenLinkForm } from './OpenLinkForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
@@ -27,7 +28,7 @@ function openAndClose(run: Run, scenario: Scenario): void {
   autoplay(run, scenario.steps.length === 0)
 }
 
-/** Dialog for opening a library scenario, a new cluster, a file or a saved scenario. */
+/** Dialog for opening a library scenario, a new cluster, a file, a link or a saved scenario. */
 export function ScenariosDialog() {
   const run = useRun()
   return (
@@ -54,6 +55,7 @@ export function ScenariosDialog() {
         <div className="scenarios-user">
           <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
           <CurrentScenarioSection />
+          <OpenLinkForm />
           <UndoneScenarioVersionList />
           <SavedScenarioList />
         </div>

@@ -2,6 +2,7 @@ import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { CopiedLinkOverlay } from './CopiedLinkOverlay.tsx'
 
 const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) => module.ShareDialog))
 
@@ -13,4 +14,5 @@ export const shareFeatureModule: FeatureModule = {
     { id: 'dialog.shareLesson', label: t('Share this lesson'), keywords: ['PowerPoint', t('Print / PDF')] },
   ],
   dialogs: { share: ShareDialog, export: ShareDialog },
+  slots: { pageOverlay: CopiedLinkOverlay },
 }

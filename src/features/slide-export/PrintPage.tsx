@@ -1,15 +1,19 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
+import { hostedAddressStore } from '#services/sharing/public-address.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ReloadButton } from '#ui/errors/FatalErrorScreen.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
+import { LocalLinkNotice } from '#ui/sharing/LocalLinkNotice.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { DeckSlide } from './deck.ts'
+import { NO_LINKS_MESSAGE } from './no-links-message.ts'
 import { type PrintedDeck, type PrintedSlide, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
 import { useLinksInPdf } from './use-links-in-pdf.ts'
 import './print.css'
@@ -70,6 +74,7 @@ export function PrintPage({ fragment }: { readonly fragment: string }) {
             {t('Include answers')}
           </label>
           <p>{t('For a PDF, select Print and choose “Save as PDF” as the printer.')}</p>
+          <LocalLinkNotice message={NO_LINKS_MESSAGE} offersWebPage={false} />
         </div>
         {state.kind === 'loading' && (
           <label className="print-status">
@@ -96,6 +101,8 @@ type DeckState =
 function usePrintedDeck(fragment: string): DeckState {
   const mainRun = useRun()
   const [state, setState] = useState<DeckState>({ kind: 'loading', done: 0 })
+  const hostedAddress = useStore(hostedAddressStore)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the slides' links start with the address
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
@@ -114,6 +121,7 @@ function usePrintedDeck(fragment: string): DeckState {
       const slides = await renderSlides(deck, titleSlide, copySlide, { signal, onProgress })
       return { kind: 'ready', deck: { ...deck, slides } }
     }
+    report({ kind: 'loading', done: 0 })
     prepare().then(report, () =>
       report({
         kind: 'failed',
@@ -121,7 +129,7 @@ function usePrintedDeck(fragment: string): DeckState {
       }),
     )
     return () => controller.abort()
-  }, [fragment, mainRun])
+  }, [fragment, mainRun, hostedAddress])
   return state
 }
 

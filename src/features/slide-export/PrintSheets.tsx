@@ -1,6 +1,7 @@
 import { type CSSProperties, useRef } from 'react'
 import { useElementSize } from '#ui/hooks/browser.ts'
 import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { makeAnchorsPublic } from './anchors.ts'
 import type { Deck, DeckSlide } from './deck.ts'
 
 const SLIDES_PER_SHEET = { one: 1, two: 2, six: 6, notes: 1 } as const
@@ -37,7 +38,7 @@ export function PrintSheets({ deck, layout, hasAnswers }: Props) {
         <div key={`${slide?.index} ${slide?.kind}`}>
           <div className="print-slide" ref={(frame) => frame?.replaceChildren(element)} />
           {showsNotes && (
-            <p className="print-notes">
+            <p className="print-notes" ref={(notes) => void (notes && makeAnchorsPublic(notes))}>
               <MarkupText text={deck.lesson.steps[slide.index]?.notes ?? ''} />
             </p>
           )}

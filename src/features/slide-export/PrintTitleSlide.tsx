@@ -1,23 +1,24 @@
 import type { CSSProperties } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { buildPublicUrl, getLinkReach } from '#services/sharing/public-address.ts'
 import { createQrCode } from '#services/sharing/qr.ts'
 import { LessonSources } from '#ui/lesson/LessonSources.tsx'
 import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 import type { Deck } from './deck.ts'
+import { getLessonLinkLabel } from './links.ts'
 
 /** The title slide with what paper needs in place of links: the addresses of the sources, and a QR code. */
-export function PrintTitleSlide({ deck: { lesson, fragment } }: { readonly deck: Deck }) {
+export function PrintTitleSlide({ deck }: { readonly deck: Deck }) {
+  const { lesson, fragment } = deck
   return (
     <TitleSlide {...lesson} heading="h2" footnote={<LessonSources sources={lesson.sources} />}>
-      {/* No other device can open a local file. */}
-      {location.protocol !== 'file:' && <LessonQrCode to={fragment} />}
+      {getLinkReach().kind !== 'local' && <LessonQrCode to={fragment} label={getLessonLinkLabel(deck)} />}
     </TitleSlide>
   )
 }
 
 /** A QR code that opens the live lesson, or a note on screen if there is no link that fits in one. */
-function LessonQrCode({ to }: { readonly to: string | null }) {
+function LessonQrCode({ to, label }: { readonly to: string | null; readonly label: string }) {
   const url = to === null ? '' : buildPublicUrl(to, { keepsLanguage: true })
   const code = url === '' ? null : createQrCode(url)
   if (code === null)
@@ -36,7 +37,7 @@ function LessonQrCode({ to }: { readonly to: string | null }) {
       >
         <path d={code.path} />
       </svg>
-      {t('See it run')}
+      {label}
     </a>
   )
 }

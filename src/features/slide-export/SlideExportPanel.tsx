@@ -9,6 +9,8 @@ import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { NO_LINKS_MESSAGE } from './no-links-message.ts'
 import './slide-export-panel.css'
 
 type Status =
@@ -20,6 +22,7 @@ type Status =
 /** The buttons of a Share dialog that save slides as PowerPoint or print them. Closing it cancels the export. */
 export function SlideExportPanel({ getSource }: FeatureSlotProps['slideExport']) {
   const { status, save, cancel } = usePowerPointExport(getSource)
+  const isLocal = useLinkReach().kind === 'local'
   const isWorking = status.kind === 'working'
   const print = () => {
     closeDialog()
@@ -29,6 +32,7 @@ export function SlideExportPanel({ getSource }: FeatureSlotProps['slideExport'])
     <section className="dialog-section slide-export">
       <h3>{t('Slides')}</h3>
       <p>{t('A question and its answer are two slides. The PowerPoint file includes the speaker notes.')}</p>
+      {isLocal && <p>{NO_LINKS_MESSAGE}</p>}
       <div className="button-row" aria-busy={isWorking}>
         {/* One button both starts and cancels, so that it keeps the focus. */}
         <Button singleClick onClick={isWorking ? cancel : () => void save()}>

@@ -1,11 +1,12 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { parseRoute } from '#services/routing/routes.ts'
+import { setHostedAddress } from '#services/sharing/public-address.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { type Deck, loadDeck } from './deck.ts'
-import { findStepLink, type SlideLink } from './links.ts'
+import { findDeckLink, findStepLink, type SlideLink } from './links.ts'
 import { SAMPLE_LESSON_TEXT } from './testing/sample-lesson.ts'
 
 const ADDRESS = 'https://example.org/raft/'
@@ -38,6 +39,18 @@ test('a link names the step of a built-in lesson, whose number an update may cha
     label: 'See it run',
     url: `${ADDRESS}#/learn/two-leaders/${findLesson('two-leaders')?.steps[1]?.id}`,
   })
+})
+
+test('on a local address there is no link until a hosted copy is known', async () => {
+  vi.stubGlobal('location', new URL('http://localhost:4173/'))
+  onTestFinished(() => {
+    setHostedAddress('')
+    vi.stubGlobal('location', new URL(ADDRESS))
+  })
+  const deck = await load('#/scenario/figure-8')
+  expect([findDeckLink(deck), await findStepLink(deck, 1)]).toEqual([null, null])
+  setHostedAddress(ADDRESS)
+  expect((await findStepLink(deck, 1))?.url).toBe(`${ADDRESS}#/scenario/figure-8/2`)
 })
 
 test('a link opens the step of a library scenario', async () => {

@@ -1,6 +1,7 @@
+import { listImages } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
-import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { buildPublicUrl, getLinkReach } from '#services/sharing/public-address.ts'
 import { linkToPicture } from '#services/sharing/qr-target.ts'
 import type { Deck } from './deck.ts'
 import { isUsableUrl } from './powerpoint/usable-url.ts'
@@ -21,18 +22,23 @@ export async function findStepLink(deck: Deck, index: number): Promise<SlideLink
   const { origin } = step
   const toOrigin = origin?.kind === 'lesson' ? lessonUrlFragment : scenarioUrlFragment
   return (
-    createLink(tInContext('link', 'See it run'), linkToStep(deck, index)) ??
+    createLink(getLessonLinkLabel(deck), linkToStep(deck, index)) ??
     createLink(t('See the original slide'), origin && toOrigin(origin.id, origin.stepNumber)) ??
     createLink(t('Open in simulator'), await linkToPicture(step))
   )
 }
 
 /** Returns the link to a deck's lesson, or `null` if it has none that works from a file. */
-export const findDeckLink = ({ fragment }: Deck): SlideLink | null =>
-  createLink(tInContext('link', 'See it run'), fragment)
+export const findDeckLink = (deck: Deck): SlideLink | null =>
+  createLink(getLessonLinkLabel(deck), deck.fragment)
+
+/** Returns the label of a link or QR code to a deck's lesson, which cannot hold the lesson's images. */
+export const getLessonLinkLabel = ({ lesson }: Deck): string =>
+  listImages(lesson).length > 0 ? t('See it run (no images)') : tInContext('link', 'See it run')
 
 function createLink(label: string, fragment: string | null | undefined): SlideLink | null {
-  const url = fragment == null ? '' : buildPublicUrl(fragment, { keepsLanguage: true })
+  if (fragment == null || getLinkReach().kind === 'local') return null
+  const url = buildPublicUrl(fragment, { keepsLanguage: true })
   return isUsableUrl(url) ? { label, url } : null
 }
 

@@ -8,6 +8,7 @@ import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
+import { makeAnchorsPublic } from './anchors.ts'
 import { CornerLink } from './CornerLink.tsx'
 import { type Deck, type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
 import { findStepLink } from './links.ts'
@@ -74,6 +75,7 @@ export async function renderSlides<Result>(
       )
       await waitUntilDrawn(container, signal)
       failure.signal.throwIfAborted()
+      makeAnchorsPublic(container)
       shrinkOverflowingText(container)
       results.push(await read(container.firstElementChild as HTMLElement, slide))
       signal.throwIfAborted()

@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { getLinkReach } from '#services/sharing/public-address.ts'
 
 /**
  * Keeps links to the app's other pages clickable in a PDF. They differ from this page's address only in their fragment,
@@ -7,14 +8,11 @@ import { useEffect } from 'react'
  */
 export function useLinksInPdf(): void {
   useEffect(() => {
-    // A link to a local file would not work for anyone else.
-    if (location.protocol === 'file:') return undefined
+    // On a local address, the links lead elsewhere or are left out.
+    if (getLinkReach().kind !== 'public') return undefined
     const listeners = new AbortController()
     const { signal } = listeners
     const changeAddress = () => {
-      // A relative link would follow the address.
-      for (const link of document.querySelectorAll<HTMLAnchorElement>('.print-sheets a[href^="#"]'))
-        link.setAttribute('href', link.href)
       const address = location.href
       const printed = new URL(address)
       printed.searchParams.append('print', '')

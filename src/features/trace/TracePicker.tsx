@@ -64,10 +64,11 @@ async function checkClipboard(): Promise<void> {
   else checkText(text)
 }
 
-/** Listens for text or a file pasted anywhere on the page, and loads and checks it as a trace. */
+/** Listens for text or a file pasted outside any text field, and loads and checks it as a trace. */
 export function usePasteTrace(): void {
   useEffect(() => {
-    const onPaste = ({ clipboardData }: ClipboardEvent) => {
+    const onPaste = ({ target, clipboardData }: ClipboardEvent) => {
+      if (target instanceof Element && target.matches('input:not([type=file]), textarea')) return
       if (clipboardData?.files.length) checkTraceFiles(...clipboardData.files)
       else checkText(clipboardData?.getData('text') ?? '')
     }

@@ -27,7 +27,9 @@ export function resolveLessonStep(
   // A step of a replaced lesson means nothing in its successor.
   if (lesson.formerIds?.includes(id)) return { stepNumber: 1, notice: '' }
   if (stepId === undefined) return { stepNumber, notice: '' }
-  const index = lesson.steps.findIndex(({ id }) => id === stepId)
+  // An address loses its final underscores, which are usually Markdown.
+  const exact = lesson.steps.findIndex(({ id }) => id === stepId)
+  const index = exact === -1 ? lesson.steps.findIndex(({ id }) => id?.replace(/_+$/, '') === stepId) : exact
   if (index !== -1) return { stepNumber: index + 1, notice: '' }
   return {
     stepNumber: 1,

@@ -101,15 +101,15 @@ export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean
 export async function copyTextToClipboard(text: Promise<string>): Promise<boolean> {
   try {
     // Safari requires the write to start during the click, so pass it the promise.
-    const blob = text.then((value) => new Blob([value], { type: 'text/plain' }))
-    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
+    const toBlob = (value: string) => new Blob([value], { type: 'text/plain' })
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text.then(toBlob) })])
     return true
   } catch {
     return copyBySelection(await text)
   }
 }
 
-/** Copies `text` by selecting it, for when the Clipboard API fails. Returns true on success. */
+/** Copies `text` by selecting it, for when the Clipboard API fails or, over plain HTTP, is missing. Returns true on success. */
 function copyBySelection(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text

@@ -32,6 +32,7 @@ export type DialogId =
   | 'share'
   | 'export'
   | 'qrCode'
+  | 'copiedLink'
   | 'outline'
   | 'includeSteps'
   | 'shareLesson'
@@ -121,6 +122,7 @@ const COMPARISON_DIALOGS: readonly DialogId[] = [
   'inspect',
   'rules',
   'export',
+  'copiedLink',
   'help',
   'shortcuts',
 ]

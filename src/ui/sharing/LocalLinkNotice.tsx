@@ -7,10 +7,22 @@ import { tRich } from '../components/rich-message.ts'
 import { useLinkReach } from '../hooks/use-link-reach.ts'
 import './local-link-notice.css'
 
+interface Props {
+  /** The line to show while links work only on this computer. By default it is about the link above it. */
+  readonly message?: string
+  readonly startsOpen?: boolean
+  /** Whether a Save as a web page button follows, as it does by default. */
+  readonly offersWebPage?: boolean
+}
+
 /** On a local address, says in one line where a shared link works. A click on it shows the ways to reach other people. */
-export function LocalLinkNotice() {
+export function LocalLinkNotice({
+  message = t('This link works only on this computer.'),
+  startsOpen = false,
+  offersWebPage = true,
+}: Props) {
   const reach = useLinkReach()
-  const [isOpen, setOpen] = useState(false)
+  const [isOpen, setOpen] = useState(startsOpen)
   const summary = useRef<HTMLElement>(null)
   if (reach.kind === 'public') return null
   const collapse = () => {
@@ -26,18 +38,18 @@ export function LocalLinkNotice() {
       <summary ref={summary}>
         {reach.kind === 'hosted'
           ? t('Links lead to {address}', { address: reach.address.replace(/^https:\/\/|\/$/g, '') })
-          : t('This link works only on this computer.')}{' '}
+          : message}{' '}
         <span className="local-link-action">
           {reach.kind === 'hosted' ? tInContext('address', 'Change') : t('Reach others')}
         </span>
       </summary>
-      {isOpen && <WaysToReachOthers onSaved={collapse} />}
+      {isOpen && <WaysToReachOthers offersWebPage={offersWebPage} onSaved={collapse} />}
     </details>
   )
 }
 
-/** Lists the three ways to reach other people, with the field for the address of a hosted copy. */
-function WaysToReachOthers({ onSaved }: { readonly onSaved: () => void }) {
+/** Lists the ways to reach other people, with the field for the address of a hosted copy. */
+function WaysToReachOthers({ offersWebPage, onSaved }: { offersWebPage: boolean; onSaved: () => void }) {
   return (
     <ul className="ways-to-reach">
       <li>
@@ -50,7 +62,9 @@ function WaysToReachOthers({ onSaved }: { readonly onSaved: () => void }) {
           { command: 'npm start -- --host' },
         )}
       </li>
-      <li>{tRich('<b>No host at all.</b> Choose <i>Save as a web page</i>, and send the file.')}</li>
+      {offersWebPage && (
+        <li>{tRich('<b>No host at all.</b> Choose <i>Save as a web page</i>, and send the file.')}</li>
+      )}
     </ul>
   )
 }

@@ -74,6 +74,17 @@ function readBody(compression: number, text: string): Uint8Array | UrlFragmentDe
   }
 }
 
+/** Returns how many characters the `data` of a fragment has when it is whole, judging by its start. Infinite if that is unreadable. */
+export function getEncodedDataLength(data: string): number {
+  try {
+    const length = new ByteReader(fromBase64url(data.slice(0, 8))?.bytes ?? new Uint8Array()).varint()
+    const headerLength = new ByteWriter().varint(length).uint32(0).toBytes().length
+    return Math.ceil(((headerLength + length) * 8) / 6)
+  } catch {
+    return Infinity
+  }
+}
+
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const VALUES = new Map(Array.from(ALPHABET, (character, value) => [character, value]))
 

@@ -1,4 +1,3 @@
-import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink, fitsShareUrlLimit } from '#core/scenario/link.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getScenarioForExport, getViewStateToSave } from '#engine/client/run/view-state.ts'
@@ -16,9 +15,10 @@ import {
   replaceUrlFragment,
 } from '#services/routing/navigation.ts'
 import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard, createShareLink } from '#services/sharing/share.ts'
-import { type ComparisonOptions, showToast, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
+import { createShareLink } from '#services/sharing/share.ts'
+import { type ComparisonOptions, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
 interface SavedComparison {
@@ -100,12 +100,9 @@ function readSavedComparison(): SavedComparison | null {
   }
 }
 
-/** Copies a link to the comparison at the current playback time. On failure, puts it in the address bar. */
+/** Copies a link to the comparison at the current playback time. */
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
-  const url = createComparisonLink(comparison)
-  if (await copyTextToClipboard(url)) return showToast(t('Comparison link copied'))
-  replaceUrlFragment(new URL(await url).hash)
-  showToast(t('This browser blocked access to the clipboard. Copy the link from the address bar.'), 'bad')
+  await copyLink(createComparisonLink(comparison))
 }
 
 async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {

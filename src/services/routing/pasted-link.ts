@@ -1,0 +1,35 @@
+import { t } from '#core/i18n/translate.ts'
+import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
+import { getScenarioLink, parseRoute } from './routes.ts'
+
+/** What text that looks like a link opens in this copy of the app, or why it opens nothing. */
+export type PastedLink =
+  { readonly ok: true; readonly fragment: string } | { readonly ok: false; readonly sentence: string }
+
+/** The start of one of the app's fragments, up to the next space. A mail filter may have escaped it into its own link. */
+const APP_FRAGMENT = /(?:#|%23)((?:\/|%2F|w\d+\\?\.)\S*)/i
+const OTHER_LINK = /\w:\/\/|^\W*(?:www\.|(?:javascript|data|blob):\S)/i
+
+/** Says that text is not a link to anything in the app. */
+export const NOT_A_LINK_MESSAGE = t(
+  /* id: notAppLink */ 'This is not a link to a scenario, lesson or other page of Whitewater. Copy the whole link, including the part after “#”.',
+)
+
+/**
+ * Finds a link to any copy of the app in text, which may have words and punctuation around it. Only the fragment is
+ * read, so the link's host is never contacted or remembered. Returns `null` if the text does not look like a link.
+ * A damaged scenario or lesson is only rejected when it is opened.
+ */
+export function parsePastedLink(text: string): PastedLink | null {
+  const path = APP_FRAGMENT.exec(text)?.[1]
+  if (path === undefined) return OTHER_LINK.test(text) ? { ok: false, sentence: NOT_A_LINK_MESSAGE } : null
+  const fragment = cleanUrlFragment(`#${path}`)
+  return opensSomething(fragment) ? { ok: true, fragment } : { ok: false, sentence: NOT_A_LINK_MESSAGE }
+}
+
+function opensSomething(fragment: string): boolean {
+  const route = parseRoute(fragment)
+  if (route.kind === 'cluster') return getScenarioLink(route) !== null
+  // A speaker window belongs to a presentation in the sender's browser.
+  return route.kind !== 'unknown' && route.kind !== 'speaker'
+}
