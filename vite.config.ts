@@ -14,6 +14,7 @@ import {
   embedScriptPlugin,
   serviceWorkerPlugin,
 } from './src/tooling/vite/script-plugins.ts'
+import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
@@ -47,6 +48,7 @@ export default defineConfig({
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),
     licenses.emit,
+    singleFileCopyPlugin(),
     serviceWorkerPlugin(),
   ],
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.

@@ -8,7 +8,6 @@ declare module 'vitest' {
 
 export default defineConfig({
   test: {
-    globalSetup: 'e2e/browsers/single-file.ts',
     reporters: 'verbose',
     // Both engines run at once.
     maxWorkers: 2,

@@ -1,21 +1,19 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { getStepText } from '#content/lessons/testing/lesson-text.ts'
-import { runNpm } from '#tooling/testing/npm.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { leaderButton, press, scenarioLinkAt, scenarioWithServers, serverButton } from '../support/app.ts'
 import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
-import { expect, test } from '../support/test.ts'
+import { DIST_DIR, expect, test } from '../support/test.ts'
 
 test('the single-file build runs the sandbox, lessons, log board, experiments and Build Raft from disk', async ({
   page,
 }) => {
   test.slow()
   const folder = mkdtempSync(join(tmpdir(), 'one-file-'))
-  runNpm(['run', 'build:single', '--', '--outDir', folder])
-  expect(readdirSync(folder)).toEqual(['index.html'])
+  copyFileSync(join(DIST_DIR, 'whitewater.html'), join(folder, 'index.html'))
   const url = pathToFileURL(join(folder, 'index.html')).href
 
   await page.goto(url + (await scenarioLinkAt(scenarioWithServers(5), 400)))

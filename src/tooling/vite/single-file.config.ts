@@ -56,13 +56,21 @@ const singleFilePlugin = (): Plugin => ({
       const remaining = Object.keys(bundle).filter((name) => name !== 'index.html')
       if (remaining.length > 0) throw new Error(`files were not inlined: ${remaining.join(', ')}`)
       const policy = `<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy(html, { isSingleFile: true })}">`
-      page.source = html.replace('<head>', () => `<head>${policy}`)
+      page.source = markElements(html.replace('<head>', () => `<head>${policy}`))
     },
   },
 })
 
 const STYLESHEET_TAG = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g
 const SCRIPT_TAG = /<script type="module"[^>]*src="\.\/([^"]+)"[^>]*><\/script>/g
+
+/** Marks the elements from which the page can put itself together again, for `loadSingleFile`. */
+const markElements = (html: string): string =>
+  html.replace(
+    // A script or style is matched whole, because its text may look like a tag.
+    /<(?:script\b.*?<\/script>|style\b.*?<\/style>|meta\b|link\b|title\b)/gs,
+    (element) => element.replace(/^<\w+/, '$& data-single-file'),
+  )
 
 /** Escapes the sequences that the HTML parser interprets inside a script element. */
 const escapeInlineScript = (code: string): string =>
@@ -84,6 +92,7 @@ const licenses = createLicensePlugins(FONT_PACKAGES)
 
 /** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
 export default defineConfig({
+  mode: 'single-file',
   base: './',
   publicDir: false,
   plugins: [
