@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,10 +9,13 @@ import { afterEach, beforeAll, expect, inject, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { millis } from '#core/base/ids.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
+import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { describeProgramFault } from '#features/build-raft/model/stages/faults.ts'
+import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
+import { buildWebPage } from '#services/sharing/web-page.ts'
 import { compileCatalog } from '#tooling/i18n/catalog.ts'
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
 import {
@@ -25,7 +29,6 @@ import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { hasSettled } from '../support/settled.ts'
 import { launchWebDriver } from './driver.ts'
-import { SINGLE_FILE_DIR } from './single-file.ts'
 import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 
 const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
@@ -441,7 +444,7 @@ test('plays in an embed and reports to the host page', async () => {
 })
 
 test('opens a trace file and runs a program, in the single-file build', async () => {
-  const url = `${pathToFileURL(join(SINGLE_FILE_DIR, 'index.html'))}#/trace`
+  const url = `${pathToFileURL(join(folder, 'whitewater.html'))}#/trace`
   const trace = join(folder, 'trace.ndjson')
   writeFileSync(trace, generateExampleTrace())
   await open(url)
@@ -451,4 +454,67 @@ test('opens a trace file and runs a program, in the single-file build', async ()
 
   await open(url.replace('#/trace', '#/build'))
   await expect.poll(() => readEditor('.line-ran'), PROGRAM_CHECK).not.toEqual([])
+})
+
+/** Writes a saved web page into the site's folder, and returns its path. */
+function writeWebPage(name: string, fragment: string, lessons: readonly string[] = []): string {
+  const singleFile = readFileSync(join(folder, 'whitewater.html'), 'utf8')
+  writeFileSync(join(folder, name), buildWebPage(singleFile, { title: name, fragment, lessons }))
+  return join(folder, name)
+}
+
+test('opens a saved scenario from disk, and saves it again', async () => {
+  const atElection = { ...FRESH_SCENARIO, view: { ...FRESH_SCENARIO.view, at: millis(400) } }
+  await open(pathToFileURL(writeWebPage('scenario.html', await encodeScenarioLink(atElection, null))).href)
+  await expectShown(LEADER)
+  expect(await pageText()).not.toContain(sourceText('sandboxWarning'))
+  const servers = await read(SERVERS)
+
+  await click('Share')
+  await driver.executeScript(`
+    URL.createObjectURL = (blob) => (void blob.text().then((text) => (window.savedPage = text)), '#')
+    HTMLAnchorElement.prototype.click = () => {}`)
+  await click('Save as a web page')
+  await expect.poll(() => driver.executeScript('return "savedPage" in window')).toBe(true)
+  writeFileSync(join(folder, 'again.html'), await driver.executeScript<string>('return window.savedPage'))
+  await open(pathToFileURL(join(folder, 'again.html')).href)
+  await expect.poll(() => read(SERVERS)).toEqual(servers)
+})
+
+test('opens a saved lesson that is too long for a link from disk', async () => {
+  const steps = Array.from(
+    { length: 200 },
+    (_, i) => `## Part ${i}\n> focus: text\n\n${randomBytes(200).toString('hex')}\n`,
+  )
+  const lesson = `---\ntitle: Week 7\n---\n\n${steps.join('\n')}`
+  const link = (await encodeUrlFragment('m', new TextEncoder().encode(lesson))).slice(1)
+  await open(pathToFileURL(writeWebPage('lesson.html', `#/learn/${link}`, [lesson])).href)
+  await expect.poll(pageText).toContain('Part 0')
+  await press(Key.ARROW_RIGHT)
+  await expect.poll(pageText).toContain('Part 1')
+})
+
+test('runs a saved assignment in a sandboxed frame, and says that it cannot store answers', async () => {
+  const link = await encodeAssignmentLink({
+    title: 'Week 3',
+    lessons: ['two-leaders'],
+    practice: [],
+    challenges: [],
+  })
+  writeWebPage('assignment.html', `#/assignment/${link}`)
+  writeFileSync(
+    join(folder, 'course.html'),
+    '<!doctype html><iframe sandbox="allow-scripts" src="assignment.html" width="1100" height="650"></iframe>',
+  )
+  await driver.get(`${site}course.html`)
+  await driver.switchTo().frame(0)
+  try {
+    await expect.poll(pageText).toContain(sourceText('sandboxWarning'))
+    await find('input[autocomplete=name]').sendKeys('Ada')
+    await click('Start')
+    await find('.homework-items button').click()
+    await expectShown(PICTURE)
+  } finally {
+    await driver.switchTo().defaultContent()
+  }
 })

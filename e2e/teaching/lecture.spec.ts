@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
+import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
@@ -126,21 +127,29 @@ test('Teach says what an update has changed in a lesson, and survives a costly o
 
 test('Teach copies an assignment’s link, and leads to its grading', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  const assignment = { title: 'Quiz', link: 'h1.AbC', savedAt: 1, itemCount: 2, points: 5 }
+  const link = await encodeAssignmentLink({
+    title: 'Quiz',
+    lessons: ['two-leaders'],
+    practice: [],
+    challenges: [],
+  })
+  const assignment = { title: 'Quiz', link, savedAt: 1, itemCount: 2, points: 5 }
   await fillStorage(page, {
     indexedDB: {},
     localStorage: { 'whitewater.assignment.a': JSON.stringify(assignment) },
   })
   await openApp(page, '#/teach')
-  await click(rowButton(page, 'Quiz', 'Copy link'))
+  await click(rowButton(page, 'Quiz', 'Share'))
+  await click(page.getByRole('button', { name: 'Copy link' }))
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-    .toMatch(/#\/assignment\/h1\.AbC$/)
+    .toContain(`#/assignment/${link}`)
+  await page.keyboard.press('Escape')
   await click(rowButton(page, 'Quiz', 'Delete'))
   await click(rowButton(page, 'Quiz', 'Undo'))
   await reloadApp(page)
   await click(rowButton(page, 'Quiz', 'Grade'))
-  await expect(page).toHaveURL(/#\/grade\/h1\.AbC$/)
+  await expect(page).toHaveURL(`/#/grade/${link}`)
 })
 
 test('an earlier version’s files open: a lecture as a lesson, and a scenario with its steps', async ({

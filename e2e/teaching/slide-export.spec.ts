@@ -195,7 +195,7 @@ test.describe(() => {
     await click(page.getByRole('option', { name: 'Share this lesson' }))
     await page.route('**/export-powerpoint-*.js', (route) => route.abort())
     await button(page, 'PowerPoint').click()
-    await expect(dialog(page).getByRole('status')).toHaveText(sourceText('powerPointFailed'))
+    await expect(dialog(page).getByRole('status').last()).toHaveText(sourceText('powerPointFailed'))
     await expect(button(page, 'Print / PDF')).toBeVisible()
   })
 })

@@ -10,7 +10,7 @@ import { withTimeout } from '#services/persistence/database.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { installGlobalErrorHandlers } from '#services/ui-state/errors.ts'
 import { getPreferredLanguage } from '#services/ui-state/language.ts'
-import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
+import { notifyChunkLoadError, setToast, showToast } from '#services/ui-state/ui-store.ts'
 import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
@@ -29,12 +29,16 @@ const MAX_RENDER_DELAY_MS = 300
 export async function mountApp(root: Root): Promise<void> {
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
+  const notice =
+    import.meta.env.MODE === 'single-file' && (await import('./saved-page.ts')).startAtSavedDocument()
   const run = new Run(FRESH_SCENARIO)
   autoplay(run)
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
   void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
+  // Opening a scenario clears the toast.
+  if (notice) void sessionStarted.then(() => setToast(notice))
   const route = currentRoute()
   // The sentences arrive during the first render.
   if (route.kind === 'cluster') void loadCaptionSentences()

@@ -6,18 +6,21 @@ import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/i
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { isLectureFile } from '#services/compatibility/earlier-work.ts'
+import { saveImages, takeImages } from '#services/lessons/images.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
 import {
   lessonEditorUrlFragment,
+  parseRoute,
   SIMULATOR_URL_FRAGMENT,
   TRACE_CHECKER_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
+import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
- * Opens a scenario, lesson, lecture, experiment or trace file. A trace is merged with `others`. On failure, shows a toast and
+ * Opens a scenario, lesson, lecture, experiment or trace file, or a saved web page. A trace is merged with `others`. On failure, shows a toast and
  * resolves to false.
  */
 export async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
@@ -25,6 +28,7 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     .slice(0, TRACE_FILE_DETECTION_BYTES)
     .text()
     .catch(() => '')
+  if (isWebPage(file.name, prefix)) return openWebPage(file)
   const isLesson = isLessonFile(file.name, prefix)
   if (!isLesson && isTraceFile(file.name, prefix)) {
     checkTraceFiles(file, ...others)
@@ -78,6 +82,24 @@ async function openLessonFile(file: File): Promise<boolean> {
   showToast(t('This file could not be read.'), 'bad')
   return false
 }
+
+async function openWebPage(file: File): Promise<boolean> {
+  const saved = await readWebPageFile(file)
+  if (typeof saved === 'string') {
+    showToast(saved, 'bad')
+    return false
+  }
+  const [lesson] = saved.lessons
+  if (lesson !== undefined && parseRoute(saved.fragment).kind === 'lesson')
+    return (await loadLessonOpener())?.openLessonMarkdown(lesson) ?? false
+  // An assignment's images must outlast a reload.
+  for (const assigned of saved.lessons) void saveImages(takeImages(assigned))
+  navigate(saved.fragment)
+  return true
+}
+
+const isWebPage = (name: string, prefix: string): boolean =>
+  /\.html?$/i.test(name) || /^\s*<!doctype html/i.test(prefix)
 
 /** It brings the lesson parser, which other kinds of file do not need. */
 const loadLessonOpener = async () =>

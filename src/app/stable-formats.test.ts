@@ -21,6 +21,7 @@ import { imageStore, takeImages } from '#services/lessons/images.ts'
 import { parseRoute, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
+import { readWebPageFile } from '#services/sharing/web-page.ts'
 
 const read = (name: string, version = '1') =>
   readFileSync(`${import.meta.dirname}/testing/version-${version}/${name}`, 'utf8')
@@ -143,6 +144,12 @@ describe('version 1.1', () => {
     expectWeek4(content.kind === 'lesson' ? content.lesson : expect.unreachable())
     const file = parseLessonFile(takeImages(read('lesson.md', '1.1')))
     expectWeek4(file.ok ? file.lesson : expect.unreachable(file.sentence))
+  })
+
+  // The fixture leaves out the app that such a page also holds.
+  test('a saved web page has the link and the file of its lesson', async () => {
+    const page = orFail(await readWebPageFile({ text: async () => read('page.html.txt', '1.1') } as Blob))
+    expect(page).toEqual({ title: 'Week 4', fragment: links.lesson, lessons: [read('lesson.md', '1.1')] })
   })
 
   // Two of the file's three scripts reach only the goals from before version 1.0.

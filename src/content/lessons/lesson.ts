@@ -2,6 +2,7 @@ import { dequal } from 'dequal'
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
+import { LINK_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 
@@ -241,5 +242,5 @@ export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
 export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonStep): boolean =>
   a?.kind === b?.kind && a?.id === b?.id
 
-/** Whether a lesson's address works in other browsers. That of a saved lesson that is too long for a link does not. */
-export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId
+/** Whether a lesson's address can be sent to someone. That of a saved lesson or web page that is too long for a link cannot. */
+export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId && id.length < LINK_LIMITS.length

@@ -2,7 +2,7 @@ import type { Micros } from '../base/ids.ts'
 import { joinSentences } from '../i18n/join.ts'
 import { t } from '../i18n/translate.ts'
 import { DecodeError } from './encoding/bytes.ts'
-import { decodeUrlFragment, encodeUrlFragment } from './encoding/url-fragment.ts'
+import { decodeUrlFragment, encodeUrlFragment, WEB_PAGE_LIMITS } from './encoding/url-fragment.ts'
 import type { Scenario } from './scenario.ts'
 import { decodeScenarioBytes, encodeScenarioBytes, type LinkOptions } from './scenario-codec.ts'
 import { validateScenario } from './validate.ts'
@@ -32,7 +32,7 @@ export const encodeScenarioLink = (
 
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
-  const payload = await decodeUrlFragment('w', fragment)
+  const payload = await decodeUrlFragment('w', fragment, WEB_PAGE_LIMITS)
   if (payload === 'too long')
     return failure('not a scenario', t(/* id: linkTooLong */ 'The link is too long.'))
   if (payload === 'damaged') return failure('not a scenario')

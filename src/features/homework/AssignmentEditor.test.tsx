@@ -96,10 +96,10 @@ test('a copied assignment is offered for grading, and can be removed and restore
 
 test.for([
   [sourceText('draftLessonUnreadable', { title: 'Quiz' }), `${QUIZ}\n## C\n> nonsense: 1\n`],
-  [sourceText('assignedLessonTooLong'), QUIZ + `\n## C\n${'word '.repeat(200)}\n`.repeat(70)],
+  [sourceText('assignmentTooLongForLink'), QUIZ + `\n## C\n${'word '.repeat(200)}\n`.repeat(70)],
 ])('there is no link, and the page says “%s”', async ([problem, text = '']) => {
   await assign(text)
-  await waitFor(() => expect(status()).toBe(problem))
+  await screen.findByText(problem ?? '', { selector: 'p' })
   expect(screen.getByText('Copy link').getAttribute('aria-disabled')).toBe('true')
 })
 

@@ -1,13 +1,17 @@
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { LinkField } from '#ui/sharing/LinkField.tsx'
+import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
+import { createAssignmentPage, describeLinkLimit } from './assignment-page.ts'
 import type { AssignedLesson } from './data/assigned-lesson.ts'
 import {
   type Assignment,
@@ -29,37 +33,32 @@ interface Props {
   readonly onClear: () => void
 }
 
-/** Shows a draft's link, and lets the teacher choose what counts in its lessons. */
+/** Offers a draft as a link and as a web page, and lets the teacher choose what counts in its lessons. */
 export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props) {
   const assignment = useMemo(() => resolveAssignment(draft), [draft])
-  const [encoded, setEncoded] = useState<{ draft: AssignmentDefinition; link: string; isTooLong: boolean }>()
-  useEffect(() => {
-    let isCurrent = true
-    void encodeAssignmentLink(draft).then(async (link) => {
-      const isTooLong = await isLinkTooLong(link)
-      if (isCurrent) setEncoded({ draft, link, isTooLong })
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [draft])
+  const encoded = useEncodedDraft(draft)
+  useLinkReach()
   const { id, title, lessons, challenges, lastStage } = assignment
   const points = listQuestionIds(assignment).length + challenges.length + lastStage
-  const problem = describeProblem(draft, assignment, encoded?.isTooLong === true)
+  const problem = describeProblem(draft, assignment, encoded?.exceeds === 'webPage')
+  const limit = problem === null ? describeLinkLimit(assignment, encoded?.exceeds === 'link') : null
+  const linkProblem = encoded?.exceeds === 'link' ? (problem ?? limit) : problem
   const url =
-    problem === null && encoded?.draft === draft ? buildPublicUrl(assignmentUrlFragment(encoded.link)) : ''
+    linkProblem === null && encoded?.draft === draft
+      ? buildPublicUrl(assignmentUrlFragment(encoded.link))
+      : ''
   // The buttons wait for the link, which may still be being encoded.
   const getFragment = (toFragment: (link: string) => string) => encodeAssignmentLink(draft).then(toFragment)
   const remember = async () => {
     const link = await encodeAssignmentLink(draft)
     return saveAssignment({ id, title, link, savedAt: Date.now(), itemCount: countItems(draft), points })
   }
-  const copy = async () => {
-    if (!(await copyTextToClipboard(getFragment(assignmentUrlFragment).then(buildPublicUrl))))
-      showToast(t('The link could not be copied. Select it and copy it manually.'), 'bad')
-    else if (await remember()) showToast(t('Link copied. The assignment is saved under Teach.'))
-    else showToast(t('Link copied. Keep it for grading, because this browser cannot store it.'))
-  }
+  const copy = () =>
+    copyLink(getFragment(assignmentUrlFragment).then(buildPublicUrl), async () =>
+      (await remember())
+        ? t('The assignment is saved under Teach.')
+        : t('Keep it for grading, because this browser cannot store it.'),
+    )
   const setCounted = (changed: AssignedLesson, ids: readonly string[]) =>
     onChange({
       counted: lessons.map((lesson) => ({
@@ -75,18 +74,13 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Clear')}
         </Button>
       </div>
-      <label className="homework-field">
-        {t('Assignment link')}
-        <input
-          className="field"
-          readOnly
-          value={url}
-          onFocus={(event) => event.target.select()}
-          onCopy={() => url !== '' && void remember()}
-        />
-      </label>
-      <div className="button-row">
-        <Button variant="primary" autoFocus={takesFocus} disabledReason={problem} onClick={() => void copy()}>
+      <LinkField label={t('Assignment link')} url={url} onCopy={() => url !== '' && void remember()}>
+        <Button
+          variant={limit === null ? 'primary' : 'plain'}
+          autoFocus={takesFocus}
+          disabledReason={linkProblem}
+          onClick={() => void copy()}
+        >
           {t('Copy link')}
         </Button>
         <Button
@@ -98,14 +92,16 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
         <Button disabledReason={problem} onClick={() => void getFragment(gradingUrlFragment).then(navigate)}>
           {t('Grade results')}
         </Button>
-      </div>
-      {lessons.some(({ steps }) => steps.some(({ image }) => image)) && (
-        <p className="notice">
-          {t(
-            /* id: assignmentLacksImages */ 'The link cannot hold images. Students see their alternative text instead.',
-          )}
-        </p>
-      )}
+      </LinkField>
+      {limit !== null && <p className="notice">{limit}</p>}
+      <WebPageSection
+        // What was saved is no longer this assignment once the draft changes.
+        key={encoded?.link}
+        getDocument={() => encodeAssignmentLink(draft).then(createAssignmentPage)}
+        isPreferred={limit !== null}
+        disabledReason={problem}
+        onSaved={() => void remember()}
+      />
       <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />
       {lessons.length > 0 && (
         <div>
@@ -125,7 +121,33 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   )
 }
 
-/** Says why a draft has no link, or returns `null` if it has one. */
+interface EncodedDraft {
+  readonly draft: AssignmentDefinition
+  readonly link: string
+  /** The larger of the forms that it is too long for, if any. */
+  readonly exceeds: 'link' | 'webPage' | null
+}
+
+/** Returns the latest draft that has been encoded. */
+function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined {
+  const [encoded, setEncoded] = useState<EncodedDraft>()
+  useEffect(() => {
+    let isCurrent = true
+    void encodeAssignmentLink(draft).then(async (link) => {
+      const [forLink, forPage] = await Promise.all([
+        isLinkTooLong(link),
+        isLinkTooLong(link, WEB_PAGE_LIMITS),
+      ])
+      if (isCurrent) setEncoded({ draft, link, exceeds: forPage ? 'webPage' : forLink ? 'link' : null })
+    })
+    return () => {
+      isCurrent = false
+    }
+  }, [draft])
+  return encoded
+}
+
+/** Says why a draft cannot be handed out, or returns `null` if it can. */
 function describeProblem(
   draft: AssignmentDefinition,
   { title, unreadableTitles: [unreadable] }: Assignment,
@@ -138,12 +160,7 @@ function describeProblem(
     )
   if (title === '') return t('Enter a title to get a link.')
   if (countItems(draft) === 0) return t('Choose at least one item to get a link.')
-  if (!isTooLong) return null
-  return draft.ownLessons?.length === 1
-    ? t(
-        /* id: assignedLessonTooLong */ 'Your lesson is too long for an assignment’s link. Split it into shorter lessons, and assign them one at a time.',
-      )
-    : t('This assignment is too long for a link. Include fewer of your own lessons.')
+  return isTooLong ? t('This assignment is too long. Include fewer of your own lessons.') : null
 }
 
 /** A lesson's title and points, which opens to a checkbox for each question and one for finishing it. */

@@ -6,6 +6,7 @@ import { toFileNameStem } from '#services/persistence/names.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { parsePastedLink } from '#services/routing/pasted-link.ts'
 import { gradingUrlFragment, parseRoute } from '#services/routing/routes.ts'
+import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -26,6 +27,7 @@ import { UpdateNotice } from './UpdateNotice.tsx'
 export function AssignmentChooser() {
   const [link, setLink] = useState('')
   const [saved] = useState(listSavedAssignments)
+  const { input, choose } = useFileInput((file) => void gradeWebPage(file))
   const submit = () => {
     const pasted = parsePastedLink(link)
     const route = parseRoute(pasted?.ok ? pasted.fragment : '')
@@ -36,14 +38,13 @@ export function AssignmentChooser() {
   }
   return (
     <PageLayout title={t('Grade homework')}>
-      <FileDropZone
-        text={t('Choose the assignment first')}
-        onFile={() => showToast(t('Choose the assignment first, then drop the files.'))}
-      />
+      <FileDropZone text={t('Choose the assignment first')} onFile={(file) => void gradeWebPage(file)} />
       <p className="page-about">
         {saved.length > 0
           ? t('Choose an assignment, or paste its link. You can then add your students’ result files.')
-          : t('Paste the link that you sent to your students. You can then add their result files.')}
+          : t(
+              'Paste the link that you sent to your students, or open the web page that you sent. You can then add their result files.',
+            )}
       </p>
       {saved.length > 0 && (
         <div className="homework homework-narrow">
@@ -70,10 +71,22 @@ export function AssignmentChooser() {
           <Button variant="primary" onClick={submit}>
             {t('Continue')}
           </Button>
+          <Button onClick={choose}>
+            <FolderOpen aria-hidden="true" /> {t('Open file…')}
+          </Button>
+          {input}
         </div>
       </form>
     </PageLayout>
   )
+}
+
+/** An assignment that was handed out as a web page may have no link to paste. */
+async function gradeWebPage(file: File): Promise<void> {
+  const saved = await readWebPageFile(file)
+  const route = typeof saved === 'string' ? null : parseRoute(saved.fragment)
+  if (route?.kind === 'assignment') navigate(gradingUrlFragment(route.source))
+  else showToast(t('Choose the assignment first, then drop the files.'))
 }
 
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */

@@ -9,6 +9,7 @@ import { toFileNameStem } from '#services/persistence/names.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { lazyPage } from '#ui/lazy/lazy-component.tsx'
@@ -59,6 +60,11 @@ export function StudentAssignment(props: Props) {
 const Notices = ({ assignment }: { assignment: Assignment }) => (
   <>
     <UpdateNotice assignment={assignment} />
+    {isSandboxed() && (
+      <p className="notice homework-notice" role="note">
+        {SANDBOX_WARNING}
+      </p>
+    )}
     <p className="page-about">
       {t(
         /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',

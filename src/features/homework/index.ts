@@ -1,4 +1,6 @@
-// What the Teach page needs. Nothing here may import the lessons, the grader or Build Raft.
+// What the Teach page needs. Nothing here may import the lessons, the grader or Build Raft statically.
+
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 export {
   listSavedAssignments,
@@ -6,3 +8,8 @@ export {
   type SavedAssignment,
   saveAssignment,
 } from './saved-assignments.ts'
+
+/** Offers a saved assignment as a link and as a web page. */
+export const ShareAssignmentDialog = lazyDialog(() =>
+  import('./ShareAssignmentDialog.tsx').then((module) => module.ShareAssignmentDialog),
+)

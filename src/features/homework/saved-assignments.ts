@@ -1,4 +1,4 @@
-// The assignments whose links the teacher has copied. The Teach page lists them, so this file imports no lessons.
+// The assignments that the teacher has copied a link to, or saved as a web page. The Teach page lists them, so this file imports no lessons.
 
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -11,7 +11,7 @@ export interface SavedAssignment {
   readonly title: string
   /** The encoded assignment, such as `h1.…`, for `assignmentUrlFragment` and `gradingUrlFragment`. */
   readonly link: string
-  /** When its link was last copied, in milliseconds since the epoch. */
+  /** When it was last handed out, in milliseconds since the epoch. */
   readonly savedAt: number
   /** Its size in the active language, such as "3 items · 12 points". */
   readonly summary: string

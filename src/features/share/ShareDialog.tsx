@@ -1,18 +1,22 @@
 import { Check, Copy, Download, GalleryVerticalEnd, QrCode } from 'lucide-react'
-import { useEffect, useId, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
 import {
-  copyLinkToClipboard,
   copyTextToClipboard,
   createShareLink,
+  type LinkIntroductionDraft,
   NO_INTRODUCTION,
   type ShareLink,
 } from '#services/sharing/share.ts'
+import type { WebPageDocument } from '#services/sharing/web-page.ts'
 import { canOpenDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -23,6 +27,9 @@ import { Tabs } from '#ui/components/Tabs.tsx'
 import { listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { LinkField } from '#ui/sharing/LinkField.tsx'
+import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
 import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
 import './share-dialog.css'
 
@@ -64,6 +71,9 @@ function LinkPanel() {
   const run = useRun()
   const [link, setLink] = useState<ShareLink | null>(null)
   const [draft, setDraft] = useState(NO_INTRODUCTION)
+  const reach = useLinkReach()
+  const address = reach.kind === 'hosted' ? reach.address : ''
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the link starts with the address
   useEffect(() => {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
@@ -74,7 +84,7 @@ function LinkPanel() {
     return () => {
       isCanceled = true
     }
-  }, [run, draft])
+  }, [run, draft, address])
   return (
     <>
       <p className="share-description">
@@ -83,67 +93,62 @@ function LinkPanel() {
           : t('The link opens the same cluster at the same moment.')}
       </p>
       <LinkIntroductionFields draft={draft} onChange={setDraft} />
-      <LinkField link={link} />
+      <ScenarioLinkField link={link} />
       {link !== null && !link.fits && <LongLinkWarning link={link} />}
+      <WebPageSection getDocument={() => createScenarioPage(run, draft)} isPreferred={link?.fits === false} />
       {run.state.getState().scenario.steps.length > 0 && (
         <FeatureSlot name="slideExport" getSource={() => SIMULATOR_URL_FRAGMENT} />
       )}
-      {/* Other sites cannot embed a local file. */}
-      {link !== null && location.protocol !== 'file:' && <EmbedSection url={link.url} />}
+      {/* An embed needs files that the single file does not come with. */}
+      {link !== null && import.meta.env.MODE !== 'single-file' && <EmbedSection url={link.url} />}
     </>
   )
 }
 
-function LinkField({ link }: { link: ShareLink | null }) {
+async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promise<WebPageDocument> {
+  const { name } = run.state.getState().scenario
+  return {
+    title: draft.title.trim() || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name)),
+    fragment: new URL((await createShareLink(run, draft)).url).hash,
+    lessons: [],
+  }
+}
+
+function ScenarioLinkField({ link }: { link: ShareLink | null }) {
   const run = useRun()
-  const id = useId()
   return (
-    <div className="share-link">
-      <div className="share-label">
-        <label htmlFor={id}>{t('Link')}</label>
-        <span className={link?.fits === false ? 'share-length long' : 'share-length'}>
-          {link === null
-            ? ''
-            : t('{length} of {maxLength} characters', {
-                length: formatInteger(link.url.length),
-                maxLength: formatInteger(link.maxLength),
-              })}
-        </span>
-      </div>
-      <input
-        id={id}
-        className="field mono"
-        readOnly
-        value={link?.url ?? t('Creating link…')}
-        onFocus={({ currentTarget }) => currentTarget.select()}
-      />
-      <div className="button-row">
-        <CopyButton link={link} />
-        <Button
-          variant={link?.fits === false ? 'primary' : 'plain'}
-          onClick={() => void downloadCurrentScenario(run)}
-        >
-          <Download aria-hidden="true" /> {t('Save to file')}
-        </Button>
-        <CommandButton command="dialog.qrCode" hideShortcut>
-          <QrCode aria-hidden="true" /> {t('QR code')}
+    <LinkField url={link?.url} detail={link !== null && <LinkLength link={link} />}>
+      <CopyButton link={link} />
+      <Button onClick={() => void downloadCurrentScenario(run)}>
+        <Download aria-hidden="true" /> {t('Save to file')}
+      </Button>
+      <CommandButton command="dialog.qrCode" hideShortcut>
+        <QrCode aria-hidden="true" /> {t('QR code')}
+      </CommandButton>
+      {isStandaloneSimulator() && (
+        <CommandButton command="lesson.fromRun" singleClick>
+          <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
         </CommandButton>
-        {isStandaloneSimulator() && (
-          <CommandButton command="lesson.fromRun" singleClick>
-            <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
-          </CommandButton>
-        )}
-      </div>
-    </div>
+      )}
+    </LinkField>
   )
 }
+
+const LinkLength = ({ link }: { link: ShareLink }) => (
+  <span className={link.fits ? 'share-length' : 'share-length long'}>
+    {t('{length} of {maxLength} characters', {
+      length: formatInteger(link.url.length),
+      maxLength: formatInteger(link.maxLength),
+    })}
+  </span>
+)
 
 function CopyButton({ link }: { link: ShareLink | null }) {
   const [copiedLink, setCopiedLink] = useState<ShareLink | null>(null)
   const copied = link !== null && link === copiedLink
   const fits = link?.fits !== false
   const copy = async () => {
-    if (link !== null && (await copyLinkToClipboard(Promise.resolve(link.url)))) setCopiedLink(link)
+    if (link !== null && (await copyLink(link.url))) setCopiedLink(link)
   }
   return (
     <Button variant={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
@@ -157,7 +162,7 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
   return (
     <p className="notice" role="status">
       {tRich(
-        /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save the scenario to a file instead. The recipient can open it under Scenarios.',
+        /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save it as a web page instead.',
         { length: formatInteger(link.url.length) },
       )}
     </p>
@@ -180,6 +185,7 @@ function EmbedSection({ url }: { url: string }) {
 
 function EmbedPreview({ url }: { url: string }) {
   const [copied, setCopied] = useState(false)
+  const isLocal = useLinkReach().kind === 'local'
   const code = buildEmbedSnippet(url)
   const copy = async () => {
     const isDone = await copyTextToClipboard(Promise.resolve(code))
@@ -193,6 +199,7 @@ function EmbedPreview({ url }: { url: string }) {
   return (
     <>
       <iframe title={t('Preview')} src={`./embed.html${new URL(url).hash}`} />
+      {isLocal && <p className="share-description">{t('This code works only on this computer.')}</p>}
       <textarea
         className="field mono"
         readOnly

@@ -1,4 +1,4 @@
-import { Link, Plus } from 'lucide-react'
+import { Plus } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -8,15 +8,14 @@ import {
   gradingUrlFragment,
   HOMEWORK_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
-import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { copyTextToClipboard } from '#services/sharing/share.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
+import { openDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import {
   listSavedAssignments,
   removeSavedAssignment,
   type SavedAssignment,
+  ShareAssignmentDialog,
   saveAssignment,
 } from '../homework/index.ts'
 import { SavedRow } from './SavedRow.tsx'
@@ -24,6 +23,12 @@ import { SavedRow } from './SavedRow.tsx'
 /** Lists the assignments that were handed out from this browser, with buttons to write or grade another. */
 export function AssignmentList() {
   const [assignments] = useState(listSavedAssignments)
+  const [sharedLink, setSharedLink] = useState('')
+  const isSharing = useUiState(({ dialog }) => dialog === 'shareAssignment')
+  const share = ({ link }: SavedAssignment) => {
+    setSharedLink(link)
+    openDialog('shareAssignment')
+  }
   return (
     <section aria-label={t('Your assignments')}>
       <header>
@@ -45,15 +50,22 @@ export function AssignmentList() {
       ) : (
         <ul className="card">
           {assignments.map((assignment) => (
-            <AssignmentRow key={assignment.id} assignment={assignment} />
+            <AssignmentRow key={assignment.id} assignment={assignment} onShare={() => share(assignment)} />
           ))}
         </ul>
       )}
+      {isSharing && <ShareAssignmentDialog link={sharedLink} />}
     </section>
   )
 }
 
-function AssignmentRow({ assignment }: { readonly assignment: SavedAssignment }) {
+function AssignmentRow({
+  assignment,
+  onShare,
+}: {
+  readonly assignment: SavedAssignment
+  readonly onShare: () => void
+}) {
   const { title, link, summary, savedAt } = assignment
   const [isDeleted, setDeleted] = useState(false)
   const remove = () => {
@@ -73,20 +85,10 @@ function AssignmentRow({ assignment }: { readonly assignment: SavedAssignment })
       onDelete={remove}
       onRestore={restore}
     >
-      <Button variant="quiet" onClick={() => void copyLink(link)}>
-        <Link aria-hidden="true" /> {t('Copy link')}
+      <Button variant="quiet" onClick={onShare}>
+        {t('Share')}
       </Button>
       <Button onClick={() => navigate(gradingUrlFragment(link))}>{t('Grade')}</Button>
     </SavedRow>
   )
-}
-
-async function copyLink(link: string): Promise<void> {
-  const url = buildPublicUrl(assignmentUrlFragment(link))
-  if (await copyTextToClipboard(Promise.resolve(url))) showToast(t('Link copied'))
-  else
-    showToast(
-      t('The browser blocked access to the clipboard. Open the assignment and copy its address.'),
-      'bad',
-    )
 }

@@ -43,7 +43,7 @@ export async function loadImage(id: string): Promise<void> {
  * Check `hasMissingImage` before you show another toast, which would replace that one.
  */
 export async function toLessonFile(text: string): Promise<string> {
-  await Promise.all(listImageIds(text).map(loadImage))
+  const file = await embedStoredImages(text)
   if (hasMissingImage(text))
     showToast(
       t(
@@ -51,6 +51,12 @@ export async function toLessonFile(text: string): Promise<string> {
       ),
       'bad',
     )
+  return file
+}
+
+/** Like `toLessonFile`, but leaves out an image that cannot be read without a warning. */
+export async function embedStoredImages(text: string): Promise<string> {
+  await Promise.all(listImageIds(text).map(loadImage))
   return embedImages(text, (id) => imageStore.getState()[id])
 }
 

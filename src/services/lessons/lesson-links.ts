@@ -4,7 +4,11 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { describeLessonMistake, loadLessonFile } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import {
+  decodeUrlFragment,
+  encodeUrlFragment,
+  WEB_PAGE_LIMITS,
+} from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH, removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { isLectureLink } from '../compatibility/earlier-work.ts'
 import { takeImages } from './images.ts'
@@ -14,16 +18,22 @@ import { findSavedLesson, loadSavedLessons, savedLessonStore, watchSavedLessons 
 
 const LINK_PREFIX = 'm'
 
-/**
- * Encodes a lesson file as URL-safe text, without its speaker notes. Resolves to `null` if the link would be too long
- * to open.
- */
+/** Encodes a lesson file as URL-safe text of any length, without its speaker notes. */
+export const encodeLesson = async (text: string): Promise<string> =>
+  (await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(removeSpeakerNotes(text)))).slice(1)
+
+/** Like `encodeLesson`, but resolves to `null` if the result is too long to be sent as a link. */
 export async function encodeLessonLink(text: string): Promise<string | null> {
   // With its images, a file can have many megabytes.
   if (text.length > MAX_LESSON_FILE_LENGTH) return null
-  const fragment = await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(removeSpeakerNotes(text)))
-  return typeof (await decodeUrlFragment(LINK_PREFIX, fragment)) === 'string' ? null : fragment.slice(1)
+  const link = await encodeLesson(text)
+  return typeof (await decodeUrlFragment(LINK_PREFIX, `#${link}`)) === 'string' ? null : link
 }
+
+const webPageLessons: string[] = []
+
+/** Takes a lesson's file from the saved web page that is running. Its link then opens with the file's images and notes. */
+export const addLessonFromWebPage = (file: string): void => void webPageLessons.push(takeImages(file))
 
 /** A lesson's Markdown, and the saved lesson that it is if this is its author's browser. */
 export interface LessonText {
@@ -45,13 +55,15 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   }
   if (isLectureLink(idOrLink))
     return (await import('../compatibility/convert-lecture.ts')).convertLectureLink(idOrLink)
-  const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink)
+  const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink, WEB_PAGE_LIMITS)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
   const shared = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
-  const matches =
-    savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === shared) ?? []
+  const isShared = (text: string) => removeSpeakerNotes(text) === shared
+  const fromWebPage = webPageLessons.find(isShared)
+  if (fromWebPage !== undefined) return { text: fromWebPage }
+  const matches = savedLessonStore.getState().all?.filter(({ text }) => isShared(text)) ?? []
   // A link does not say which of several lessons with different notes it came from.
   const saved = matches.every(({ text }) => text === matches[0]?.text) ? matches[0] : undefined
   return { text: saved?.text ?? shared, saved }

@@ -67,9 +67,12 @@ export function cancelNavigation(): void {
   controller = new AbortController()
 }
 
+/** A relative URL would not do in a page that a mail client or course site opens as `blob:` or `about:srcdoc`. */
+const withFragment = (fragment: string): string => location.href.replace(/#.*/s, '') + fragment
+
 /** Navigates to a fragment. With `replace`, Back skips the current entry. */
 export function navigate(fragment: string, { replace = false } = {}): void {
-  if (replace) location.replace(fragment)
+  if (replace) location.replace(withFragment(fragment))
   else location.hash = fragment
 }
 
@@ -78,7 +81,7 @@ export function navigate(fragment: string, { replace = false } = {}): void {
  * listeners.
  */
 export function replaceUrlFragment(fragment: string): void {
-  if (currentUrlFragment() !== fragment) history.replaceState(history.state, '', fragment)
+  if (currentUrlFragment() !== fragment) history.replaceState(history.state, '', withFragment(fragment))
   lastFragment = currentUrlFragment()
 }
 
@@ -88,7 +91,7 @@ export function writeBrowserHistoryEntry(
   scenarioId: string,
   fragment: string,
 ): void {
-  history[`${mode}State`]({ whitewater: scenarioId }, '', location.pathname + location.search + fragment)
+  history[`${mode}State`]({ whitewater: scenarioId }, '', withFragment(fragment))
   lastFragment = currentUrlFragment()
 }
 

@@ -16,7 +16,7 @@ import { currentBrowserNavigation } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
 import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { reloadPage } from '../ui-state/reload.ts'
-import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
+import { showToast, startComparison } from '../ui-state/ui-store.ts'
 import { loadLinkedScenario } from './library-links.ts'
 import {
   adoptLinkSpeed,
@@ -77,21 +77,6 @@ async function fetchStateHash(run: Run, view: ScenarioViewState): Promise<number
     const response = await run.request(request)
     if (response?.hash !== 'later') return response?.hash ?? null
   }
-}
-
-/**
- * Copies a URL and confirms with a toast. If the browser refuses, opens the share dialog for manual copying
- * and resolves to false.
- */
-export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean> {
-  const copied = await copyTextToClipboard(url)
-  if (copied) {
-    showToast(t('Link copied'))
-  } else {
-    openDialog('share')
-    showToast(t('The browser blocked access to the clipboard. Select the link and copy it manually.'), 'bad')
-  }
-  return copied
 }
 
 /**

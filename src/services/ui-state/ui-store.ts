@@ -36,6 +36,7 @@ export type DialogId =
   | 'outline'
   | 'includeSteps'
   | 'shareLesson'
+  | 'shareAssignment'
   | 'help'
   | 'shortcuts'
   | 'findViolation'

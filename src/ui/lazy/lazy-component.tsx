@@ -46,8 +46,9 @@ export const lazyPage = <Props extends object>(load: Load<Props>) =>
   lazyComponent(load, { onFailure: 'throw' })
 
 /** Like `lazyComponent`, for a dialog that `openDialog` opens. */
-export const lazyDialog = (load: () => Promise<ComponentType>): ComponentType =>
-  lazyComponent(load, { onCancel: closeDialog })
+export const lazyDialog = <Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): ComponentType<Props> => lazyComponent(load, { onCancel: closeDialog })
 
 interface Source<Props> {
   readonly load: Load<Props>

@@ -1,8 +1,18 @@
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 
-/** The longest fragment that `decodeUrlFragment` accepts, in characters. */
-const MAX_FRAGMENT_LENGTH = 16_384
-const MAX_PAYLOAD_BYTES = 65_536
+/** How large a fragment `decodeUrlFragment` accepts. */
+export interface FragmentLimits {
+  /** In characters. */
+  readonly length: number
+  /** After decompression. */
+  readonly payloadBytes: number
+}
+
+/** The limits of a link that is sent to someone. Version 1.0 opens no larger one. */
+export const LINK_LIMITS: FragmentLimits = { length: 16_384, payloadBytes: 65_536 }
+/** The limits of a fragment that comes in a saved web page. They hold the longest lesson, within Firefox's 1 MiB for a URL. */
+export const WEB_PAGE_LIMITS: FragmentLimits = { length: 1_000_000, payloadBytes: 1_000_000 }
+
 const PLAIN = 0
 const DEFLATED = 1
 
@@ -39,29 +49,34 @@ const checksum = (compression: number, body: Uint8Array): number =>
 export async function decodeUrlFragment(
   prefix: string,
   fragment: string,
+  limits = LINK_LIMITS,
 ): Promise<Uint8Array | UrlFragmentDecodeFailure> {
-  if (fragment.length > MAX_FRAGMENT_LENGTH) return 'too long'
+  if (fragment.length > limits.length) return 'too long'
   const bare = fragment.replace(/\s+/g, '').replace(/^#/, '')
   if (bare === '' || [prefix, `${prefix}0`, `${prefix}1`].includes(bare)) return 'cut short'
   const [, compression, text] = new RegExp(`^${prefix}(\\d{1,4})\\.([\\w-]*)[^\\w-]*$`).exec(bare) ?? []
   if (compression === undefined || text === undefined) return 'damaged'
   if (Number(compression) > DEFLATED) return 'newer version'
-  const body = readBody(Number(compression), text)
+  const body = readBody(Number(compression), text, limits)
   if (typeof body === 'string' || Number(compression) === PLAIN) return body
-  return (await inflate(body, MAX_PAYLOAD_BYTES)) ?? 'damaged'
+  return (await inflate(body, limits.payloadBytes)) ?? 'damaged'
 }
 
 /**
  * Decodes the data in a URL fragment and verifies its length and checksum. Returns the bytes or the reason
  * for failure.
  */
-function readBody(compression: number, text: string): Uint8Array | UrlFragmentDecodeFailure {
+function readBody(
+  compression: number,
+  text: string,
+  limits: FragmentLimits,
+): Uint8Array | UrlFragmentDecodeFailure {
   const decoded = fromBase64url(text)
   if (decoded === null) return 'damaged'
   const reader = new ByteReader(decoded.bytes)
   try {
     const length = reader.varint()
-    if (length > MAX_FRAGMENT_LENGTH) return 'damaged'
+    if (length > limits.length) return 'damaged'
     const expected = reader.uint32()
     const body = reader.rest()
     if (body.length < length) return 'cut short'

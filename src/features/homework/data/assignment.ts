@@ -16,7 +16,14 @@ import {
   objectCodec,
   textCodec,
 } from '#core/scenario/encoding/codec.ts'
-import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import {
+  crc32,
+  decodeUrlFragment,
+  encodeUrlFragment,
+  type FragmentLimits,
+  LINK_LIMITS,
+  WEB_PAGE_LIMITS,
+} from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listLessonPoints } from '#services/lessons/grading.ts'
@@ -187,13 +194,15 @@ export async function encodeAssignmentLink(definition: AssignmentDefinition): Pr
   return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, { questions, hasGoalsField }))).slice(1)
 }
 
-/** Whether the result of `encodeAssignmentLink` is too long to be opened, as it is or once it is decompressed. */
-export const isLinkTooLong = async (encoded: string): Promise<boolean> =>
-  typeof (await decodeUrlFragment(LINK_PREFIX, encoded)) === 'string'
+/** Whether the result of `encodeAssignmentLink` exceeds the limits, as it is or once it is decompressed. */
+export const isLinkTooLong = async (
+  encoded: string,
+  limits: FragmentLimits = LINK_LIMITS,
+): Promise<boolean> => typeof (await decodeUrlFragment(LINK_PREFIX, encoded, limits)) === 'string'
 
 /** Reverses `encodeAssignmentLink`. Problems are returned, not thrown. */
 export async function decodeAssignmentLink(encoded: string): Promise<Assignment | AssignmentLinkProblem> {
-  const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
+  const payload = await decodeUrlFragment(LINK_PREFIX, encoded, WEB_PAGE_LIMITS)
   if (payload === 'cut short') return 'truncated'
   if (payload === 'newer version') return 'otherVersion'
   if (typeof payload === 'string') return 'damaged'

@@ -4,6 +4,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { encodeLessonLink } from '#services/lessons/lesson-links.ts'
+import { peekLessonTitle } from '#services/lessons/saved-lessons.ts'
 import { ShareLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
 import { useEditor, useEditorState } from './editor-context.ts'
 
@@ -19,6 +20,7 @@ export function ShareDraftDialog() {
   }, [session, text])
   return (
     <ShareLessonDialog
+      title={peekLessonTitle(text)}
       link={link}
       getLocalId={() => session.save()}
       text={text}

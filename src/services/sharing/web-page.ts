@@ -1,0 +1,85 @@
+// A saved web page is the single-file build plus one document. The document is a JSON data block, which a browser never
+// runs (HTML §4.12.1), so the build's Content Security Policy stays as it is.
+
+import { t } from '#core/i18n/translate.ts'
+import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { parseRoute, type Route } from '../routing/routes.ts'
+
+/** What a saved web page opens. */
+export interface WebPageDocument {
+  readonly title: string
+  /** The URL fragment of the scenario, lesson or assignment. It may be longer than a link that is sent. */
+  readonly fragment: string
+  /** The files of the user's lessons in it, which have what a fragment lacks: images, and speaker notes if requested. */
+  readonly lessons: readonly string[]
+}
+
+/** The ID of the element that holds the document. */
+export const DOCUMENT_ELEMENT_ID = 'whitewater-document'
+
+const FORMAT_VERSION = 1
+const ROUTE_KINDS: readonly Route['kind'][] = ['cluster', 'lesson', 'assignment']
+/** The app's own code cannot match, because its end tags are escaped. */
+const DOCUMENT_ELEMENT = new RegExp(`id="${DOCUMENT_ELEMENT_ID}">([^<]*)</script>`)
+
+/** Returns the HTML of a saved web page. `singleFile` is that of the single-file build, without a document. */
+export function buildWebPage(singleFile: string, saved: WebPageDocument): string {
+  // Without `<`, no text can end the element or start a comment in it.
+  const json = JSON.stringify({ whitewaterPage: FORMAT_VERSION, ...saved }).replaceAll('<', '\\u003c')
+  // A phone's preview of an attachment runs no scripts.
+  const needsScripts = t(
+    /* id: webPageNeedsScripts */ 'This page runs in a web browser, with JavaScript turned on. On a phone, it may open only from a website.',
+  )
+  return singleFile
+    .replace(
+      /(<title[^>]*>)[^<]*<\/title>/,
+      (_, startTag: string) =>
+        `${startTag}${escapeText(saved.title)}</title>\n` +
+        `<script type="application/json" id="${DOCUMENT_ELEMENT_ID}">${json}</script>`,
+    )
+    .replace(/<\/body>\s*<\/html>\s*$/, (end) => `<noscript>${escapeText(needsScripts)}</noscript>${end}`)
+}
+
+const escapeText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
+
+/** Resolves to the document in a saved web page, or to an error message. The HTML is not parsed, let alone run. */
+export async function readWebPageFile(file: Blob): Promise<WebPageDocument | string> {
+  const html = await file.text().catch(() => null)
+  if (html === null) return t('This file could not be read.')
+  const json = DOCUMENT_ELEMENT.exec(html)?.[1]
+  return json === undefined
+    ? t(
+        /* id: webPageHasNoDocument */ 'This web page holds no scenario, lesson or assignment from Whitewater.',
+      )
+    : parseWebPageDocument(json)
+}
+
+/** Validates the content of the document's element. Returns the document, or an error message. */
+export function parseWebPageDocument(json: string): WebPageDocument | string {
+  const value = parseJson(json)
+  const { whitewaterPage: version, title, fragment, lessons } = isJsonObject(value) ? value : {}
+  if (typeof version === 'number' && version > FORMAT_VERSION)
+    return t(
+      /* id: webPageNewerVersion */ 'This web page is from a newer version of Whitewater. Open it directly in your browser.',
+    )
+  const isValid =
+    version === FORMAT_VERSION &&
+    typeof title === 'string' &&
+    isDocumentFragment(fragment) &&
+    Array.isArray(lessons) &&
+    lessons.every((lesson) => typeof lesson === 'string')
+  return isValid
+    ? { title, fragment, lessons }
+    : t(/* id: webPageDamaged */ 'This web page is damaged. Ask the sender to save it again.')
+}
+
+const isDocumentFragment = (value: unknown): value is string =>
+  typeof value === 'string' && /^#[\w./~-]+$/.test(value) && ROUTE_KINDS.includes(parseRoute(value).kind)
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return null
+  }
+}

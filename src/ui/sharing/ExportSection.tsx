@@ -1,0 +1,62 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import './export-section.css'
+
+type ExportStatus =
+  | { readonly kind: 'idle' }
+  /** `done` is a fraction from 0 to 1. */
+  | { readonly kind: 'working'; readonly done: number }
+  | { readonly kind: 'saved' | 'failed'; readonly message: string }
+
+interface Props {
+  readonly title: string
+  readonly description: string
+  readonly status: ExportStatus
+  /** The buttons. */
+  readonly children: ReactNode
+}
+
+/** A part of a Share dialog that makes a file, and says how that went. */
+export const ExportSection = ({ title, description, status, children }: Props) => (
+  <section className="dialog-section export-section">
+    <h3>{title}</h3>
+    <p>{description}</p>
+    <div className="button-row" aria-busy={status.kind === 'working'}>
+      {children}
+    </div>
+    <p role="status" data-status={status.kind}>
+      {'message' in status && status.message}
+    </p>
+  </section>
+)
+
+/**
+ * Makes a file and downloads it, unless that is canceled or the component unmounts first.
+ * @param failure What to say if `createFile` rejects.
+ * @param createFile Resolves to the file, or to the reason why there is none. It reports progress from 0 to 1.
+ */
+export function useExport(
+  failure: string,
+  createFile: (signal: AbortSignal, onProgress: (done: number) => void) => Promise<File | string>,
+) {
+  const [status, setStatus] = useState<ExportStatus>({ kind: 'idle' })
+  const active = useRef<AbortController | null>(null)
+  useEffect(() => () => active.current?.abort(), [])
+  const cancel = () => {
+    active.current?.abort()
+    setStatus({ kind: 'idle' })
+  }
+  const start = async () => {
+    active.current = new AbortController()
+    const { signal } = active.current
+    const onProgress = (done: number) => void (signal.aborted || setStatus({ kind: 'working', done }))
+    onProgress(0)
+    const file = await createFile(signal, onProgress).catch(() => failure)
+    if (signal.aborted) return
+    if (typeof file === 'string') return setStatus({ kind: 'failed', message: file })
+    downloadFile(file.name, file, file.type)
+    setStatus({ kind: 'saved', message: t('Saved as {name}', { name: file.name }) })
+  }
+  return { status, start: () => void start(), cancel }
+}
