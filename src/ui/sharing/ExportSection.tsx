@@ -20,7 +20,7 @@ interface Props {
 /** A part of a Share dialog that makes a file, and says how that went. */
 export const ExportSection = ({ title, description, status, children }: Props) => (
   <section className="dialog-section export-section">
-    <h3>{title}</h3>
+    <h2>{title}</h2>
     <p>{description}</p>
     <div className="button-row" aria-busy={status.kind === 'working'}>
       {children}
