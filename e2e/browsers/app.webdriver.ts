@@ -510,7 +510,9 @@ test('runs a saved assignment in a sandboxed frame, and says that it cannot stor
   await driver.switchTo().frame(0)
   try {
     await expect.poll(pageText).toContain(sourceText('sandboxWarning'))
-    await find('input[autocomplete=name]').sendKeys('Ada')
+    // WebKit lets only a click move the focus into a frame of another origin.
+    await find('input[autocomplete=name]').click()
+    await press('Ada')
     await click('Start')
     await find('.homework-items button').click()
     await expectShown(PICTURE)

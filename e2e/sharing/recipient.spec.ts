@@ -64,7 +64,7 @@ for (const way of ['hosted link', 'saved page'] as const) {
 
   test(`an edited lecture arrives by ${way}`, async ({ page, sender }) => {
     await sender.open('#/write/raft-in-45-minutes/3')
-    await page.getByRole('textbox', { name: 'Title of the step' }).fill('Our own third slide')
+    await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Our own third slide')
     await click(button(page, 'Share'))
     const recipient = await sender.send()
     await recipient.evaluate(() => location.assign(`${location.hash.replace(/\/\d+$/, '')}/3`))

@@ -28,7 +28,7 @@ test.for([
   ['with an unrelated fragment', '#hello', INVALID_ERROR],
   ['with markup in place of its data', '#w1.%20%3Cscript%3E!!', TRUNCATED_ERROR],
   ['with invalid characters', '#w1.AAAA=script%3E!!', INVALID_ERROR],
-  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
+  ['of over 1 MB', `#w1.${'QUJD'.repeat(250_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
 ] as const)('a link %s shows an error and falls back to a fresh cluster', async ([, fragment, sentence]) => {
   const run = await renderApp(fragment)
   expect(screen.getByRole('alert').textContent).toBe(sentence)

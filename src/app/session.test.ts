@@ -52,7 +52,7 @@ const fakeHistory = {
     void Object.assign(fakeHistory, { state, address }),
 }
 vi.stubGlobal('history', fakeHistory)
-vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+vi.stubGlobal('location', { hash: '', href: '/' })
 vi.stubGlobal('document', { addEventListener: () => undefined })
 vi.stubGlobal('addEventListener', () => undefined)
 vi.stubGlobal('requestAnimationFrame', () => undefined)
@@ -223,9 +223,9 @@ test.for([
 ])('restores the scenario in progress at fragment %s with URL %s: %s', async ([hash, address]) => {
   renameScenario(run, 'Mine')
   await readSaved()
-  vi.stubGlobal('location', { hash, pathname: '/', search: '' })
+  vi.stubGlobal('location', { hash, href: '/' })
   await loadPage('new')
-  vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+  vi.stubGlobal('location', { hash: '', href: '/' })
   expect([run.state.getState().scenario.name, fakeHistory.address]).toEqual(['Mine', address])
 })
 

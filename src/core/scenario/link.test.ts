@@ -336,7 +336,7 @@ describe('links from the first version', () => {
 })
 
 describe('a forged link with a valid checksum', () => {
-  it('cannot inflate to more than 64 KiB', async () => {
+  it('cannot inflate to more than 1 MB', async () => {
     const bomb = deflateRawSync(new Uint8Array(8_000_000))
     expect(bomb.length).toBeLessThan(10_000)
     expect(await decodeScenarioLink(forged(1, bomb))).toMatchObject({ problem: 'not a scenario' })

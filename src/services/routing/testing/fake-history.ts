@@ -16,6 +16,9 @@ export function stubBrowserHistory(): void {
   vi.stubGlobal('location', {
     pathname: '/',
     search: '',
+    get href() {
+      return `https://example.org/${entry.hash}`
+    },
     get hash() {
       return entry.hash
     },
