@@ -252,6 +252,33 @@ test('Teach saves everything but other languages and the single file', async ({ 
   await expectBuildRaftToRun(page, site.url)
 })
 
+test('Teach is ready offline after a hard reload', async ({ page, site }) => {
+  await save(page, site.url)
+  const devtools = await page.context().newCDPSession(page)
+  await Promise.all([page.waitForEvent('load'), devtools.send('Page.reload', { ignoreCache: true })])
+  await expect(offlineStatus(page, 'readyOffline')).toBeVisible()
+  await goOffline(page, site)
+  await expectLessonAt(page, site.url)
+})
+
+test('Teach saves the version that it shows, if the service worker is from an earlier visit', async ({
+  page,
+  site,
+}) => {
+  await install(page, site.url)
+  await expectServedFilesCached(page, site)
+  await page.goto('about:blank')
+  // Some hosts keep the files of earlier deployments.
+  await rename(join(site.folder, 'assets'), join(site.folder, 'old'))
+  await deploy(site.folder, 'v2')
+  await cp(join(site.folder, 'old'), join(site.folder, 'assets'), { recursive: true })
+  await save(page, site.url)
+  await expectVersion(page, 'v2')
+  expect((await listUnsaved(page, site)).filter((name) => name.includes('-v2.') && !isChinese(name))).toEqual(
+    [],
+  )
+})
+
 test('installing saves the app', async ({ page, site }) => {
   await install(page, site.url)
   await page.evaluate(() => dispatchEvent(new Event('appinstalled')))

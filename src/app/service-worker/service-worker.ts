@@ -96,6 +96,8 @@ async function handleMessage(event: ExtendableMessageEvent): Promise<void> {
 }
 
 async function saveAndReport(locale: string, port: MessagePort | undefined): Promise<void> {
+  // After a hard reload, a tab bypasses the service worker, and would not find the saved files.
+  await self.clients.claim()
   const report = (message: SaveReport) => port?.postMessage(message)
   const saving = saveApp(locale, (progress) => report({ kind: 'saving', progress }))
   report(await saving.catch((): SaveReport => ({ kind: 'interrupted' })))

@@ -5,7 +5,7 @@ import { activeCatalog } from '#core/i18n/translate.ts'
 import { isPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { hasSavedApp, type OfflineRequest, type SaveReport } from './protocol.ts'
 import { retryWithBackoff } from './retry.ts'
-import { watchForUpdates } from './updates.ts'
+import { updateUnsavedApp, watchForUpdates } from './updates.ts'
 
 /** How saving the app is going. `insecure` means plain HTTP, and `unsupported` any other refusal by the browser. */
 export type OfflineStatus = SaveReport | { readonly kind: 'unknown' | 'insecure' | 'unsupported' }
@@ -100,6 +100,7 @@ function keepLoadedFiles(registration: ServiceWorkerRegistration): void {
 
 /** Resolves to `false` if another try may get further. */
 async function trySaving(registration: ServiceWorkerRegistration): Promise<boolean> {
+  await updateUnsavedApp(registration)
   const result = await requestSave(registration.active)
   setStatus(result)
   if (result.kind !== 'interrupted') return true

@@ -22,6 +22,16 @@ export function watchForUpdates(registration: ServiceWorkerRegistration): void {
   if (registration.active !== null) void retryWithBackoff(() => downloadUpdate(registration))
 }
 
+/**
+ * Has the newest service worker take over, unless the app is saved. Until then pages come from the network, so the
+ * worker may be older than the page, and would save the files of another version.
+ */
+export async function updateUnsavedApp(registration: ServiceWorkerRegistration): Promise<void> {
+  if (await hasSavedApp(registration.scope)) return
+  await downloadUpdate(registration)
+  await activateUpdate()
+}
+
 /** Resolves to `false` if there is a new version that could not be downloaded. */
 async function downloadUpdate(registration: ServiceWorkerRegistration): Promise<boolean> {
   // Without a connection, the next visit is soon enough to ask.
