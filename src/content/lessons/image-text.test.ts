@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { parseLessonFile } from '../user-lessons/lesson-file.ts'
-import { createImageId, extractImages, MAX_IMAGE_URL_LENGTH } from './image-text.ts'
+import { createImageId, embedImages, extractImages, MAX_IMAGE_URL_LENGTH } from './image-text.ts'
 
 const URL = 'data:image/png;base64,AAAA'
 const ID = createImageId(URL)
@@ -19,6 +19,16 @@ test.for([
     lesson: { steps: [{ scene: null, text: '', image: { id: ID, alt: 'Two logs' } }] },
   })
 })
+
+test.for(['', '\n', '\n\n', '\n\n<!-- A note -->'])(
+  'a text that ends in %j comes back from its file unchanged',
+  (ending) => {
+    const other = `${URL}BBBB`
+    const images = new Map([URL, other].map((url) => [createImageId(url), url]))
+    const text = [...images.keys()].map((id) => `![][${id}]`).join('\n\n') + ending
+    expect(extractImages(embedImages(text, (id) => images.get(id)))).toEqual({ text, images })
+  },
+)
 
 test('a file cannot give its own data to the ID of another image', () => {
   const { text, images } = extractImages(toFile(`![][${ID}]\n\n[${ID}]: data:image/png;base64,BBBB`))

@@ -90,8 +90,9 @@ export function extractImages(file: string): { text: string; images: ReadonlyMap
 }
 
 /** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */
-export const embedImages = (text: string, findUrl: (id: string) => string | null | undefined): string =>
-  text +
-  listImageIds(text)
-    .map((id) => (findUrl(id) ? `\n[${id}]: ${findUrl(id)}\n` : ''))
-    .join('')
+export function embedImages(text: string, findUrl: (id: string) => string | null | undefined): string {
+  const definitions = listImageIds(text).flatMap((id) => (findUrl(id) ? `[${id}]: ${findUrl(id)}` : []))
+  // The file ends as the text does, because a link finds its lesson's notes by the exact text.
+  const ending = text.endsWith('\n') ? '\n' : ''
+  return [text.replace(/\n$/, ''), ...definitions].join('\n\n') + ending
+}
