@@ -28,7 +28,6 @@ test.for([
   ['with an unrelated fragment', '#hello', INVALID_ERROR],
   ['with markup in place of its data', '#w1.%20%3Cscript%3E!!', TRUNCATED_ERROR],
   ['with invalid characters', '#w1.AAAA=script%3E!!', INVALID_ERROR],
-  ['of over 1 MB', `#w1.${'QUJD'.repeat(250_000)}`, `${INVALID_ERROR} ${sourceText('linkTooLong')}`],
 ] as const)('a link %s shows an error and falls back to a fresh cluster', async ([, fragment, sentence]) => {
   const run = await renderApp(fragment)
   expect(screen.getByRole('alert').textContent).toBe(sentence)
@@ -37,6 +36,12 @@ test.for([
     playing: true,
     status: { kind: 'ready' },
   })
+})
+
+test('a link of over 1 MB shows an error and falls back to a fresh cluster', { tags: 'slow' }, async () => {
+  const run = await renderApp(`#w1.${'QUJD'.repeat(250_000)}`)
+  expect(screen.getByRole('alert').textContent).toBe(`${INVALID_ERROR} ${sourceText('linkTooLong')}`)
+  expect(run.state.getState().scenario).toEqual(FRESH_SCENARIO)
 })
 
 test('an invalid link leaves the current scenario unchanged, and its error can be closed', async () => {

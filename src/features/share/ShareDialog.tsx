@@ -1,6 +1,7 @@
 import { Check, Copy, Download, GalleryVerticalEnd, QrCode } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '#core/scenario/link.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -9,12 +10,12 @@ import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import {
   copyTextToClipboard,
-  createShareLink,
+  encodeRunLink,
   type LinkIntroductionDraft,
   NO_INTRODUCTION,
-  type ShareLink,
 } from '#services/sharing/share.ts'
 import type { WebPageDocument } from '#services/sharing/web-page.ts'
 import { canOpenDialog, showToast, uiStore } from '#services/ui-state/ui-store.ts'
@@ -69,22 +70,22 @@ export function ShareDialog() {
 /** A link to the scenario at the current position, and other ways to pass the scenario on. */
 function LinkPanel() {
   const run = useRun()
-  const [link, setLink] = useState<ShareLink | null>(null)
+  const [fragment, setFragment] = useState<string>()
   const [draft, setDraft] = useState(NO_INTRODUCTION)
-  const reach = useLinkReach()
-  const address = reach.kind === 'hosted' ? reach.address : ''
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the link starts with the address
+  useLinkReach()
+  const url = fragment && buildPublicUrl(fragment)
+  const isTooLong = url !== undefined && !fitsShareUrlLimit(url)
   useEffect(() => {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
     let isCanceled = false
-    void trackWork(createShareLink(run, draft)).then((created) => {
-      if (!isCanceled) setLink(created)
+    void trackWork(encodeRunLink(run, draft)).then((encoded) => {
+      if (!isCanceled) setFragment(encoded)
     })
     return () => {
       isCanceled = true
     }
-  }, [run, draft, address])
+  }, [run, draft])
   return (
     <>
       <p className="share-description">
@@ -93,14 +94,14 @@ function LinkPanel() {
           : t('The link opens the same cluster at the same moment.')}
       </p>
       <LinkIntroductionFields draft={draft} onChange={setDraft} />
-      <ScenarioLinkField link={link} />
-      {link !== null && !link.fits && <LongLinkWarning link={link} />}
-      <WebPageSection getDocument={() => createScenarioPage(run, draft)} isPreferred={link?.fits === false} />
+      <ScenarioLinkField url={url} />
+      {isTooLong && <LongLinkWarning url={url} />}
+      <WebPageSection getDocument={() => createScenarioPage(run, draft)} isPreferred={isTooLong} />
       {run.state.getState().scenario.steps.length > 0 && (
         <FeatureSlot name="slideExport" getSource={() => SIMULATOR_URL_FRAGMENT} />
       )}
       {/* An embed needs files that the single file does not come with. */}
-      {link !== null && import.meta.env.MODE !== 'single-file' && <EmbedSection url={link.url} />}
+      {url !== undefined && import.meta.env.MODE !== 'single-file' && <EmbedSection url={url} />}
     </>
   )
 }
@@ -109,16 +110,16 @@ async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promi
   const { name } = run.state.getState().scenario
   return {
     title: draft.title.trim() || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name)),
-    fragment: new URL((await createShareLink(run, draft)).url).hash,
+    fragment: await encodeRunLink(run, draft),
     lessons: [],
   }
 }
 
-function ScenarioLinkField({ link }: { link: ShareLink | null }) {
+function ScenarioLinkField({ url }: { url: string | undefined }) {
   const run = useRun()
   return (
-    <LinkField url={link?.url} detail={link !== null && <LinkLength link={link} />}>
-      <CopyButton link={link} />
+    <LinkField url={url} detail={url !== undefined && <LinkLength url={url} />}>
+      <CopyButton url={url} />
       <Button onClick={() => void downloadCurrentScenario(run)}>
         <Download aria-hidden="true" /> {t('Save to file')}
       </Button>
@@ -134,36 +135,36 @@ function ScenarioLinkField({ link }: { link: ShareLink | null }) {
   )
 }
 
-const LinkLength = ({ link }: { link: ShareLink }) => (
-  <span className={link.fits ? 'share-length' : 'share-length long'}>
+const LinkLength = ({ url }: { url: string }) => (
+  <span className={fitsShareUrlLimit(url) ? 'share-length' : 'share-length long'}>
     {t('{length} of {maxLength} characters', {
-      length: formatInteger(link.url.length),
-      maxLength: formatInteger(link.maxLength),
+      length: formatInteger(url.length),
+      maxLength: formatInteger(MAX_SHARE_URL_LENGTH),
     })}
   </span>
 )
 
-function CopyButton({ link }: { link: ShareLink | null }) {
-  const [copiedLink, setCopiedLink] = useState<ShareLink | null>(null)
-  const copied = link !== null && link === copiedLink
-  const fits = link?.fits !== false
+function CopyButton({ url }: { url: string | undefined }) {
+  const [copiedUrl, setCopiedUrl] = useState<string | null>(null)
+  const copied = url === copiedUrl
+  const fits = fitsShareUrlLimit(url ?? '')
   const copy = async () => {
-    if (link !== null && (await copyLink(link.url))) setCopiedLink(link)
+    if (url !== undefined && (await copyLink(url))) setCopiedUrl(url)
   }
   return (
-    <Button variant={fits ? 'primary' : 'plain'} disabled={link === null} onClick={() => void copy()}>
+    <Button variant={fits ? 'primary' : 'plain'} disabled={url === undefined} onClick={() => void copy()}>
       {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
       {copied ? t('Copied') : fits ? t('Copy link') : t('Copy anyway')}
     </Button>
   )
 }
 
-function LongLinkWarning({ link }: { link: ShareLink }) {
+function LongLinkWarning({ url }: { url: string }) {
   return (
     <p className="notice" role="status">
       {tRich(
         /* id: linkTooLongToSend */ '<b>This link is too long to send.</b> It has {length} characters, and some chat apps truncate links at about 2,000 characters. Save it as a web page instead.',
-        { length: formatInteger(link.url.length) },
+        { length: formatInteger(url.length) },
       )}
     </p>
   )

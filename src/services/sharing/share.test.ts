@@ -23,7 +23,7 @@ import { parseScenarioLink } from '../routing/routes.ts'
 import { isDebuggerOpen, setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { getLinkIntroductionStore } from './link-introduction.ts'
 import { describeMissingStep } from './link-notices.ts'
-import { createShareLink, openScenarioLink } from './share.ts'
+import { encodeRunLink, openScenarioLink } from './share.ts'
 
 let run: Run
 
@@ -67,9 +67,9 @@ beforeEach(async () => {
 test('a link opens the debugger if its sender had it open, and otherwise leaves it alone', async () => {
   const openLinkSentWith = async (isSendersOpen: boolean, isRecipientsOpen: boolean) => {
     setDebuggerOpen(run, isSendersOpen)
-    const { url } = await respondUntil(createShareLink(run))
+    const link = await respondUntil(encodeRunLink(run))
     setDebuggerOpen(run, isRecipientsOpen)
-    await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(url).hash)))
+    await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
     return isDebuggerOpen(run)
   }
   expect(await openLinkSentWith(true, false)).toBe(true)
@@ -79,10 +79,10 @@ test('a link opens the debugger if its sender had it open, and otherwise leaves 
 
 test('a link carries a multiple of Auto speed, unless the Speed menu does not offer it', async () => {
   run.state.setState({ autoRate: 0.25 })
-  const { url } = await respondUntil(createShareLink(run))
+  const link = await respondUntil(encodeRunLink(run))
   run.state.setState({ autoRate: 1 })
   const unoffered = await encodeScenarioLink(DEFAULT_SCENARIO, null, { autoRate: 1000 })
-  for (const fragment of [new URL(url).hash, unoffered]) {
+  for (const fragment of [link, unoffered]) {
     await respondUntil(openScenarioLink(run, parseScenarioLink(fragment)))
     expect(run.state.getState().autoRate).toBe(0.25)
   }
@@ -90,12 +90,12 @@ test('a link carries a multiple of Auto speed, unless the Speed menu does not of
 
 test('a link waits for the pending seek and opens at its target', async () => {
   seekToTime(run, millis(300))
-  const link = await respondUntil(createShareLink(run))
-  const decoded = await decodeScenarioLink(link?.url.replace(/^.*#/, '#') ?? '')
+  const link = await respondUntil(encodeRunLink(run))
+  const decoded = await decodeScenarioLink(link)
   expect(decoded).toMatchObject({ ok: true, scenario: { view: { at: 300_000 } } })
   seekToStart(run)
   await port.respondToAll()
-  await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(link.url).hash)))
+  await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
   await port.respondToAll()
   expect(run.player.now).toBe(300_000)
   expect(run.state.getState().replayMismatchWarning).toBeNull()
@@ -133,15 +133,15 @@ const warning = () => run.state.getState().replayMismatchWarning
 const OLDER_ENGINES = Array.from({ length: COMPATIBLE_ENGINE_VERSION - 1 }, (_, i) => i + 1)
 
 test.for(OLDER_ENGINES)('a link from engine %i gets the notice although its hash matches', async (engine) => {
-  const shared = await decodeScenarioLink(new URL((await respondUntil(createShareLink(run))).url).hash)
+  const shared = await decodeScenarioLink(await respondUntil(encodeRunLink(run)))
   if (!shared.ok) throw new Error(shared.sentence)
   expect(shared.scenario).toMatchObject({ engine: ENGINE_VERSION, view: { at: 0 } })
   const link = await encodeScenarioLink({ ...shared.scenario, engine }, shared.stateHash)
   await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
-  const again = await respondUntil(createShareLink(run))
+  const again = await respondUntil(encodeRunLink(run))
   expect(warning()).toBe(describeOlderEngine({ ...FRESH_SCENARIO, engine }))
   // The new link stands for what this engine shows.
-  await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(again.url).hash)))
+  await respondUntil(openScenarioLink(run, parseScenarioLink(again)))
   expect(warning()).toBeNull()
 })
 
@@ -174,12 +174,12 @@ describe('a link with an introduction', () => {
     seekToTime(run, millis(ms))
     await port.respondToAll()
     const draft = { title: ' The first election ', note: 'Watch S3.', hasLeadIn: true }
-    const { url } = await respondUntil(createShareLink(run, draft))
+    const link = await respondUntil(encodeRunLink(run, draft))
     seekToStart(run)
     await port.respondToAll()
     const times = new Set<number>()
     const unsubscribe = run.state.subscribe(() => times.add(run.player.now))
-    await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(url).hash)))
+    await respondUntil(openScenarioLink(run, parseScenarioLink(link)))
     await port.respondToAll()
     unsubscribe()
     return [...times]

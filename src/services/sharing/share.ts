@@ -1,12 +1,7 @@
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import {
-  describeSharedReplayMismatch,
-  encodeScenarioLink,
-  fitsShareUrlLimit,
-  MAX_SHARE_URL_LENGTH,
-} from '#core/scenario/link.ts'
+import { describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
@@ -26,15 +21,6 @@ import {
   showLinkIntroduction,
 } from './link-introduction.ts'
 import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
-import { buildPublicUrl } from './public-address.ts'
-
-/** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
-export interface ShareLink {
-  readonly url: string
-  /** Whether `url` has at most `maxLength` characters. */
-  readonly fits: boolean
-  readonly maxLength: number
-}
 
 /** What the sender has entered to introduce a link. */
 export interface LinkIntroductionDraft {
@@ -48,13 +34,10 @@ export interface LinkIntroductionDraft {
 export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', hasLeadIn: false }
 
 /**
- * Creates a link to the run's scenario, position, selection and speed, which opens the debugger if it is open now.
- * It includes a state hash to verify the replay.
+ * Resolves to the URL fragment of the run's scenario, position, selection and speed, which opens the debugger if it is
+ * open now. It includes a state hash to verify the replay.
  */
-export async function createShareLink(
-  run: Run,
-  { title, note, hasLeadIn } = NO_INTRODUCTION,
-): Promise<ShareLink> {
+export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_INTRODUCTION): Promise<string> {
   const scenario = await waitForScenarioToExport(run)
   const { autoRate } = run.state.getState()
   const options = {
@@ -65,8 +48,7 @@ export async function createShareLink(
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }
   const stateHash = await fetchStateHash(run, scenario.view)
-  const url = buildPublicUrl(await encodeScenarioLink(scenario, stateHash, options))
-  return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
+  return encodeScenarioLink(scenario, stateHash, options)
 }
 
 /** Returns the state hash at a position, or `null` if the worker is unavailable. */

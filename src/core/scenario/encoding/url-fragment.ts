@@ -10,7 +10,10 @@ export interface FragmentLimits {
 
 /** The limits of a link that is sent to someone. Version 1.0 opens no larger one. */
 export const LINK_LIMITS: FragmentLimits = { length: 16_384, payloadBytes: 65_536 }
-/** The limits of a fragment that comes in a saved web page. They hold the longest lesson, within Firefox's 1 MiB for a URL. */
+/**
+ * The limits of any scenario, lesson or assignment that is opened, since it may come in a saved web page. They hold the
+ * longest lesson, within Firefox's 1 MiB for a URL.
+ */
 export const WEB_PAGE_LIMITS: FragmentLimits = { length: 1_000_000, payloadBytes: 1_000_000 }
 
 const PLAIN = 0

@@ -17,7 +17,7 @@ import {
 import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { createShareLink } from '#services/sharing/share.ts'
+import { encodeRunLink } from '#services/sharing/share.ts'
 import { type ComparisonOptions, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
@@ -107,7 +107,7 @@ export async function copyComparisonLink(comparison: RunComparison): Promise<voi
 
 async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {
   pausePlayback(original)
-  const { url } = await createShareLink(original)
+  const url = buildPublicUrl(await encodeRunLink(original))
   const { view, ...scenario } = getScenarioForExport(variant)
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = url + COMPARISON_LINK_SEPARATOR + link.slice(1)
