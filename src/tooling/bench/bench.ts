@@ -6,6 +6,7 @@ import { chromium, type Page } from '@playwright/test'
 import { median, sum } from 'd3'
 import { rolldown } from 'rolldown'
 import { type Micros, millis } from '#core/base/ids.ts'
+import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -120,11 +121,15 @@ async function startup(): Promise<void> {
     }
 }
 
+const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
+
 async function download(): Promise<void> {
   const fragments = {
     scenario: '#/scenario/figure-8',
     // It has a close-up, which makes it one of the largest.
     slide: '#/learn/raft-in-90-minutes/1',
+    // A teacher's own lesson also needs the parser, and the simulator on the page.
+    'edited slide': `#/learn/${(await encodeUrlFragment('m', new TextEncoder().encode(EDITED_LECTURE))).slice(1)}`,
   }
   for (const [name, fragment] of Object.entries(fragments))
     for (const language of ['en', 'zh-CN']) {
