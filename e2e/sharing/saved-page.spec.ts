@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import type { Frame, Locator, Page } from '@playwright/test'
 import { SINGLE_FILE_BYTES } from '#services/sharing/single-file.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
+import { CLASSROOM_HOST } from '../support/addresses.ts'
 import {
   click,
   leaderButton,
@@ -101,6 +102,35 @@ test('a lesson that is too long for a link arrives with its image, and with its 
   await app.getByRole('banner').getByRole('button', { name: 'Edit', exact: true }).click()
   await app.getByRole('button', { name: /^1\. A figure/ }).click()
   await expect(app.getByRole('textbox', { name: 'Speaker notes' })).toHaveValue(NOTE)
+})
+
+test('an uploaded page says that its links give away its speaker notes, if it has any', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await saveLesson(
+    page,
+    `---\ntitle: Week 8\n---\n\n## A step\n> focus: text\n\nWords.\n\n<!-- ${NOTE} -->\n`,
+  )
+  await click(button(page, 'Share'))
+  for (const includesNotes of [false, true]) {
+    await page.getByLabel('Include speaker notes').setChecked(includesNotes)
+    const path = await saveWebPage(page)
+    const site = await startStaticServer(dirname(path))
+    const url = new URL(basename(path), site.url)
+    url.hostname = CLASSROOM_HOST
+    const teacher = await open(await newIsolatedPage(), url.href)
+    const warning = teacher.getByText(sourceText('linkRevealsNotes'))
+    await chooseLessonOption(teacher, 'Share…')
+    await settled(teacher)
+    await expect(warning).toHaveCount(Number(includesNotes))
+    await expect(teacher.getByText('without your speaker notes')).toBeHidden()
+    await press(teacher, 'Escape', 'q')
+    await expect(teacher.getByRole('img', { name: 'QR code' })).toBeVisible()
+    await expect(warning).toHaveCount(Number(includesNotes))
+    await teacher.close()
+    site.close()
+  }
 })
 
 test('an assignment that is too long for a link is handed out, answered and graded as a web page', async ({

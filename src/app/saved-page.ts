@@ -1,6 +1,7 @@
 // Only the single-file build has this module.
 
-import { addLessonFromWebPage } from '#services/lessons/lesson-links.ts'
+import { takeImages } from '#services/lessons/images.ts'
+import { addWebPageLesson } from '#services/lessons/web-page-lessons.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import {
   currentRoute,
@@ -33,7 +34,7 @@ export function startAtSavedDocument(): ToastMessage | null {
 }
 
 function openDocument({ fragment, lessons }: WebPageDocument): void {
-  lessons.forEach(addLessonFromWebPage)
+  for (const file of lessons) addWebPageLesson(takeImages(file))
   if (currentUrlFragment() === '' && !canResumeScenario()) replaceUrlFragment(fragment)
 }
 

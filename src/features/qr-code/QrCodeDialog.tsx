@@ -193,7 +193,7 @@ const DenseCodeWarning = ({ length }: { readonly length: number | null }) => (
   <p>
     {length === null
       ? t(
-          /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Share it as a file instead.',
+          /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Choose Share to save it as a web page.',
         )
       : t(
           /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',

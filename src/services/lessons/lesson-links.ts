@@ -15,6 +15,7 @@ import { takeImages } from './images.ts'
 import { describeIncludedChanges } from './included-changes.ts'
 import type { SavedLesson } from './lesson-repository.ts'
 import { findSavedLesson, loadSavedLessons, savedLessonStore, watchSavedLessons } from './saved-lessons.ts'
+import { findWebPageLesson } from './web-page-lessons.ts'
 
 const LINK_PREFIX = 'm'
 
@@ -29,11 +30,6 @@ export async function encodeLessonLink(text: string): Promise<string | null> {
   const link = await encodeLesson(text)
   return typeof (await decodeUrlFragment(LINK_PREFIX, `#${link}`)) === 'string' ? null : link
 }
-
-const webPageLessons: string[] = []
-
-/** Takes a lesson's file from the saved web page that is running. Its link then opens with the file's images and notes. */
-export const addLessonFromWebPage = (file: string): void => void webPageLessons.push(takeImages(file))
 
 /** A lesson's Markdown, and the saved lesson that it is if this is its author's browser. */
 export interface LessonText {
@@ -60,10 +56,10 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
   const shared = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
-  const isShared = (text: string) => removeSpeakerNotes(text) === shared
-  const fromWebPage = webPageLessons.find(isShared)
+  const fromWebPage = findWebPageLesson(shared)
   if (fromWebPage !== undefined) return { text: fromWebPage }
-  const matches = savedLessonStore.getState().all?.filter(({ text }) => isShared(text)) ?? []
+  const matches =
+    savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === shared) ?? []
   // A link does not say which of several lessons with different notes it came from.
   const saved = matches.every(({ text }) => text === matches[0]?.text) ? matches[0] : undefined
   return { text: saved?.text ?? shared, saved }

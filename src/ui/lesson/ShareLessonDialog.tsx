@@ -7,6 +7,7 @@ import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { embedStoredImages } from '#services/lessons/images.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
+import { webPageHasNotes } from '#services/lessons/web-page-lessons.ts'
 import { onNavigation } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
@@ -35,12 +36,13 @@ interface Props {
 export function ShareLessonDialog({ title, link, getLocalId, text, mistake }: Props) {
   // The next page may not have this dialog.
   useEffect(() => onNavigation(closeDialog), [])
-  useLinkReach()
+  const reach = useLinkReach()
   const linkWithImages = useLinkWithImages(text)
   const id = linkWithImages === undefined ? undefined : (linkWithImages ?? link)
   const url = id && buildPublicUrl(lessonUrlFragment(id))
   const lacksImages = linkWithImages === null && listImageIds(text ?? '').length > 0
   const hasNotes = text !== undefined && removeSpeakerNotes(text) !== text
+  const omitsNotes = hasNotes && !(reach.kind === 'public' && webPageHasNotes())
   const isPageBest = url === null || lacksImages
   const saveButton = text !== undefined && (
     <Button
@@ -58,7 +60,7 @@ export function ShareLessonDialog({ title, link, getLocalId, text, mistake }: Pr
   return (
     <DialogFrame
       title={t('Share this lesson')}
-      description={mistake ?? describeLink({ isTooLong: url === null, lacksImages, hasNotes })}
+      description={mistake ?? describeLink({ isTooLong: url === null, lacksImages, omitsNotes })}
       shape="small"
     >
       {mistake === undefined && url !== null ? (
@@ -131,13 +133,13 @@ function useLinkWithImages(text = ''): string | null | undefined {
 function describeLink({
   isTooLong,
   lacksImages,
-  hasNotes,
-}: Record<'isTooLong' | 'lacksImages' | 'hasNotes', boolean>): string {
+  omitsNotes,
+}: Record<'isTooLong' | 'lacksImages' | 'omitsNotes', boolean>): string {
   if (isTooLong)
     return t(/* id: lessonTooLongForLink */ 'This lesson is too long for a link. Save it as a web page.')
   if (lacksImages)
     return t(/* id: imagesTooLargeForLink */ 'The images do not fit in a link. A web page has them.')
-  return hasNotes
+  return omitsNotes
     ? t('The link holds the lesson as it is now, without your speaker notes. The file has them too.')
     : t('The link opens the lesson at its first step.')
 }

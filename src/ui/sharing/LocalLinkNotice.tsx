@@ -1,5 +1,6 @@
 import { type FormEvent, useId, useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import { webPageHasNotes } from '#services/lessons/web-page-lessons.ts'
 import { parseHostedAddress } from '#services/sharing/hosted-address.ts'
 import { setHostedAddress } from '#services/sharing/public-address.ts'
 import { Button } from '../components/Button.tsx'
@@ -15,7 +16,10 @@ interface Props {
   readonly offersWebPage?: boolean
 }
 
-/** On a local address, says in one line where a shared link works. A click on it shows the ways to reach other people. */
+/**
+ * On a local address, says in one line where a shared link works. A click on it shows the ways to reach other people.
+ * Elsewhere it appears only to warn that the link gives away speaker notes.
+ */
 export function LocalLinkNotice({
   message = t('This link works only on this computer.'),
   startsOpen = false,
@@ -24,7 +28,7 @@ export function LocalLinkNotice({
   const reach = useLinkReach()
   const [isOpen, setOpen] = useState(startsOpen)
   const summary = useRef<HTMLElement>(null)
-  if (reach.kind === 'public') return null
+  if (reach.kind === 'public') return <SpeakerNotesWarning />
   const collapse = () => {
     setOpen(false)
     summary.current?.focus()
@@ -47,6 +51,16 @@ export function LocalLinkNotice({
     </details>
   )
 }
+
+/** The links of an uploaded web page lead to that same file. */
+const SpeakerNotesWarning = () =>
+  webPageHasNotes() && (
+    <p className="notice">
+      {t(
+        /* id: linkRevealsNotes */ 'The link leads to this web page, so anyone who opens it can read the speaker notes.',
+      )}
+    </p>
+  )
 
 /** Lists the ways to reach other people, with the field for the address of a hosted copy. */
 function WaysToReachOthers({ offersWebPage, onSaved }: { offersWebPage: boolean; onSaved: () => void }) {
