@@ -231,7 +231,8 @@ describe('a damaged link', () => {
   it('is reported as truncated at any length', { tags: 'slow' }, async () => {
     for (const scenario of links) {
       const link = await encodeScenarioLink(scenario, 0xdead_beef)
-      for (let length = 0; length < link.length; length++) {
+      // A final underscore is restored.
+      for (let length = 0; length < link.replace(/_$/, '').length; length++) {
         expect(await decodeScenarioLink(link.slice(0, length))).toMatchObject({ problem: 'cut short' })
       }
     }

@@ -18,6 +18,9 @@ const MESSAGES: readonly ((link: string) => string)[] = [
   (link) => `__${link}__`,
   (link) => `\\_${link.replaceAll('_', '\\_')}\\_`,
   (link) => `请看“${link}”。`,
+  (link) => `${link}，12月31日交`,
+  (link) => `${link}（12月31日前）`,
+  (link) => `${link}[1]`,
   (link) => `https://filter.example/?url=${encodeURIComponent(link)}&data=05`,
 ]
 const scenario = await encodeUrlFragment('w', Uint8Array.of(255, 255, 255, 255))
@@ -32,6 +35,21 @@ test.for([
   for (const copy of COPIES)
     for (const message of MESSAGES.map((write) => write(copy + fragment)))
       expect(parsePastedLink(message), message).toEqual({ ok: true, fragment })
+})
+
+test.for(['\n', '\r\n> ', ' '])('joins a long link that mail has broken with %j', async (lineBreak) => {
+  const fragment = await encodeUrlFragment(
+    'w',
+    Uint8Array.from({ length: 200 }, (_, i) => i),
+  )
+  const wrap = (text: string) => text.replace(/.{72}/g, `$&${lineBreak}`)
+  const link = wrap(`https://ann.github.io/whitewater/${fragment}`)
+  for (const rest of ['', '.', `${lineBreak}See you on Monday`])
+    expect(parsePastedLink(link + rest)).toEqual({ ok: true, fragment })
+  expect(parsePastedLink(`${fragment.slice(0, 50)} See you`)).toEqual({
+    ok: true,
+    fragment: fragment.slice(0, 50),
+  })
 })
 
 test.for([

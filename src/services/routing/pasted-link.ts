@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
+import { getEncodedDataLength } from '#core/scenario/encoding/url-fragment.ts'
 import { getScenarioLink, parseRoute } from './routes.ts'
 
 /** What text that looks like a link opens in this copy of the app, or why it opens nothing. */
@@ -8,6 +9,8 @@ export type PastedLink =
 
 /** The start of one of the app's fragments, up to the next space. A mail filter may have escaped it into its own link. */
 const APP_FRAGMENT = /(?:#|%23)((?:\/|%2F|w\d+\\?\.)\S*)/i
+/** Encoded data, and whatever follows it that could be more of it on further lines, which a reply quotes with `>`. */
+const WRAPPED_DATA = /(?<=[#/~][a-z]\d\.)[\w\s>-]+/g
 const OTHER_LINK = /\w:\/\/|^\W*(?:www\.|(?:javascript|data|blob):\S)/i
 
 /** Says that text is not a link to anything in the app. */
@@ -21,10 +24,20 @@ export const NOT_A_LINK_MESSAGE = t(
  * A damaged scenario or lesson is only rejected when it is opened.
  */
 export function parsePastedLink(text: string): PastedLink | null {
-  const path = APP_FRAGMENT.exec(text)?.[1]
+  const path = APP_FRAGMENT.exec(text.replace(WRAPPED_DATA, joinLines))?.[1]
   if (path === undefined) return OTHER_LINK.test(text) ? { ok: false, sentence: NOT_A_LINK_MESSAGE } : null
   const fragment = cleanUrlFragment(`#${path}`)
   return opensSomething(fragment) ? { ok: true, fragment } : { ok: false, sentence: NOT_A_LINK_MESSAGE }
+}
+
+/** Undoes a mail client's line wrapping, as far as the length that the data states. A field turns line breaks into spaces. */
+function joinLines(text: string): string {
+  const lines = text.split(/[\s>]+/)
+  const length = getEncodedDataLength(lines.join(''))
+  let data = ''
+  while (data.length < length && lines.length > 0) data += lines.shift()
+  // Otherwise the link was cut short, and these are the words after it.
+  return data.length === length ? [data, ...lines].join(' ') : text
 }
 
 function opensSomething(fragment: string): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { cleanUrlFragment } from './clean-fragment.ts'
-import { encodeUrlFragment } from './url-fragment.ts'
+import { decodeUrlFragment, encodeUrlFragment } from './url-fragment.ts'
 
 const ENDINGS = [
   '',
@@ -39,6 +39,14 @@ test('removes Markdown’s underscores after encoded data, and keeps those that 
         expect(cleanUrlFragment(fragment + ending), ending).toBe(fragment)
         expect(cleanUrlFragment(fragment.replace(/[_.~-]/g, '\\$&') + ending), ending).toBe(fragment)
       }
+})
+
+test('data opens without the final underscore that Markdown drops, but not without another character', async () => {
+  const [ones, zeros] = [Uint8Array.of(255, 255, 255, 255), new Uint8Array(4)]
+  const decodeShortened = async (bytes: Uint8Array<ArrayBuffer>) =>
+    decodeUrlFragment('w', (await encodeUrlFragment('w', bytes)).slice(0, -1))
+  expect(await decodeShortened(ones)).toEqual(ones)
+  expect(await decodeShortened(zeros)).toBe('cut short')
 })
 
 test.for([

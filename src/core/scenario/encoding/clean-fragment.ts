@@ -6,8 +6,11 @@ import { getEncodedDataLength } from './url-fragment.ts'
 /** Line breaks from wrapping, invisible characters such as the zero-width space, and Markdown's backslash escapes. */
 const INSERTED = /[\r\n\p{Default_Ignorable_Code_Point}]|\\(?=[_.~-])/gu
 const ADDRESS = /^#?[\w./~-]*/
-/** Text that looks like more of a mistyped address, as in `#/board/112,11` or `#/learn:two-leaders`. */
-const CONTINUATION = /^(?:[^\p{L}\p{N}?&#]*\p{N}|[,;:+=@\\][^\W_])/u
+/** Text that looks like more of a mistyped address, as in `#/learn:two-leaders`. */
+const CONTINUATION = /^[,;:+=@\\][^\W_]/
+/** People type log boards by hand, so a number after one may be another log, as in `#/board/112 11`. */
+const NEXT_LOG = /^[^\p{L}\p{N}?&#]*\p{N}/u
+const BOARD_PREFIX = '#/board/'
 
 /**
  * Returns a URL fragment without what was added to it on the way: percent-encoding, a tracking query, a trailing
@@ -21,7 +24,8 @@ export function cleanUrlFragment(fragment: string): string {
   const address = ADDRESS.exec(text)?.[0] ?? ''
   const rest = text.slice(address.length)
   const isUnknownName = /[#/]$/.test(address) && /^\p{L}/u.test(rest)
-  if (isUnknownName || CONTINUATION.test(rest)) return text
+  const hasNextLog = address.startsWith(BOARD_PREFIX) && NEXT_LOG.test(rest)
+  if (isUnknownName || hasNextLog || CONTINUATION.test(rest)) return text
   let end = address.length
   while (/[./~_]/.test(address.charAt(end - 1))) end--
   const trimmed = address.slice(0, end)
@@ -31,7 +35,7 @@ export function cleanUrlFragment(fragment: string): string {
 /** Returns those of the `underscores` after `address` that are part of it. The others end Markdown's emphasis. */
 function findOwnUnderscores(address: string, underscores: string): string {
   // A log board writes other characters as a code between two underscores.
-  if (address.startsWith('#/board/'))
+  if (address.startsWith(BOARD_PREFIX))
     return address.split('_').length % 2 === 0 ? underscores.slice(0, 1) : ''
   // Base64url may end in underscores, but the data starts with its length.
   const data = /(?:^|[#/~])[a-z]\d+\.([\w-]+)$/.exec(address)?.[1]

@@ -60,7 +60,10 @@ export async function decodeUrlFragment(
   const [, compression, text] = new RegExp(`^${prefix}(\\d{1,4})\\.([\\w-]*)[^\\w-]*$`).exec(bare) ?? []
   if (compression === undefined || text === undefined) return 'damaged'
   if (Number(compression) > DEFLATED) return 'newer version'
-  const body = readBody(Number(compression), text, limits)
+  const read = (data: string) => readBody(Number(compression), data, limits)
+  let body = read(text)
+  // Markdown leaves a final underscore out of an automatic link. The checksum shows whether that is what is missing.
+  if (body === 'cut short' && typeof read(`${text}_`) !== 'string') body = read(`${text}_`)
   if (typeof body === 'string' || Number(compression) === PLAIN) return body
   return (await inflate(body, limits.payloadBytes)) ?? 'damaged'
 }
