@@ -15,7 +15,7 @@ import {
   parseWebPageDocument,
   type WebPageDocument,
 } from '#services/sharing/web-page.ts'
-import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
+import { isInFrame, isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
 import type { ToastMessage } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -24,6 +24,7 @@ import type { ToastMessage } from '#services/ui-state/ui-store.ts'
  */
 export function startAtSavedDocument(): ToastMessage | null {
   if (location.protocol === 'about:') addEventListener('click', followLinkWithinPage)
+  if (isInFrame()) for (const type of ['click', 'keydown'] as const) addEventListener(type, submitByScript)
   const json = document.getElementById(DOCUMENT_ELEMENT_ID)?.textContent
   const saved = json === undefined ? null : parseWebPageDocument(json)
   if (typeof saved === 'string') return { text: saved, tone: 'bad', action: null }
@@ -50,4 +51,15 @@ function followLinkWithinPage(event: MouseEvent): void {
   if (!fragment || event.defaultPrevented) return
   event.preventDefault()
   navigate(fragment)
+}
+
+/** A sandbox without `allow-forms` does not even fire `submit`, although the app's forms send nothing anywhere. */
+function submitByScript(event: MouseEvent | KeyboardEvent): void {
+  const isEnter = 'key' in event && event.key === 'Enter' && !event.isComposing
+  if (event.defaultPrevented || (event.type === 'keydown' && !isEnter)) return
+  const form = (event.target as Element).closest(isEnter ? 'input' : '[type=submit]')?.closest('form')
+  if (!form) return
+  event.preventDefault()
+  if (form.reportValidity())
+    form.dispatchEvent(new SubmitEvent('submit', { bubbles: true, cancelable: true }))
 }

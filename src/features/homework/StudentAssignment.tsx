@@ -9,7 +9,7 @@ import { toFileNameStem } from '#services/persistence/names.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
-import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
+import { isInFrame, isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { lazyPage } from '#ui/lazy/lazy-component.tsx'
@@ -166,6 +166,13 @@ function Overview({
   const save = () => {
     const name = `${toFileNameStem(`${assignment.title} ${student}`) ?? 'homework'}.result.json`
     downloadFile(name, serializeResultFile(assignment, submission, grade.score))
+    if (isInFrame())
+      return showToast(
+        t(
+          /* id: resultMayBeBlocked */ 'Look for {name} in your downloads, and hand it in. If this site has blocked it, open the page in a tab of its own.',
+          { name },
+        ),
+      )
     markHomeworkSavedToFile()
     showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
   }

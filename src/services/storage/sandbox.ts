@@ -12,6 +12,9 @@ export function isSandboxed(): boolean {
   }
 }
 
+/** Whether another page shows this one. Its frame may block forms and downloads even if the page has storage. */
+export const isInFrame = (): boolean => self !== top
+
 /** What to say if `isSandboxed`. */
 export const SANDBOX_WARNING = t(
   /* id: sandboxWarning */ 'This site does not let the page store your changes or answers, and may block saving files. To keep your work, download the page and open it from your computer.',
