@@ -112,7 +112,9 @@ test('an uploaded page says that its links give away its speaker notes, if it ha
     page,
     `---\ntitle: Week 8\n---\n\n## A step\n> focus: text\n\nWords.\n\n<!-- ${NOTE} -->\n`,
   )
-  await click(button(page, 'Share'))
+  await openApp(page, '#/teach')
+  await page.getByRole('region', { name: 'Your lessons' }).getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByText(sourceText('lessonFileHasNotes'))).toBeVisible()
   for (const includesNotes of [false, true]) {
     await page.getByLabel('Include speaker notes').setChecked(includesNotes)
     const path = await saveWebPage(page)
@@ -217,12 +219,36 @@ for (const source of ['src', 'srcdoc'] as const) {
     await expect(frame.getByRole('button', { name: leader ?? '' })).toBeVisible()
     await frame.getByRole('button', { name: 'Crash the leader' }).click()
     await expect(frame.getByText(sourceText('storageUnavailable'))).toBeVisible()
+    await frame.getByRole('button', { name: /^Scenarios/ }).click()
+    await frame.getByRole('form', { name: 'New cluster' }).getByRole('button', { name: 'Start' }).click()
+    await expect(frame.getByRole('dialog')).toBeHidden()
     await frame.getByRole('link', { name: 'Learn' }).click()
     await frame.getByRole('link', { name: /Raft in ten minutes/ }).click()
     await expect(frame.getByRole('region', { name: 'Current step' })).toBeVisible()
     site.close()
   })
 }
+
+test.describe(() => {
+  test.use({ expectedErrors: /can escape its sandboxing|allow-downloads/ })
+
+  test('an assignment in a frame that blocks forms and downloads starts, and does not claim to have saved', async ({
+    page,
+  }) => {
+    await openApp(page, `#/homework/${await saveLesson(page, LONG_LESSON)}`)
+    const path = await saveWebPage(page)
+    const site = await startStaticServer(dirname(path))
+    const body = `<iframe width="1200" height="680" sandbox="allow-scripts allow-same-origin" src="${basename(path)}"></iframe>`
+    await page.route(site.url, (route) => route.fulfill({ contentType: 'text/html', body }))
+    await page.goto(site.url)
+    const frame = page.frameLocator('iframe')
+    await frame.getByLabel('Your full name').fill('Ada')
+    await frame.getByLabel('Your full name').press('Enter')
+    await frame.getByRole('button', { name: 'Save result file' }).click()
+    await expect(frame.getByText(/^Look for week-7-ada\.result\.json/)).toBeVisible()
+    site.close()
+  })
+})
 
 test('hostile text in a document stays text, on disk and in the app', async ({ page, newIsolatedPage }) => {
   const hostile = `</title></script><script>alert(1)</script><img src=x onerror=alert(2)>$&$'<!--`

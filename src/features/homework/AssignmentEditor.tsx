@@ -84,7 +84,7 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
     <PageLayout title={t('Assign homework')}>
       <p className="page-about">
         {t(
-          'Choose lessons and exercises, then send the link to your students. Each student gets their own version of the questions and hands in a result file. Nothing is uploaded.',
+          'Choose lessons and exercises, then send the link to your students. Each student hands in a result file. The exercises that apply a rule differ from student to student. Nothing is uploaded.',
         )}
       </p>
       {offersDraft && combined !== null && (

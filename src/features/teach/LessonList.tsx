@@ -1,12 +1,15 @@
 import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { describeLessonLength } from '#services/lessons/duration.ts'
 import { describeIncludedChanges } from '#services/lessons/included-changes.ts'
+import { loadWrittenLesson } from '#services/lessons/lesson-links.ts'
 import type { SavedLesson } from '#services/lessons/lesson-repository.ts'
 import {
   peekLessonTitle,
@@ -18,14 +21,18 @@ import {
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
-import { startPresenting } from '#services/ui-state/ui-store.ts'
+import { notifyChunkLoadError, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { SavedRow, Warning } from './SavedRow.tsx'
 
+interface Props {
+  readonly onShare: (lesson: Lesson) => void
+}
+
 /** Lists the lessons that are saved in this browser, with buttons to start or open another. */
-export function LessonList() {
+export function LessonList({ onShare }: Props) {
   const pickFile = useFilePicker()
   const { all, deleted, isPartial, unreadable } = useStore(savedLessonStore)
   useEffect(watchSavedLessons, [])
@@ -46,7 +53,7 @@ export function LessonList() {
       {rows.length > 0 && (
         <ul className="card">
           {rows.map((saved) => (
-            <LessonRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} />
+            <LessonRow key={saved.id} saved={saved} isDeleted={deleted.includes(saved)} onShare={onShare} />
           ))}
         </ul>
       )}
@@ -84,10 +91,20 @@ export function presentLesson(id: string): void {
   navigate(lessonUrlFragment(id))
 }
 
-function LessonRow({ saved, isDeleted }: { readonly saved: SavedLesson; readonly isDeleted: boolean }) {
+function LessonRow({
+  saved,
+  isDeleted,
+  onShare,
+}: Props & { readonly saved: SavedLesson; readonly isDeleted: boolean }) {
   const { id, text, savedAt } = saved
   const summary = useSummary(saved)
   const edited = savedAt === 0 ? '' : t('Edited {date}', { date: formatSavedAt(savedAt) })
+  const mistake = summary?.length === null ? summary.warning : null
+  const share = async () => {
+    const lesson = await trackWork(loadWrittenLesson(id)).catch(notifyChunkLoadError)
+    if (typeof lesson === 'string') showToast(lesson, 'bad')
+    else if (lesson) onShare(lesson)
+  }
   return (
     <SavedRow
       title={peekLessonTitle(text)}
@@ -102,10 +119,10 @@ function LessonRow({ saved, isDeleted }: { readonly saved: SavedLesson; readonly
       <Button variant="quiet" onClick={() => navigate(lessonEditorUrlFragment(id))}>
         {t('Edit')}
       </Button>
-      <Button
-        disabledReason={summary?.length === null ? summary.warning : null}
-        onClick={() => presentLesson(id)}
-      >
+      <Button variant="quiet" disabledReason={mistake} onClick={() => void share()}>
+        {t('Share')}
+      </Button>
+      <Button disabledReason={mistake} onClick={() => presentLesson(id)}>
         <Presentation aria-hidden="true" /> {t('Present')}
       </Button>
     </SavedRow>

@@ -10,7 +10,7 @@ const LABELS = {
   saved: t(/* id: readyOffline */ 'Ready offline'),
   interrupted: t(/* id: offlineInterrupted */ 'Offline download interrupted. Retrying…'),
   storageFull: t(/* id: offlineStorageFull */ 'Not enough storage for offline use'),
-  insecure: t(/* id: offlineNeedsHttps */ 'Offline use needs HTTPS'),
+  insecure: t(/* id: offlineNeedsHttps */ 'Offline use needs HTTPS, or a saved web page'),
   unsupported: t('Offline use is not available in this browser'),
 }
 

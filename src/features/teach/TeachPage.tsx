@@ -19,8 +19,8 @@ import './teach.css'
 export function TeachPage() {
   const [shared, setShared] = useState<Lesson | null>(null)
   const isSharing = useUiState(({ dialog }) => dialog === 'shareLesson')
-  const share = (lecture: Lesson) => {
-    setShared(lecture)
+  const share = (lesson: Lesson) => {
+    setShared(lesson)
     openDialog('shareLesson')
   }
   return (
@@ -39,7 +39,7 @@ export function TeachPage() {
         </ul>
       </section>
       <div className="teach-saved">
-        <LessonList />
+        <LessonList onShare={share} />
         <AssignmentList />
       </div>
       {isSharing && shared !== null && <ShareLoadedLessonDialog lesson={shared} />}

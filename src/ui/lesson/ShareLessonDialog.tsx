@@ -2,6 +2,7 @@ import { Download, Link } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { listImageIds } from '#content/lessons/image-text.ts'
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -60,7 +61,10 @@ export function ShareLessonDialog({ title, link, getLocalId, text, mistake }: Pr
   return (
     <DialogFrame
       title={t('Share this lesson')}
-      description={mistake ?? describeLink({ isTooLong: url === null, lacksImages, omitsNotes })}
+      description={joinSentences(
+        mistake ?? describeLink({ isTooLong: url === null, lacksImages, omitsNotes }),
+        hasNotes ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.') : '',
+      )}
       shape="small"
     >
       {mistake === undefined && url !== null ? (
@@ -140,6 +144,6 @@ function describeLink({
   if (lacksImages)
     return t(/* id: imagesTooLargeForLink */ 'The images do not fit in a link. A web page has them.')
   return omitsNotes
-    ? t('The link holds the lesson as it is now, without your speaker notes. The file has them too.')
+    ? t('The link holds the lesson as it is now, without your speaker notes.')
     : t('The link opens the lesson at its first step.')
 }
