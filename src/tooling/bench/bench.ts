@@ -40,6 +40,8 @@ Exits with status 1 if a budget is missed. Relative budgets are checked only wit
 const EVENT_COUNT = 1_000_000
 /** About how long playback at Auto speed takes from sending a command to committing it. */
 const COMMAND_VIEWING_MS = 6000
+/** A teacher's copy of a ready lecture. */
+const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
 /** The normal-load benchmark scenario: five servers and a client that sends 20 commands per second. */
 const STEADY: Scenario = {
   ...DEFAULT_SCENARIO,
@@ -120,8 +122,6 @@ async function startup(): Promise<void> {
       report('  requested by then, kB', [...kilobytes.values()])
     }
 }
-
-const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
 
 async function download(): Promise<void> {
   const fragments = {
