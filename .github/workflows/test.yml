@@ -1,17 +1,23 @@
-# Tests pull requests. pages.yml and release.yml also call this before they publish.
+# Tests pushes and pull requests. release.yml also calls this for a tag.
 name: Test
 
 on:
+  push:
+    branches: ['**']
   pull_request:
   workflow_call:
 
 permissions:
   contents: read
 
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -20,8 +26,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      # The runner already has Chrome, Firefox and geckodriver.
-      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
+      # The runner already has Chrome, Firefox and geckodriver. On Ubuntu 26.04, WebKit's driver is `webkitgtk-webdriver`.
+      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb xauth
       - run: npm run test:rest
 
   other-node-versions:
@@ -34,7 +40,7 @@ jobs:
       # Turkish has a decimal comma and its own case rules, and this zone's offset is not a whole hour.
       LANG: tr_TR.UTF-8
       TZ: Pacific/Chatham
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
