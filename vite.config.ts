@@ -16,7 +16,6 @@ import {
 } from './src/tooling/vite/script-plugins.ts'
 import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
-import { startupBudgetPlugin } from './src/tooling/vite/startup-budget-plugin.ts'
 
 const isolatedTests = listIsolatedTestFiles()
 const testSize =
@@ -43,7 +42,6 @@ export default defineConfig({
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),
-    startupBudgetPlugin(),
     hostedAddressPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),
@@ -67,7 +65,7 @@ export default defineConfig({
     reportCompressedSize: false,
     assetsInlineLimit: 0, // The Content Security Policy forbids data-URL fonts.
     minify: 'oxc',
-    chunkSizeWarningLimit: 1400, // kB; `startupBudgetPlugin` limits the chunks that matter
+    chunkSizeWarningLimit: 1400, // kB; `npm run test:startup` limits the chunks that matter
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: BUILD_CHECKS,

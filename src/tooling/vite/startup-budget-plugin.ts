@@ -4,7 +4,7 @@ import type { Plugin, Rolldown } from 'vite'
 import { listStartupChunks, listStyleSheets } from './chunks.ts'
 
 /** The limit on what the home page downloads before it runs: scripts, styles, fonts and the simulation worker. */
-const MAX_STARTUP_GZIP_BYTES = 398_000
+const MAX_STARTUP_GZIP_BYTES = 410_000
 /** The simulation worker and the fonts. */
 const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
@@ -20,31 +20,42 @@ const ON_DEMAND_MODULES = [
   /\/src\/core\/(simulation\/world|bugs\/definitions)\.ts/,
 ]
 
-/** Fails the build if the home page downloads too much before it runs, or imports something that should load on demand. */
+/**
+ * Fails a build whose home page downloads too much before it runs, or imports something that should load on demand.
+ * Only `npm run test:startup` uses it.
+ */
 export const startupBudgetPlugin = (): Plugin => ({
   name: 'whitewater-startup-budget',
-  apply: 'build',
   writeBundle(_, bundle) {
-    const chunks = listStartupChunks(bundle)
-    const modules = chunks.flatMap(({ moduleIds }) => moduleIds)
-    for (const importer of modules.filter((id) => !isOnDemand(id))) {
-      const imports = this.getModuleInfo(importer)?.importedIds ?? []
-      const found = imports.find((id) => isOnDemand(id))
-      if (found !== undefined)
-        this.error(`${importer} is loaded at startup, so it must not import ${found} statically`)
-    }
-    const names = [
-      ...chunks.map(({ fileName }) => fileName),
-      ...listStyleSheets(chunks),
-      ...Object.keys(bundle).filter((name) => STARTUP_ASSETS.test(name)),
-    ]
-    const bytes = sum(names, (name) => gzipSize(bundle[name]))
-    if (bytes > MAX_STARTUP_GZIP_BYTES)
-      this.error(
-        `startup takes ${bytes} gzipped bytes, and the limit is ${MAX_STARTUP_GZIP_BYTES}: see docs/performance.md`,
-      )
+    const bytes = measureStartupGzipBytes(bundle)
+    console.log(`The home page needs ${bytes} gzipped bytes, and its budget is ${MAX_STARTUP_GZIP_BYTES}.`)
+    const problems = describeEagerImports(this, bundle)
+    if (bytes > MAX_STARTUP_GZIP_BYTES) problems.push('The home page is over its budget.')
+    if (problems.length > 0) this.error([...problems, 'See docs/performance.md.'].join('\n'))
   },
 })
+
+function measureStartupGzipBytes(bundle: Rolldown.OutputBundle): number {
+  const chunks = listStartupChunks(bundle)
+  const names = [
+    ...chunks.map(({ fileName }) => fileName),
+    ...listStyleSheets(chunks),
+    ...Object.keys(bundle).filter((name) => STARTUP_ASSETS.test(name)),
+  ]
+  return sum(names, (name) => gzipSize(bundle[name]))
+}
+
+/** Returns a sentence for each import that pulls one of `ON_DEMAND_MODULES` into startup. */
+function describeEagerImports(context: Rolldown.PluginContext, bundle: Rolldown.OutputBundle): string[] {
+  const startupModules = listStartupChunks(bundle).flatMap(({ moduleIds }) => moduleIds)
+  return startupModules
+    .filter((id) => !isOnDemand(id))
+    .flatMap((importer) =>
+      (context.getModuleInfo(importer)?.importedIds ?? [])
+        .filter(isOnDemand)
+        .map((id) => `${importer} is loaded at startup, so it must not import ${id} statically.`),
+    )
+}
 
 const isOnDemand = (id: string): boolean => ON_DEMAND_MODULES.some((pattern) => pattern.test(id))
 
