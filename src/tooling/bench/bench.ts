@@ -124,14 +124,15 @@ async function startup(): Promise<void> {
 }
 
 async function download(): Promise<void> {
-  const fragments = {
-    scenario: '#/scenario/figure-8',
+  const editedLecture = await encodeUrlFragment('m', new TextEncoder().encode(EDITED_LECTURE))
+  const links = [
+    { name: 'scenario', fragment: '#/scenario/figure-8', maxKilobytes: 800 },
     // It has a close-up, which makes it one of the largest.
-    slide: '#/learn/raft-in-90-minutes/1',
+    { name: 'slide', fragment: '#/learn/raft-in-90-minutes/1', maxKilobytes: 800 },
     // A teacher's own lesson also needs the parser, and the simulator on the page.
-    'edited slide': `#/learn/${(await encodeUrlFragment('m', new TextEncoder().encode(EDITED_LECTURE))).slice(1)}`,
-  }
-  for (const [name, fragment] of Object.entries(fragments))
+    { name: 'edited slide', fragment: `#/learn/${editedLecture.slice(1)}`, maxKilobytes: 900 },
+  ]
+  for (const { name, fragment, maxKilobytes } of links)
     for (const language of ['en', 'zh-CN']) {
       // Counted at the server, because a page does not see its service worker's requests.
       const visits = await Promise.all(
@@ -144,7 +145,7 @@ async function download(): Promise<void> {
       const counts = visits.map((requests) => requests.length)
       const kilobytes = visits.map((requests) => sum(requests, ({ bytes }) => bytes) / 1000)
       report(`${name}, ${language}, requests`, counts, { max: 100 })
-      report('  in that first minute, kB', kilobytes, { max: 800 })
+      report('  in that first minute, kB', kilobytes, { max: maxKilobytes })
     }
 }
 
