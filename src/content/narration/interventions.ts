@@ -3,6 +3,7 @@ import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { getMessageProperty } from '#core/simulation/model/edit.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ClientPlace } from '#core/simulation/model/topology.ts'
@@ -246,7 +247,7 @@ const FORMATTERS: {
     t('{link} edited', onLink(message)),
     t('{field} is set to {value} in a message on the link {link}', {
       ...onLink(message),
-      field,
+      field: getMessageProperty(field),
       value: String(value),
     }),
   ],

@@ -9,6 +9,7 @@ import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
 import { formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { getMessageProperty, type MessageField } from '#core/simulation/model/edit.ts'
 import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { formatCommandList } from '../command-list.ts'
@@ -128,7 +129,7 @@ const VALUE_FORMATS = {
     settings === null ? describeLinkSettings(null) : describeSettingsChange(settings),
   key: (key: string) => key,
   variable: (name: string) => name,
-  field: (name: string) => name,
+  field: (name: MessageField | 'entries') => (name === 'entries' ? name : getMessageProperty(name)),
   oldValue: (value: number | boolean) => String(value),
   value: (value: number | boolean) => String(value),
   assertion: (assertion: string) => assertion,

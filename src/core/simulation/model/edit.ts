@@ -33,7 +33,7 @@ export const MESSAGE_FIELDS = [
 ] as const
 export type MessageField = (typeof MESSAGE_FIELDS)[number]
 
-/** Returns the property of a message that holds a field. They differ where saved scripts still use a former name. */
+/** Returns a field's name in a message and on screen. It differs where saved scripts still use a former name. */
 export const getMessageProperty = (field: MessageField) =>
   field === 'lastVouchedIndex' ? 'lastNewEntryIndex' : field
 

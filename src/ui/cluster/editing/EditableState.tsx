@@ -4,7 +4,7 @@ import type { PropsWithChildren } from 'react'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
-import type { MessageField } from '#core/simulation/model/edit.ts'
+import { getMessageProperty, type MessageField } from '#core/simulation/model/edit.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { RequestableField } from '#services/ui-state/field-request.ts'
@@ -110,7 +110,7 @@ export function EditableMessageField({
   if (!useCanEditState()) return children
   const set = (value: number | boolean) =>
     applyEdit(run, { kind: 'SetMessageField', message, field: name, value })
-  const label = t(/* id: fieldOfMessage */ '{field} of the message', { field: name })
+  const label = t(/* id: fieldOfMessage */ '{field} of the message', { field: getMessageProperty(name) })
   if (typeof current === 'boolean') {
     const flip = () => {
       const error = set(!current)

@@ -5,6 +5,7 @@ import { userEvent } from '@testing-library/user-event'
 import { dequal } from 'dequal'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
+import { describeIntervention } from '#content/narration/interventions.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -187,6 +188,16 @@ test('the inspector edits the fields and entries of a message in flight', async 
   await settle()
   const entries = [{ command: { key: 'x', value: '1' } }, { command: { key: 'y', value: '5' } }]
   expect(message()).toMatchObject({ leaderCommit: 2, entries })
+})
+
+test('a field that scripts store under a former name is shown and told under its present one', async () => {
+  const { run, type, selectMessage } = await renderAt(199, <MessagePanel />)
+  const message = selectMessage('AppendEntriesReply')
+  await type(sourceText('fieldOfMessage', { field: 'lastNewEntryIndex' }), '2')
+  expect(message()).toMatchObject({ lastNewEntryIndex: 2 })
+  const edit = run.state.getState().scenario.script[0]?.act ?? expect.unreachable()
+  expect(edit).toMatchObject({ field: 'lastVouchedIndex' })
+  expect(describeIntervention(edit)).toContain('lastNewEntryIndex')
 })
 
 test('a message arrives at the typed time, which may be later, earlier or now', async () => {

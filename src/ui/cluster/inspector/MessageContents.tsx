@@ -2,7 +2,12 @@ import { memo } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { EDITABLE_MESSAGE_FIELDS, type MessageField, readMessageField } from '#core/simulation/model/edit.ts'
+import {
+  EDITABLE_MESSAGE_FIELDS,
+  getMessageProperty,
+  type MessageField,
+  readMessageField,
+} from '#core/simulation/model/edit.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { applyEdit, useCanEditState } from '../editing/apply-edit.ts'
@@ -30,7 +35,7 @@ export const MessageContents = memo(function MessageContents({ flight, isEditabl
       </h3>
       <dl className="inspector-fields">
         {listMessageFields(message).map(({ name, value, note }) => {
-          const field = editable.find((candidate) => candidate === name)
+          const field = editable.find((candidate) => getMessageProperty(candidate) === name)
           const current = field && readMessageField(message, field)
           return (
             <div key={name}>

@@ -43,8 +43,8 @@ test('AppendEntriesReply lists the conflict on failure and the matched index on 
   })
   expect(refusal).toContain('success false, rpcId 7')
   expect(refusal).toContain('conflictTerm 2, conflictIndex 4')
-  expect(refusal).not.toContain('lastVouchedIndex')
-  expect(textOf({ ...reply, success: true, conflict: null })).toContain('lastVouchedIndex 8')
+  expect(refusal).not.toContain('lastNewEntryIndex')
+  expect(textOf({ ...reply, success: true, conflict: null })).toContain('lastNewEntryIndex 8')
 })
 
 test('a follower’s ClientReply names the leader', () => {

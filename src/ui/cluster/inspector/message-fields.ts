@@ -140,7 +140,7 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
     field('requestTerm', requestTerm, t('the term of that request')),
     field('prevLogIndex', prevLogIndex, t('from that request')),
   ]
-  if (success) fields.push(field('lastVouchedIndex', lastNewEntryIndex, t('the logs match up to here')))
+  if (success) fields.push(field('lastNewEntryIndex', lastNewEntryIndex, t('the logs match up to here')))
   if (conflict === null) return fields
   const { conflictTerm, conflictIndex } = conflict
   const note =
