@@ -5,7 +5,6 @@ import appConfig from '../../../vite.config.ts'
 import { startupBudgetPlugin } from './startup-budget-plugin.ts'
 
 export default mergeConfig(appConfig, {
-  logLevel: 'warn',
   plugins: [startupBudgetPlugin()],
   build: { outDir: 'node_modules/.cache/whitewater/startup' },
 })
