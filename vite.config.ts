@@ -8,6 +8,7 @@ import { hostedAddressPlugin } from './src/tooling/vite/hosted-address-plugin.ts
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './src/tooling/vite/license-plugin.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
+import { portNoticePlugin } from './src/tooling/vite/port-notice-plugin.ts'
 import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
 import {
   browserSupportPlugin,
@@ -42,6 +43,7 @@ export default defineConfig({
     embedScriptPlugin(),
     browserSupportPlugin(),
     preloadPlugin(),
+    portNoticePlugin(),
     hostedAddressPlugin(),
     linkPreviewPlugin(),
     contentSecurityPolicyPlugin(),

@@ -69,6 +69,8 @@ test('Teach starts without lessons or assignments, and loads none of the editor'
   await expect(lessons(page)).toContainText('No lessons yet')
   await expect(page.getByRole('region', { name: 'Your assignments' })).toContainText('No assignments yet')
   expect(scripts.filter((url) => /editor|codemirror|convert-lecture/i.test(url))).toEqual([])
+  await page.getByText('Saved work belongs to one browser and one address').click()
+  await expect(page.getByText(`This page is at ${new URL(page.url()).host}.`)).toBeVisible()
   await expectNoAxeViolations(page, 'the empty Teach page')
   await click(page.getByRole('button', { name: 'New lesson' }))
   await expect(page).toHaveURL(/#\/write/)

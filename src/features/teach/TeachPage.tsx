@@ -42,8 +42,29 @@ export function TeachPage() {
         <LessonList onShare={share} />
         <AssignmentList />
       </div>
+      <StorageNote />
       {isSharing && shared !== null && <ShareLoadedLessonDialog lesson={shared} />}
     </PageLayout>
+  )
+}
+
+/** Explains why work that was saved elsewhere, even on another port of this computer, is not listed. */
+function StorageNote() {
+  return (
+    <details className="teach-storage">
+      <summary>{t('Missing something? Saved work belongs to one browser and one address.')}</summary>
+      <p>
+        {t(
+          'This page is at {address}. To find earlier work, use the same browser and address as before, including any port number.',
+          { address: location.host || location.pathname },
+        )}
+      </p>
+      <p>
+        {t(
+          'To move a lesson or a scenario, choose “Share” and “Save to file” there, and then “Open file…” here. To grade an assignment here, paste its link under “Grade homework”.',
+        )}
+      </p>
+    </details>
   )
 }
 
