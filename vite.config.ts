@@ -4,6 +4,7 @@ import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle
 import { listIsolatedTestFiles, listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
+import { contentReloadPlugin } from './src/tooling/vite/content-reload-plugin.ts'
 import { hostedAddressPlugin } from './src/tooling/vite/hosted-address-plugin.ts'
 import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './src/tooling/vite/license-plugin.ts'
@@ -38,6 +39,7 @@ export default defineConfig({
     react({ jsxImportSource: '#jsx' }),
     markdownPlugin(),
     compiledContentPlugin(process.cwd()),
+    contentReloadPlugin(),
     catalogPlugin(),
     splitCatalogPlugin(),
     embedScriptPlugin(),

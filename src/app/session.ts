@@ -15,12 +15,14 @@ import {
   isSavedScenarioOutdated,
   type SavedScenario,
   scenarioRepository,
+  serializeScenarioCompact,
 } from '#services/persistence/scenario-repository.ts'
 import { LAST_SCENARIO_STORAGE_KEY, shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
 import {
   keepAutoRateInTab,
   loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
+  type SessionStorageScenario,
   savePresentingFlag,
   wasPresentingBeforeReload,
 } from '#services/persistence/tab-state.ts'
@@ -32,7 +34,8 @@ import {
   currentUrlFragment,
   onNavigation,
 } from '#services/routing/navigation.ts'
-import { getScenarioLink, type ScenarioLink } from '#services/routing/routes.ts'
+import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
+import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { openLinkedComparison, openScenarioLink, restoreLinkIntroduction } from '#services/sharing/share.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { isPresenting, setToast, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
@@ -139,6 +142,7 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: Browser
  */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadScenarioFromSessionStorage(id)
+  if (import.meta.env.DEV && sessionCopy !== null && (await hasLibraryFileChanged(sessionCopy))) return false
   // The session's copy may be stale after a browser crash or an edit in another tab.
   const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
   const newer = lookup.then((stored) =>
@@ -150,6 +154,17 @@ async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): P
   })
   const latest = stored ?? sessionCopy
   return signal.aborted || (latest !== null && openSavedScenario(run, latest))
+}
+
+/**
+ * Whether this is an unedited copy of a library scenario that now differs. A contributor expects to see the change,
+ * whereas a user expects a reload to bring back the same run.
+ */
+async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageScenario): Promise<boolean> {
+  const source = getScenarioLink(parseRoute(link ?? ''))?.source
+  if (edited || source?.kind !== 'library') return false
+  const current = await loadLinkedScenario(source)
+  return !current.ok || !journal.startsWith(serializeScenarioCompact(current.scenario))
 }
 
 /**

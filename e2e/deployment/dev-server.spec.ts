@@ -1,0 +1,89 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect as baseExpect, test } from '@playwright/test'
+import { findFreePort } from '../support/free-port.mjs'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const PROJECT_FILES = ['package.json', 'vite.config.ts', 'index.html', 'embed.html', 'docs', 'public', 'src']
+const SCENARIO = 'library/leader-election/first-election.md'
+const LESSON = 'lessons/course/elections/two-leaders.md'
+const TRANSLATION = 'lessons/course/elections/two-leaders.zh-CN.md'
+
+// The server compiles each module when it is first requested.
+const expect = baseExpect.configure({ timeout: 60_000 })
+// The tests share one server, and an edit reloads all of its pages.
+test.describe.configure({ mode: 'default' })
+
+let server: Awaited<ReturnType<typeof startDevServerOnCopy>>
+test.beforeAll(async () => {
+  server = await startDevServerOnCopy()
+})
+test.afterAll(() => server.close())
+
+test('an edit to the open scenario shows without a manual reload', async ({ page }) => {
+  const servers = page.getByRole('button', { name: /^S\d,/ })
+  await page.goto(`${server.url}#/scenario/first-election`)
+  await expect(servers).toHaveCount(5)
+  await editContent(SCENARIO, (text) => text.replace('servers: 5', 'servers: 7'))
+  await expect(servers).toHaveCount(7)
+})
+
+for (const [language, path] of Object.entries({ en: LESSON, 'zh-CN': TRANSLATION }))
+  test(`so does an edit to the open lesson in ${language}`, async ({ page }) => {
+    await page.goto(`${server.url}?lang=${language}#/learn/two-leaders`)
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    await editContent(path, (text) => text.replace(/^title: .*/m, `title: Edited in ${language}`))
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(`Edited in ${language}`)
+  })
+
+test('a new lesson is noticed, its mistake is shown, and correcting that opens it', async ({ page }) => {
+  const path = 'lessons/course/elections/added.md'
+  await page.goto(`${server.url}#/learn/two-leaders`)
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+  await page.goto(`${server.url}#/learn/added`)
+  const copy = (await readFile(join(server.content, LESSON), 'utf8'))
+    .replace('id: two-leaders', 'id: added')
+    .replace(/^title: .*/m, 'title: Added')
+  await writeFile(join(server.content, path), copy.replace('servers: 5', 'servers: many'))
+  await expect(page.locator('vite-error-overlay')).toContainText(path)
+  await editContent(path, () => copy)
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Added')
+})
+
+async function editContent(path: string, edit: (text: string) => string): Promise<void> {
+  const file = join(server.content, path)
+  await writeFile(file, edit(await readFile(file, 'utf8')))
+}
+
+async function startDevServerOnCopy() {
+  const [folder, port] = await Promise.all([copyProject(), findFreePort()])
+  const args = ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1', '--port', port]
+  const vite = spawn(process.execPath, args, { cwd: folder, stdio: ['pipe', 'ignore', 'ignore'] })
+  const exited = once(vite, 'exit')
+  const url = `http://127.0.0.1:${port}/`
+  await expect(() => fetch(url)).toPass()
+  return {
+    url,
+    content: join(folder, 'src/content'),
+    async close() {
+      vite.kill()
+      await exited
+      await rm(folder, { recursive: true })
+    },
+  }
+}
+
+/** Returns a temporary folder with the project. It shares the installed packages, but not the caches beside them. */
+async function copyProject(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'whitewater-'))
+  for (const name of PROJECT_FILES) await cp(join(ROOT, name), join(folder, name), { recursive: true })
+  await mkdir(join(folder, 'node_modules'))
+  for (const name of await readdir(join(ROOT, 'node_modules')))
+    if (!name.startsWith('.'))
+      await symlink(join(ROOT, 'node_modules', name), join(folder, 'node_modules', name), 'junction')
+  return folder
+}
