@@ -1,9 +1,11 @@
 // @module-tag slow
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
+import { term } from '#core/base/ids.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -158,4 +160,11 @@ test('prints the names that a scenario gives its servers, as the page does', () 
 
 test('does not read an end time as hexadecimal', () => {
   expect(sim('fresh', '--until', '0x10')).toMatchObject({ status: 2, stdout: '' })
+})
+
+test('text uses the scenario’s server names, and JSON does not', async () => {
+  const initial = [{ name: 'Ann', currentTerm: term(0), votedFor: null, log: [] }]
+  const link = await encodeScenarioLink({ ...FRESH_SCENARIO, servers: 1, initial }, null)
+  expect(sim(link).stdout).toContain('Ann')
+  expect(sim(link, '--json').stdout).not.toContain('Ann')
 })
