@@ -1,6 +1,4 @@
 import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
-import { setServerNames } from '#core/base/ids.ts'
-import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
@@ -8,6 +6,7 @@ import { type Route, SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { closeDialog, notifyChunkLoadError, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { DisplayFormatScope } from '#ui/cluster/DisplayFormatScope.tsx'
 import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '#ui/errors/FatalErrorScreen.tsx'
@@ -109,11 +108,7 @@ function AppRouter() {
   useLayoutEffect(
     () =>
       onNavigation(({ route }, hasFragmentChanged) => {
-        if (!hasFragmentChanged) return
-        // The next page renders before the simulator's effects are cleaned up.
-        if (route.kind !== 'cluster' && route.kind !== 'trace') setServerNames([])
-        if (route.kind !== 'trace') setDisplayNumbering(PAPER_NUMBERING)
-        setPage(({ key }) => ({ route, key: key + 1 }))
+        if (hasFragmentChanged) setPage(({ key }) => ({ route, key: key + 1 }))
       }),
     [],
   )
@@ -138,7 +133,7 @@ function AppRouter() {
             <SimulatorPage />
           </WithServerNames>
         ) : (
-          renderLazyPage(route, key)
+          <LazyPage route={route} navigationKey={key} />
         )}
       </RunErrorBoundary>
       <FeatureSlot name="pageOverlay" />
@@ -147,11 +142,22 @@ function AppRouter() {
   )
 }
 
+type LazyRoute = Exclude<Route, { kind: 'cluster' }>
+
+/**
+ * Starts a page with the paper's server names and numbering. React renders a new page before it unmounts the previous
+ * one, whose format would still be in effect, so the scope is remounted whenever the page is.
+ */
+function LazyPage({ route, navigationKey }: { route: LazyRoute; navigationKey: number }) {
+  const page = renderLazyPage(route, navigationKey)
+  return <DisplayFormatScope key={`${route.kind} ${page.key}`}>{page}</DisplayFormatScope>
+}
+
 /**
  * Renders any page but the simulator. `key` changes with each navigation, so that a link to another step of
  * the open lesson remounts the page.
  */
-function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
+function renderLazyPage(route: LazyRoute, key: number): ReactElement {
   switch (route.kind) {
     case 'course':
       return <CoursePage key={key} route={route} />

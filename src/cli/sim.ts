@@ -6,7 +6,8 @@ import { getOutageRuns, OUTAGES } from '#content/lessons/course/course.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatSentenceParts, splitLeadingName } from '#content/narration/sentence.ts'
-import { type Micros, setServerNames } from '#core/base/ids.ts'
+import { activateDisplayFormat } from '#core/base/display-format.ts'
+import type { Micros } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
@@ -77,7 +78,7 @@ async function main(): Promise<void> {
   if (notice !== '') printError(notice)
   if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
   const until = parseEndTime(values.until, scenario)
-  if (!values.json && !values.trace) setServerNames(listServerNames(scenario.initial))
+  if (!values.json && !values.trace) activateDisplayFormat({ serverNames: listServerNames(scenario.initial) })
   const history = createSafetyCheckedHistory(scenario)
   const { world } = history
   while (history.nextEventTime() <= until) {

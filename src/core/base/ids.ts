@@ -1,3 +1,5 @@
+import { getDisplayFormat } from './display-format.ts'
+
 /**
  * The compile-time tag that makes numeric types distinct, so that a `Term` cannot be passed as a `LogIndex`.
  */
@@ -44,23 +46,9 @@ export const isServer = (id: NodeId): id is ServerId => id <= MAX_SERVERS
 /** The number of characters that fit on a server's icon. */
 export const MAX_SERVER_NAME_LENGTH = 5
 
-/**
- * Server names from an imported trace or a scenario. This is module state because `formatNodeName` has hundreds
- * of callers and only one cluster is displayed at a time.
- */
-let customServerNames: readonly (string | undefined)[] = []
-
-/** Globally overrides the servers' display names, in ID order. Pass `[]` to restore `S1`, `S2` and so on. */
-export function setServerNames(names: readonly (string | undefined)[]): void {
-  customServerNames = names
-}
-
-/** Returns what `setServerNames` was last given. */
-export const getServerNames = (): readonly (string | undefined)[] => customServerNames
-
-/** Returns a node's display name: `S3`, `C1`, or a custom name set by `setServerNames`. */
+/** Returns a node's display name: `S3`, `C1`, or its name in the current `DisplayFormat`. */
 export function formatNodeName(id: NodeId): string {
-  return (isServer(id) ? customServerNames[id - 1] : undefined) ?? formatDefaultNodeName(id)
+  return (isServer(id) ? getDisplayFormat().serverNames[id - 1] : undefined) ?? formatDefaultNodeName(id)
 }
 
 /** Returns `S3` or `C1`, even for a server that has a custom name. */

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { getServerNames, setServerNames } from '#core/base/ids.ts'
-import { listServerNames } from '#core/scenario/scenario.ts'
 import { hasPendingWork } from '#engine/client/pending-work.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
+import { WithServerNames } from '#ui/cluster/WithServerNames.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { Slide } from '#ui/slide/Slide.tsx'
 import { makeAnchorsPublic } from './anchors.ts'
@@ -44,19 +43,19 @@ export async function renderSlides<Result>(
   const onLoadError = ({ payload }: VitePreloadErrorEvent) => failure.abort(payload)
   addEventListener('vite:preloadError', onLoadError)
   const simulator = startRunToFreeze()
-  const pageNames = getServerNames()
-  // At once, because the next page sets names of its own.
-  const restoreNames = () => setServerNames(pageNames)
-  signal.addEventListener('abort', restoreNames)
+  // A slide's server names also apply to the page, so a canceled one must not stay until `read` has finished.
+  const removeSlide = () => root.render(null)
+  signal.addEventListener('abort', removeSlide)
   const complete = withRecapStep(deck.lesson)
   const prepareStep = async (slide: DeckSlide): Promise<ReactNode> => {
     const run = await freezeSlide(simulator, complete, slide)
     const link = await findStepLink(deck, slide.index)
     signal.throwIfAborted()
-    setServerNames(listServerNames(run.state.getState().scenario.initial))
     return (
       <RunContext value={run}>
-        <Slide />
+        <WithServerNames>
+          <Slide />
+        </WithServerNames>
         <CornerLink link={link} />
       </RunContext>
     )
@@ -87,8 +86,7 @@ export async function renderSlides<Result>(
     container.remove()
     simulator.close()
     removeEventListener('vite:preloadError', onLoadError)
-    signal.removeEventListener('abort', restoreNames)
-    if (!signal.aborted) restoreNames()
+    signal.removeEventListener('abort', removeSlide)
   }
 }
 

@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
-import { setServerNames } from '#core/base/ids.ts'
-import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
+import { DisplayFormatScope } from '#ui/cluster/DisplayFormatScope.tsx'
 import { EventListPanel } from '#ui/cluster/events/EventListPanel.tsx'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
@@ -33,19 +32,17 @@ const PANELS: SidePanelTabs = [
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
 export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
+  const { names, numbering } = trace.playback.metadata
+  return (
+    <DisplayFormatScope format={{ serverNames: names, numbering }}>
+      <TracePlayer trace={trace} />
+    </DisplayFormatScope>
+  )
+}
+
+function TracePlayer({ trace }: { trace: PlayableTrace }) {
   useFocusRecovery()
   const { run, metadata } = trace.playback
-  // Set during render, so that the children use the trace's server names and numbering from their first render.
-  setServerNames(metadata.names)
-  setDisplayNumbering(metadata.numbering)
-  useEffect(() => {
-    setServerNames(metadata.names)
-    setDisplayNumbering(metadata.numbering)
-    return () => {
-      setServerNames([])
-      setDisplayNumbering(PAPER_NUMBERING)
-    }
-  }, [metadata])
   useEffect(() => {
     run.player.start()
     return () => run.player.stop()

@@ -1,12 +1,12 @@
 // With a numbering that starts above 1000, any small index or term in a view is one that it forgot to convert.
 
 import { renderToStaticMarkup } from 'react-dom/server'
-import { afterEach, expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents } from '#content/narration/messages.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
+import { activateDisplayFormat } from '#core/base/display-format.ts'
 import { millis } from '#core/base/ids.ts'
-import { PAPER_NUMBERING, setDisplayNumbering } from '#core/base/numbering.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
@@ -27,13 +27,12 @@ import { TraceLineStore } from './worker/trace-file.ts'
 const UNCONVERTED = /(\b(terms?|entry|entries|commit|snapshot|up to|ends at) |index |[#–]|≠ )\d{1,3}\b/i
 const SIZE = { width: 1200, height: 700 }
 
-afterEach(() => setDisplayNumbering(PAPER_NUMBERING))
-
 test.for(['figure-8-overwritten', 'long-absent-snapshot'])(
   'a trace of %s is shown in the program’s numbering',
   { tags: 'slow' },
   (id) => {
-    setDisplayNumbering({ firstIndex: 1001, firstCommitIndex: 1001, firstTerm: 2001 })
+    const numbering = { firstIndex: 1001, firstCommitIndex: 1001, firstTerm: 2001 }
+    onTestFinished(activateDisplayFormat({ numbering }))
     const texts = [...new Set(Array.from(replayAsTrace(getLibraryScenario(id)), listTexts).flat())]
     expect(texts).toEqual(expect.arrayContaining(['1002', '2001']))
     expect(texts.filter((text) => UNCONVERTED.test(text))).toEqual([])

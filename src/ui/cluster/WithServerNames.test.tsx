@@ -1,9 +1,10 @@
 // @vitest-environment jsdom
 // @module-tag slow
 
-import { act, render } from '@testing-library/react'
+import { act, cleanup, render } from '@testing-library/react'
 import { memo } from 'react'
-import { expect, test, vi } from 'vitest'
+import { renderToString } from 'react-dom/server'
+import { afterEach, expect, test, vi } from 'vitest'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { formatNodeName, serverId, term } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -14,6 +15,7 @@ import { WithServerNames } from './WithServerNames.tsx'
 
 vi.mock('../workspace/Workspace.tsx', () => ({ DisplayModeRouter: () => <Names /> }))
 vi.spyOn(Run.prototype, 'start').mockReturnValue()
+afterEach(cleanup)
 
 const Names = memo(() => <p>{[1, 2].map((id) => formatNodeName(serverId(id))).join(' ')}</p>)
 
@@ -55,4 +57,13 @@ test('a lesson uses the server names of its scenario', () => {
     </RunContext>,
   )
   expect(container.textContent).toBe('(a) (b)')
+})
+
+test('a render that is never committed leaves the names alone', () => {
+  renderToString(
+    <RunContext value={new Run(withNames('A'))}>
+      <WithServerNames>{null}</WithServerNames>
+    </RunContext>,
+  )
+  expect(formatNodeName(serverId(1))).toBe('S1')
 })

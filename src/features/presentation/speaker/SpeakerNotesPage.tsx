@@ -71,7 +71,9 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
         <div className="speaker-side" data-side-dialog-container>
           <aside className="speaker-notes" aria-label={t('Notes')}>
             <SpeakerClock />
-            <SpeakerNotes isSuspended={status.isSuspended} />
+            <WithServerNames>
+              <SpeakerNotes isSuspended={status.isSuspended} />
+            </WithServerNames>
           </aside>
           {status.upcoming !== null && <NextSlide upcoming={status.upcoming} />}
         </div>

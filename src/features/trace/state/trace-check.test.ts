@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { PAPER_NUMBERING } from '#core/base/numbering.ts'
+import { PAPER_NUMBERING } from '#core/base/display-format.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import type { TraceCheckResult, TraceWorkerResponse } from '../worker/protocol.ts'
 import { startTraceCheck, traceCheckStore, unloadTraceFile } from './trace-check.ts'

@@ -1,5 +1,5 @@
+import type { Numbering } from '#core/base/display-format.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type { Numbering } from '#core/base/numbering.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
 import type { TraceMapping } from '../model/normalize/conventions.ts'
 import type { ParsedTrace } from '../model/parsing/parser.ts'

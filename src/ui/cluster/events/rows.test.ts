@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
-import { type Micros, serverId, setServerNames, term } from '#core/base/ids.ts'
+import { activateDisplayFormat } from '#core/base/display-format.ts'
+import { type Micros, serverId, term } from '#core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -157,8 +158,7 @@ test.for([
   ['a', 'b', 'c'],
   ['Sam', 'C1', 'S10'],
 ])('a row belongs to its server, whatever a trace calls it: %s %s %s', (names) => {
-  setServerNames(names)
-  onTestFinished(() => setServerNames([]))
+  onTestFinished(activateDisplayFormat({ serverNames: names }))
   const records = [1, 2, 3].map((server, i) => record(i, crashed(server)))
   const { rows } = buildEventListSlice(records, 2, at(2, [crashed(2)]), ALL, true, null)
   expect(rows.map(({ server, sentence }) => [server, sentence.subject])).toEqual(

@@ -73,6 +73,7 @@ export function getOutcomeSubject({ targets, question }: Pick<Step, 'targets' | 
   if (question?.kind !== 'goal') return null
   return makeExclusive({
     ...NO_SUBJECT,
+    // The reply is an author's text, in which `S3` is the markup for a server, whatever its display name.
     servers: Array.from(question.reply.matchAll(/\bS(\d)\b/g), ([, id]) => serverId(Number(id))),
     entries: subject.entries,
     isOutcome: true,
