@@ -20,7 +20,6 @@ import {
   describeElectionResultFromLogs,
   describeWhetherEntryIsSafe,
   formatVerdict,
-  withServerLabels,
 } from '#features/log-board/model/text/answers.ts'
 import { describeWhetherLogsCanOccur } from '#features/log-board/model/text/reachability.ts'
 import {
@@ -199,8 +198,8 @@ function listElections(board: LogBoardState, { candidates, commitStatuses }: Det
     const log = (board[s]?.log ?? [])
       .map((term, i) => `${term}${COMMIT_MARKERS[commitStatuses[s]?.[i] ?? 'maybe']}`)
       .slice(getLogBoardNumbering(board).hidden)
-    const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board.length))
-    return `${getServerLabel(board, s + 1).padEnd(width)}  ${log.join(' ').padEnd(24)}  ${withServerLabels(verdict, board)}`
+    const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board))
+    return `${getServerLabel(board, s + 1).padEnd(width)}  ${log.join(' ').padEnd(24)}  ${verdict}`
   })
   return [...rows, '! is committed, ? may be']
 }
@@ -211,15 +210,10 @@ function listEntrySafety(board: LogBoardState, { commitStatuses }: Details): str
     plans.slice(getLogBoardNumbering(board).hidden).map((loss, i) => {
       const cell = { server: serverId(s + 1), index: getLogBoardNumbering(board).hidden + i + 1 }
       const status = commitStatuses[s]?.[cell.index - 1] ?? null
-      const answer = describeWhetherEntryIsSafe(
-        status,
-        findServersWithEntry(board, cell).length,
-        board.length,
-        loss,
-      )
+      const answer = describeWhetherEntryIsSafe(status, findServersWithEntry(board, cell).length, board, loss)
       return {
         i,
-        text: `${askWhetherEntryIsSafe(board, cell)} ${withServerLabels(formatVerdict(answer), board)}`,
+        text: `${askWhetherEntryIsSafe(board, cell)} ${formatVerdict(answer)}`,
       }
     }),
   )

@@ -17,7 +17,6 @@ import {
   describeEarlierEntries,
   describeElectionResultFromLogs,
   describeWhetherEntryIsSafe,
-  withServerLabels,
 } from './model/text/answers.ts'
 import { answerWhetherLogsCanOccur } from './model/text/reachability.ts'
 import {
@@ -180,7 +179,7 @@ function Candidates({
       </h2>
       <ul className="board-candidates">
         {candidates.map((candidate) => {
-          const { verdict, reason } = describeElectionResultFromLogs(candidate, candidates.length)
+          const { verdict, reason } = describeElectionResultFromLogs(candidate, board)
           return (
             <li key={candidate.server} data-down={candidate.up ? undefined : ''}>
               {candidate.wins ? (
@@ -189,7 +188,7 @@ function Candidates({
                 <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
               )}
               <span>
-                <b>{withServerLabels(verdict, board)}</b> {withServerLabels(reason, board)}
+                <b>{verdict}</b> {reason}
               </span>
             </li>
           )
@@ -213,14 +212,14 @@ function EntrySafety({ board, cell, result, loss }: EntrySafetyProps) {
   const { verdict, reason } = describeWhetherEntryIsSafe(
     status,
     findServersWithEntry(board, cell).length,
-    board.length,
+    board,
     loss,
   )
   return (
     <section>
       <h2>{askWhetherEntryIsSafe(board, cell)}</h2>
       <p>
-        <b>{verdict}</b> <GlossaryText text={withServerLabels(reason, board)} />
+        <b>{verdict}</b> <GlossaryText text={reason} />
       </p>
       {loss !== null && !loss.needsOtherLeaders && result.kind === 'possible' && (
         <div className="button-row board-actions">

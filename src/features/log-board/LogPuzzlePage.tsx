@@ -23,7 +23,6 @@ import {
   COMMIT_STATUSES,
   describeEarlierEntries,
   describeLeaderAndCommitIndex,
-  withServerLabels,
 } from './model/text/answers.ts'
 import {
   EMPTY_PUZZLE_GUESS,
@@ -108,7 +107,7 @@ function Questions({ logs, board: first }: { logs: string; board: LogBoardState 
           {reasons.length > 0 && (
             <ul className="board-reasons bullets" aria-label={t('Reasons')}>
               {reasons.map((reason) => (
-                <li key={reason}>{withServerLabels(reason, board)}</li>
+                <li key={reason}>{reason}</li>
               ))}
             </ul>
           )}

@@ -1,5 +1,4 @@
 import { getLogBoardNumbering, type LogBoardCell, type LogBoardState } from '#analysis/logs/board.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,6 +12,7 @@ import {
   describeSimulatorDifferences,
   withSimulatorNames,
 } from './model/text/scenarios.ts'
+import { formatServerList } from './model/text/server-labels.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /**
@@ -44,15 +44,6 @@ export function buildWatchHowScenario(
   enteredCount = board.length,
 ): Scenario {
   const scenario = buildScenarioProducingLogs(board, replay)
-  const added = board.map((_, s) => serverId(s + 1)).slice(enteredCount)
-  const addedNote =
-    added.length === 0
-      ? ''
-      : t('{servers} {count, plural, one {was} other {were}} added to complete the cluster.', {
-          servers: formatNodeList(added),
-          count: added.length,
-        })
-  const commitNote = replay.matchesCommitIndex ? '' : describeMissedCommitIndex(board)
   const first: Step = {
     ...START,
     ...STEP_DEFAULTS,
@@ -60,7 +51,7 @@ export function buildWatchHowScenario(
       t(
         /* id: boardStepsStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
       ),
-      withSimulatorNames(addedNote, board),
+      withSimulatorNames(board, () => describeAddedServers(board, enteredCount)),
       describeSimulatorDifferences(board),
     ),
   }
@@ -70,7 +61,7 @@ export function buildWatchHowScenario(
     ...STEP_DEFAULTS,
     text: joinSentences(
       t(/* id: boardStepsEnd */ '**These are your logs.**'),
-      withSimulatorNames(commitNote, board),
+      replay.matchesCommitIndex ? '' : withSimulatorNames(board, () => describeMissedCommitIndex(board)),
     ),
   }
   // If a step already exists at the final time, append the closing text to it.
@@ -81,4 +72,13 @@ export function buildWatchHowScenario(
   const steps =
     last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
   return { ...scenario, steps, view: { ...scenario.view, ...START } }
+}
+
+function describeAddedServers(board: LogBoardState, enteredCount: number): string {
+  const added = board.map((_, s) => serverId(s + 1)).slice(enteredCount)
+  if (added.length === 0) return ''
+  return t('{servers} {count, plural, one {was} other {were}} added to complete the cluster.', {
+    servers: formatServerList(added),
+    count: added.length,
+  })
 }

@@ -16,7 +16,6 @@ import {
   describeElectionResultFromLogs,
   describeLeaderAndCommitIndex,
   formatVerdict,
-  withServerLabels,
 } from './model/text/answers.ts'
 import { answerWhetherLogsCanOccur } from './model/text/reachability.ts'
 
@@ -52,8 +51,8 @@ export function layOutBoardImage(analysis: BoardAnswers, hasAnswers: boolean): B
     for (const [i, { nameBox }] of scene.rows.entries()) {
       const election = result.candidates[i]
       if (election === undefined) continue
-      const verdict = formatVerdict(describeElectionResultFromLogs(election, board.length))
-      write(withServerLabels(verdict, board), { x: scene.width + GAP_PX, y: centerOf(nameBox).y })
+      const verdict = formatVerdict(describeElectionResultFromLogs(election, board))
+      write(verdict, { x: scene.width + GAP_PX, y: centerOf(nameBox).y })
     }
     const y = nextLine()
     let x = left

@@ -10,6 +10,7 @@ import {
   describeWhetherEntryIsSafe,
   formatVerdict,
 } from './model/text/answers.ts'
+import { withServerLabels } from './model/text/server-labels.ts'
 import { explainUnreachableLogs } from './model/text/unreachable.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
@@ -44,7 +45,7 @@ export function explainPuzzleMistakes(
       ? [
           joinSentences(
             t('These logs cannot occur in this cluster.'),
-            ...explainUnreachableLogs(result.why, board).sentences,
+            ...withServerLabels(board, () => explainUnreachableLogs(result.why, board).sentences),
           ),
         ]
       : []
@@ -53,12 +54,12 @@ export function explainPuzzleMistakes(
     return [
       joinSentences(
         t(/* id: puzzleReachable */ 'These logs can occur.'),
-        describeLeaderHistory(result.history),
+        withServerLabels(board, () => describeLeaderHistory(result.history)),
       ),
     ]
   const winnerMistakes = result.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board.length)))
+    .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board)))
   const actualStatus =
     cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
@@ -90,6 +91,6 @@ function explainCommitStatus(
     t('Entry {index} is not committed.', { index }),
     loss === null
       ? t('No run that produces these logs commits the entry.')
-      : describeWhetherEntryIsSafe(status, holders, board.length, loss).reason,
+      : describeWhetherEntryIsSafe(status, holders, board, loss).reason,
   )
 }

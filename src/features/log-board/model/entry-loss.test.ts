@@ -25,7 +25,7 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   const loss = findLogEntryOverwritePlan(figure8c, entry(1, 3))
   const analysis = analyzeLogBoard(figure8c)
   if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
-  expect(formatVerdict(describeWhetherEntryIsSafe('no', 3, 5, loss))).toBe(
+  expect(formatVerdict(describeWhetherEntryIsSafe('no', 3, figure8c, loss))).toBe(
     'No, it is not safe. It is stored on 3 of 5 servers. If S5 restarts, it can win with votes from S2, S3 and S4 and overwrite the entry.',
   )
   const run = buildEntryLossScenario(
@@ -55,7 +55,7 @@ test.each([
 ])('%#', (board, cell, sentence) => {
   const loss = findLogEntryOverwritePlan(board, cell)
   const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
-  expect(loss && formatVerdict(describeWhetherEntryIsSafe('no', holders, board.length, loss))).toBe(sentence)
+  expect(loss && formatVerdict(describeWhetherEntryIsSafe('no', holders, board, loss))).toBe(sentence)
 })
 
 test('an entry that can be lost was never committed', { tags: 'slow' }, () => {
@@ -82,7 +82,7 @@ test.for([
   const status = computeCommitStatuses(board)[0]?.[1] ?? null
   const loss = findLogEntryOverwritePlan(board, entry(1, 2))
   expect([status, loss]).toEqual(['maybe', null])
-  expect(formatVerdict(describeWhetherEntryIsSafe(status, holders, 3, loss))).toMatch(answer)
+  expect(formatVerdict(describeWhetherEntryIsSafe(status, holders, board, loss))).toMatch(answer)
 })
 
 test('an entry that every electable server has can still be lost after two elections', () => {

@@ -31,7 +31,9 @@ function possible(analysis: LogBoardAnalysis): ReachableLogsAnalysis {
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
   const board = parse('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down')
   const analysis = possible(analyzeLogBoard(board))
-  expect(analysis.candidates.map((item) => formatVerdict(describeElectionResultFromLogs(item, 5)))).toEqual([
+  expect(
+    analysis.candidates.map((item) => formatVerdict(describeElectionResultFromLogs(item, board))),
+  ).toEqual([
     'S1 wins. S2, S3 and S4 vote for it.',
     'S2 wins. S3 and S4 vote for it.',
     'S3 wins. S2 and S4 vote for it.',

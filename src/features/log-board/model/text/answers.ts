@@ -1,3 +1,5 @@
+// Call a function that takes no board inside `withServerLabels` or `withSimulatorNames`, which name its servers.
+
 import {
   findLogBoardCommit,
   findLogBoardLeader,
@@ -8,7 +10,6 @@ import {
   type LogBoardState,
   toShownIndex,
 } from '#analysis/logs/board.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,6 +17,7 @@ import type { CommitStatus, ReachableLogsAnalysis } from '../analyze.ts'
 import type { TermCommitPlan } from '../commit-plan.ts'
 import type { LogEntryOverwritePlan } from '../entry-loss.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../history.ts'
+import { formatServerList, withServerLabels } from './server-labels.ts'
 
 /** A short answer and the reason for it, each in whole sentences. Either may be empty. */
 export interface VerdictWithReason {
@@ -32,10 +34,6 @@ export const COMMIT_STATUS_LABELS: Readonly<Record<CommitStatus, string>> = {
 
 /** The commit statuses, in the order of a legend. */
 export const COMMIT_STATUSES: readonly CommitStatus[] = ['yes', 'maybe', 'no']
-
-/** Replaces the names `S1`, `S2` and so on in a sentence with the labels that the board gives its servers. */
-export const withServerLabels = (text: string, board: LogBoardState): string =>
-  text.replace(/\bS(\d)\b/g, (_, id) => getServerLabel(board, Number(id)))
 
 /** States the board's leader and commit index, using its labels. Empty if it has neither. */
 export function describeLeaderAndCommitIndex(board: LogBoardState): string {
@@ -100,13 +98,13 @@ export function describeLeaderActionsInTerm(
   const sentences = [
     t('**{server} is the leader of term {term}.**', { server: formatNodeName(leader), term }),
   ]
-  if (voters.length > 0) sentences.push(t('{voters} voted for it.', { voters: formatNodeList(voters) }))
+  if (voters.length > 0) sentences.push(t('{voters} voted for it.', { voters: formatServerList(voters) }))
   if (to === from + 1) sentences.push(t('It appends entry {index}.', { index: to }))
   else if (to > from) sentences.push(t('It appends entries {first}–{last}.', { first: from + 1, last: to }))
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   for (const index of lengths) {
     const ids = recipients.filter(({ length }) => length === index).map(({ server }) => server)
-    const servers = formatNodeList(ids.sort((a, b) => a - b))
+    const servers = formatServerList(ids.sort((a, b) => a - b))
     sentences.push(
       index === to
         ? t('It replicates its log to {servers}.', { servers })
@@ -127,16 +125,21 @@ export const describeCommitInTerm = ({ commitIndex, loseRepliesAfter }: TermComm
 
 /**
  * Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.`
- * @param total The cluster size.
  */
-export function describeElectionResultFromLogs(
+export const describeElectionResultFromLogs = (
+  result: LogBasedElectionResult,
+  board: LogBoardState,
+): VerdictWithReason => withServerLabels(board, () => describeElectionResult(result, board.length))
+
+/** @param total The cluster size. */
+function describeElectionResult(
   { server: id, up, wins, voters, newer }: LogBasedElectionResult,
   total: number,
 ): VerdictWithReason {
   const server = formatNodeName(id)
   if (!up) return { verdict: t('{server} is down.', { server }), reason: t('It cannot request votes.') }
   if (wins) {
-    const values = { voters: formatNodeList(voters), count: voters.length }
+    const values = { voters: formatServerList(voters), count: voters.length }
     const reason =
       voters.length === 0
         ? ''
@@ -153,7 +156,7 @@ export function describeElectionResultFromLogs(
       : t(
           /* id: boardNewerLogs */ '{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.',
           {
-            servers: formatNodeList(newer),
+            servers: formatServerList(newer),
             count: newer.length,
           },
         )
@@ -167,18 +170,19 @@ export const formatVerdict = ({ verdict, reason }: VerdictWithReason): string =>
 /**
  * Answers "Is this entry safe from being overwritten?" for logs that the user entered.
  * @param holders How many servers store the entry.
- * @param total The cluster size.
  * @param loss An election that would overwrite the entry, or `null` if there can never be one.
  */
 export function describeWhetherEntryIsSafe(
   status: CommitStatus | null,
   holders: number,
-  total: number,
+  board: LogBoardState,
   loss: LogEntryOverwritePlan | null,
 ): VerdictWithReason {
+  const total = board.length
   if (loss !== null) {
     const stored = t('It is stored on {count} of {total} servers.', { count: holders, total })
-    return { verdict: t('No, it is not safe.'), reason: joinSentences(stored, describeEntryLoss(loss)) }
+    const howItIsLost = withServerLabels(board, () => describeEntryLoss(loss))
+    return { verdict: t('No, it is not safe.'), reason: joinSentences(stored, howItIsLost) }
   }
   const verdict = t('Yes, it is safe.')
   if (status === 'yes') return { verdict, reason: t('It is committed, so every future leader will have it.') }
@@ -208,7 +212,7 @@ function describeEntryLoss({
   votersMustRestart,
   needsOtherLeaders,
 }: LogEntryOverwritePlan): string {
-  const values = { server: formatNodeName(winner), voters: formatNodeList(voters), count: voters.length }
+  const values = { server: formatNodeName(winner), voters: formatServerList(voters), count: voters.length }
   if (needsOtherLeaders)
     return t(
       'No server that lacks it can win yet, but other leaders can first replace later entries with older ones. {server} can then win and overwrite the entry.',

@@ -4,13 +4,13 @@ import {
   type LogBoardState,
   toShownIndex,
 } from '#analysis/logs/board.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogBoardAnalysis } from '../analyze.ts'
 import { holdsForAnyClusterSize } from '../unreachable.ts'
-import { summarizeRunThatProducesLogs, withServerLabels } from './answers.ts'
+import { summarizeRunThatProducesLogs } from './answers.ts'
+import { formatServerList, withServerLabels } from './server-labels.ts'
 import { type ExplanationWithCitation, explainUnreachableLogs } from './unreachable.ts'
 
 /** Whether a correct cluster can reach a board, in whole sentences that use the board's labels and indexes. */
@@ -29,14 +29,15 @@ export function answerWhetherLogsCanOccur(
   analysis: LogBoardAnalysis,
   board: LogBoardState,
 ): ReachabilityAnswer {
-  const label = (sentence: string) => withServerLabels(sentence, analysis.largerCluster?.board ?? board)
-  const proof = analysis.kind === 'impossible' ? explainUnreachableLogs(analysis.why, board) : null
-  return {
-    verdict: stateVerdict(analysis, board.length),
-    reasons: [...describeOwnCluster(analysis, board), ...(proof?.sentences ?? [])].map(label),
-    citation: proof,
-    withMoreServers: describeLargerClusters(analysis, board).map(label),
-  }
+  return withServerLabels(analysis.largerCluster?.board ?? board, () => {
+    const proof = analysis.kind === 'impossible' ? explainUnreachableLogs(analysis.why, board) : null
+    return {
+      verdict: stateVerdict(analysis, board.length),
+      reasons: [...describeOwnCluster(analysis, board), ...(proof?.sentences ?? [])],
+      citation: proof,
+      withMoreServers: describeLargerClusters(analysis, board),
+    }
+  })
 }
 
 /** Returns the answer of `answerWhetherLogsCanOccur` as one paragraph. */
@@ -116,7 +117,7 @@ function describeAddedLogs(board: LogBoardState, enteredCount: number): string[]
     .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(hidden).join(', ') }))
     .slice(enteredCount)
   return [...new Set(added.map(({ log }) => log))].map((log) => {
-    const servers = formatNodeList(added.filter((server) => server.log === log).map(({ id }) => id))
+    const servers = formatServerList(added.filter((server) => server.log === log).map(({ id }) => id))
     return log === ''
       ? t('{servers} could have none of these entries.', { servers })
       : t('{servers} could have the log [{log}].', { servers, log })

@@ -6,6 +6,7 @@ import {
   type LogBoardState,
   toShownIndex,
 } from '#analysis/logs/board.ts'
+import { withDisplayFormat } from '#core/base/display-format.ts'
 import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -29,12 +30,11 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
     ({ at, leaderTerm, commitPlan }): Step => ({
       at,
       skip: null,
-      text: withSimulatorNames(
+      text: withSimulatorNames(board, () =>
         joinSentences(
           describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
           describeCommitInTerm(commitPlan),
         ),
-        board,
       ),
       targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
@@ -96,11 +96,9 @@ export function buildEntryLossScenario(
   return { ...setup, engine: ENGINE_VERSION, name, view, steps: [] }
 }
 
-/** Replaces the names `S1`, `S2` and so on in a sentence with those that the board's servers have in the simulator. */
-export function withSimulatorNames(text: string, board: LogBoardState): string {
-  const names = nameSimulatedServers(board)
-  return text.replace(/\bS(\d)\b/g, (name, id) => names[id - 1] ?? name)
-}
+/** Like `withServerLabels`, but with the names that the board's servers have in the simulator. */
+export const withSimulatorNames = (board: LogBoardState, write: () => string): string =>
+  withDisplayFormat({ serverNames: nameSimulatedServers(board) }, write)
 
 /**
  * Returns each server's name in the simulator, or `undefined` for its default name. A label that does not fit is

@@ -1,11 +1,10 @@
 import { type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
-import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
 import type { UnreachableLogsReason } from '../unreachable.ts'
+import { formatServerList } from './server-labels.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
 export interface ExplanationWithCitation {
@@ -20,7 +19,10 @@ const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCit
   rule,
 })
 
-/** Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes. */
+/**
+ * Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes.
+ * Call it inside `withServerLabels`.
+ */
 export function explainUnreachableLogs(
   reason: UnreachableLogsReason,
   board: LogBoardState,
@@ -122,7 +124,7 @@ export function explainUnreachableLogs(
         t(
           'The logs, terms or votes shown rule out a vote from {servers}, and the remaining servers are not a majority.',
           {
-            servers: formatList(reason.refusing.map(formatNodeName), 'disjunction'),
+            servers: formatServerList(reason.refusing, 'disjunction'),
           },
         ),
       )
@@ -204,7 +206,7 @@ function explainNoMajority(
   if (newer.length > 0) {
     const values = {
       index: toShownIndex(board, from),
-      servers: formatNodeList(newer.map(({ server }) => server)),
+      servers: formatServerList(newer.map(({ server }) => server)),
       count: newer.length,
     }
     sentences.push(
@@ -220,6 +222,6 @@ function explainNoMajority(
     )
   }
   if (absent.length > 0)
-    sentences.push(t('{servers} never reached that term.', { servers: formatNodeList(absent) }))
+    sentences.push(t('{servers} never reached that term.', { servers: formatServerList(absent) }))
   return explain(newer.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
 }
