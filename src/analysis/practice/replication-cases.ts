@@ -1,4 +1,4 @@
-import { serverId, term } from '#core/base/ids.ts'
+import { type ServerId, serverId, term } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
 import { commonPrefixLength } from '../logs/board.ts'
@@ -10,7 +10,7 @@ import {
   getPracticeServer,
   type PracticeCluster,
 } from './cases.ts'
-import { electLeader, listServerIds, withServer } from './clusters.ts'
+import { type ElectedCluster, electLeader, listServerIds, withServer } from './clusters.ts'
 
 /**
  * The situations that AppendEntries questions are drawn from. Repeats make the three outcomes equally likely:
@@ -38,21 +38,21 @@ export function tryAppendCase(
   const { start, leader, electedLength } = electLeader(random, before, newEntryCount)
   const follower = random.pick(listServerIds(start, leader))
   const { log, currentTerm } = getPracticeServer(start, leader)
-  const own = getPracticeServer(start, follower).log
-  const common = commonPrefixLength(log, own)
+  const followerLog = getPracticeServer(start, follower).log
+  const matchingLength = commonPrefixLength(log, followerLog)
   // The leader probes backward from the end of the log it was elected with, until the logs match.
-  const prevLogIndex = random.between(common, electedLength)
+  const prevLogIndex = random.between(matchingLength, electedLength)
   const entries = log.slice(prevLogIndex, prevLogIndex + random.between(1, 3))
-  const end = prevLogIndex + entries.length
-  const matches = prevLogIndex === common
+  const lastSentIndex = prevLogIndex + entries.length
+  const isConsistent = prevLogIndex === matchingLength
   const isInstructive = {
-    olderTerm: matches,
-    missingEntry: prevLogIndex > own.length,
-    termMismatch: !matches && prevLogIndex <= own.length,
-    heartbeat: entries.length === 0 && matches && own.length > end,
-    staleDuplicate: matches && log.length > end,
-    conflict: matches && own.length > common,
-    newEntries: matches && own.length === common,
+    olderTerm: isConsistent,
+    missingEntry: prevLogIndex > followerLog.length,
+    termMismatch: !isConsistent && prevLogIndex <= followerLog.length,
+    heartbeat: entries.length === 0 && isConsistent && followerLog.length > lastSentIndex,
+    staleDuplicate: isConsistent && log.length > lastSentIndex,
+    conflict: isConsistent && followerLog.length > matchingLength,
+    newEntries: isConsistent && followerLog.length === matchingLength,
   }
   if (!isInstructive[situation]) return null
   let cluster = start
@@ -82,46 +82,98 @@ export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
   'withOlderEntries',
 ]
 
+/**
+ * Elects a leader that replicates, and picks the follower whose reply it has to handle. Returns `null` if the random
+ * choices do not lead to `situation`.
+ */
+export function tryCommitCase(
+  random: RandomSequence,
+  before: PracticeCluster,
+  situation: CommitSituation,
+): CommitCase | null {
+  const election = electLeader(random, before, random.between(1, 3))
+  const { start: elected, leader } = election
+  const matchIndex = drawMatchIndexes(random, election)
+  const follower = random.pick(listServerIds(elected, leader))
+  const hasReplied = matchIndex[follower - 1] !== 0
+  if (!hasReplied || !classifyReply(election, matchIndex, follower)[situation]) return null
+  const start = withServer(elected, leader, { commitIndex: findInitialCommitIndex(election) })
+  const cluster = replicateUpTo(election, matchIndex)
+  return { kind: 'commit', situation, cluster, start, leader, follower, matchIndex }
+}
+
+/**
+ * Returns each server's matchIndex after the reply, in ID order. One follower in four has not replied yet, and so has 0.
+ * The others have received at least one entry.
+ */
+function drawMatchIndexes(random: RandomSequence, election: ElectedCluster): number[] {
+  const lastIndex = getLeader(election).log.length
+  return election.start.map((_, s) => {
+    const id = serverId(s + 1)
+    if (id === election.leader) return lastIndex
+    const hasReplied = random.between(0, 3) !== 0
+    return hasReplied ? random.between(findFirstMissingIndex(election, id), lastIndex) : 0
+  })
+}
+
+/** Returns which situations `follower`'s reply is an example of. `matchIndex` already includes that reply. */
+function classifyReply(
+  election: ElectedCluster,
+  matchIndex: readonly number[],
+  follower: ServerId,
+): Record<CommitSituation, boolean> {
+  const lastIndex = getLeader(election).log.length
+  const majorityIndex = findMajorityIndex(matchIndex)
+  const oldCommitIndex = findCommitIndex(election, undoLastReply(election, matchIndex, follower))
+  const newCommitIndex = findCommitIndex(election, matchIndex)
+  const commitsEntries = newCommitIndex > oldCommitIndex
+  return {
+    olderTerm: majorityIndex > newCommitIndex,
+    minority: majorityIndex <= oldCommitIndex && oldCommitIndex < lastIndex,
+    wholeLog: commitsEntries && newCommitIndex === lastIndex,
+    partOfLog: commitsEntries && newCommitIndex < lastIndex,
+    withOlderEntries: commitsEntries && oldCommitIndex < election.electedLength,
+  }
+}
+
+/** Entries are sent one at a time, so a reply adds 1 to matchIndex. Only the first success makes it jump, from 0. */
+function undoLastReply(
+  election: ElectedCluster,
+  matchIndex: readonly number[],
+  follower: ServerId,
+): number[] {
+  const acknowledgedIndex = matchIndex[follower - 1] ?? 0
+  const isFirstSuccess = acknowledgedIndex === findFirstMissingIndex(election, follower)
+  return matchIndex.with(follower - 1, isFirstSuccess ? 0 : acknowledgedIndex - 1)
+}
+
+/** A leader commits by counting replicas only if the entry is from its own term (§5.4.2). */
+function findCommitIndex(election: ElectedCluster, matchIndex: readonly number[]): number {
+  const { log, currentTerm } = getLeader(election)
+  const majorityIndex = findMajorityIndex(matchIndex)
+  return log[majorityIndex - 1] === currentTerm ? majorityIndex : findInitialCommitIndex(election)
+}
+
 /** Returns the highest index that a majority has reached, given every server's matchIndex. */
 function findMajorityIndex(matchIndex: readonly number[]): number {
   const configuration = createConfiguration(matchIndex.map((_, s) => serverId(s + 1)))
   return highestValueReachedByQuorum(configuration, (id) => matchIndex[id - 1] ?? 0)
 }
 
-/** Elects a leader that replicates. Returns `null` if the random choices do not lead to `situation`. */
-export function tryCommitCase(
-  random: RandomSequence,
-  before: PracticeCluster,
-  situation: CommitSituation,
-): CommitCase | null {
-  const { start: elected, leader, electedLength } = electLeader(random, before, random.between(1, 3))
-  const { log, currentTerm } = getPracticeServer(elected, leader)
-  const known = log.lastIndexOf(term(1)) + 1
-  const start = withServer(elected, leader, { commitIndex: known })
-  const common = start.map((server) => commonPrefixLength(log, server.log))
-  // A follower has either not replied yet, or has received entries one at a time.
-  const matchIndex = common.map((shared, s) => {
-    if (s === leader - 1) return log.length
-    return random.between(0, 3) === 0 ? 0 : random.between(shared + 1, log.length)
-  })
-  const follower = random.pick(listServerIds(start, leader))
-  const [matched = 0, shared = 0] = [matchIndex[follower - 1], common[follower - 1]]
-  const commitIndexFor = (indexes: readonly number[]) => {
-    const index = findMajorityIndex(indexes)
-    return log[index - 1] === currentTerm ? index : known
-  }
-  const commitIndex = commitIndexFor(matchIndex.with(follower - 1, matched - 1 > shared ? matched - 1 : 0))
-  const [onMajority, after] = [findMajorityIndex(matchIndex), commitIndexFor(matchIndex)]
-  const isInstructive = {
-    olderTerm: onMajority > after,
-    minority: onMajority <= commitIndex && commitIndex < log.length,
-    wholeLog: after > commitIndex && after === log.length,
-    partOfLog: after > commitIndex && after < log.length,
-    withOlderEntries: after > commitIndex && commitIndex < electedLength,
-  }
-  if (matched === 0 || !isInstructive[situation]) return null
-  const cluster = elected.map((server, s) =>
+/** The new leader knows only that the entries from term 1 are committed. `generateCluster` gives them to every server. */
+const findInitialCommitIndex = (election: ElectedCluster): number =>
+  getLeader(election).log.filter((entryTerm) => entryTerm === 1).length
+
+/** Returns the index of the leader's first entry that `follower` lacks before any replication. */
+const findFirstMissingIndex = (election: ElectedCluster, follower: ServerId): number =>
+  commonPrefixLength(getLeader(election).log, getPracticeServer(election.start, follower).log) + 1
+
+/** Gives each server that has replied the leader's log up to its matchIndex. */
+function replicateUpTo(election: ElectedCluster, matchIndex: readonly number[]): PracticeCluster {
+  const { log } = getLeader(election)
+  return election.start.map((server, s) =>
     matchIndex[s] === 0 ? server : { ...server, log: log.slice(0, matchIndex[s]) },
   )
-  return { kind: 'commit', situation, cluster, start, leader, follower, matchIndex }
 }
+
+const getLeader = ({ start, leader }: ElectedCluster) => getPracticeServer(start, leader)
