@@ -89,24 +89,24 @@ type StatusOrUnknown = CommitStatus | null
  * able to reach the logs in `board`.
  */
 export function computeCommitStatuses(board: LogBoardState): readonly (readonly StatusOrUnknown[])[] {
-  const common = findMajorityPrefix(board)
-  const statuses = statusesOfPrefix(board, common)
+  const majorityPrefix = findMajorityPrefix(board)
+  const statuses = statusesOfPrefix(board, majorityPrefix)
   return board.map(({ log }) => {
-    const shared = commonPrefixLength(log, common.log)
-    return log.map((_, i) => (i < shared ? (statuses[i] as StatusOrUnknown) : 'no'))
+    const lengthOnMajority = commonPrefixLength(log, majorityPrefix.log)
+    return log.map((_, i) => (i < lengthOnMajority ? (statuses[i] as StatusOrUnknown) : 'no'))
   })
 }
 
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
-  const given = findLogBoardCommit(board)?.index ?? 0
-  const statuses = new Array<StatusOrUnknown>(given).fill('yes')
+  const commitIndex = findLogBoardCommit(board)?.index ?? 0
+  const statuses = new Array<StatusOrUnknown>(commitIndex).fill('yes')
   // The entries that are not shown get no status.
-  const known = Math.max(given, getLogBoardNumbering(board).hidden)
-  while (statuses.length < known) statuses.push(null)
+  const unsearchedLength = Math.max(commitIndex, getLogBoardNumbering(board).hidden)
+  while (statuses.length < unsearchedLength) statuses.push(null)
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
   // Committing an entry also commits all earlier ones.
   let mayBeCommitted = false
-  for (let length = log.length; length > known; length--) {
+  for (let length = log.length; length > unsearchedLength; length--) {
     const entry = { server, length }
     mayBeCommitted ||= findLeaderHistoryProducingLogs(board, { committed: entry }) !== null
     const mustBeCommitted =

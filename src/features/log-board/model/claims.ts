@@ -38,43 +38,75 @@ export function listCommittedTerms(board: LogBoardState): readonly Term[] {
   return commit === null ? [] : (board[commit.server - 1]?.log.slice(0, commit.index) ?? [])
 }
 
+type BoardLeader = NonNullable<ReturnType<typeof findLogBoardLeader>>
+
 function checkLeader(board: LogBoardState): ContradictedClaim | null {
   const leader = findLogBoardLeader(board)
   if (leader === null) return null
-  const { server, term, log, up, votedFor } = leader
-  const own = { server, index: 0 }
-  if (!up) return { kind: 'LeaderDown', term, cells: [own, own] }
-  if (votedFor !== null && votedFor !== server) return { kind: 'LeaderVote', term, cells: [own, own] }
-  const refusing: ServerId[] = []
-  const elected = getLogEnd(log.filter((entry) => entry < term))
-  for (const [s, other] of board.entries()) {
-    const id = serverId(s + 1)
-    if (id === server) continue
-    const last = { server: id, index: other.log.length }
-    const end = getLogEnd(other.log)
-    if (end.term > term) return { kind: 'LaterTerm', term, later: end.term as Term, cells: [own, last] }
-    if (other.currentTerm !== null && other.currentTerm > term)
-      return { kind: 'LaterTerm', term, later: other.currentTerm, cells: [own, { server: id, index: 0 }] }
-    const isPrefix = commonPrefixLength(log, other.log) === other.log.length
-    if (end.term === term && !isPrefix) return { kind: 'LeaderLacksEntry', term, cells: [own, last] }
-    // A log that does not match the leader's has not changed in this term, so it was the same at the election.
-    if (!couldHaveVotedFor(board, id, server, term) || (!isPrefix && !isLogEndUpToDate(elected, end)))
-      refusing.push(id)
-  }
-  const [first] = refusing
-  if (first === undefined || (board.length - refusing.length) * 2 > board.length) return null
-  return { kind: 'LeaderLacksVotes', term, refusing, cells: [own, { server: first, index: 0 }] }
+  return checkLeaderState(leader) ?? checkFollowers(board, leader) ?? checkElection(board, leader)
 }
+
+function checkLeaderState({ server, term, up, votedFor }: BoardLeader): ContradictedClaim | null {
+  const cells = [toServerCell(server), toServerCell(server)] as const
+  if (!up) return { kind: 'LeaderDown', term, cells }
+  return votedFor === null || votedFor === server ? null : { kind: 'LeaderVote', term, cells }
+}
+
+/** Looks for a server that has reached a later term, or has an entry from the leader's term that the leader lacks. */
+function checkFollowers(board: LogBoardState, leader: BoardLeader): ContradictedClaim | null {
+  const { term } = leader
+  const leaderCell = toServerCell(leader.server)
+  for (const { server, log, currentTerm } of listFollowers(board, leader)) {
+    const lastEntry = { server, index: log.length }
+    const lastTerm = getLogEnd(log).term as Term
+    if (lastTerm > term) return { kind: 'LaterTerm', term, later: lastTerm, cells: [leaderCell, lastEntry] }
+    if (currentTerm !== null && currentTerm > term)
+      return { kind: 'LaterTerm', term, later: currentTerm, cells: [leaderCell, toServerCell(server)] }
+    if (lastTerm === term && !isPrefix(log, leader.log))
+      return { kind: 'LeaderLacksEntry', term, cells: [leaderCell, lastEntry] }
+  }
+  return null
+}
+
+/** Checks that a majority can have voted for the leader (§5.4.1). */
+function checkElection(board: LogBoardState, leader: BoardLeader): ContradictedClaim | null {
+  const { term } = leader
+  const logEndAtElection = getLogEnd(leader.log.filter((entryTerm) => entryTerm < term))
+  // A log that does not match the leader's has not changed in this term, so it was the same at the election.
+  const wasMoreUpToDate = (log: readonly Term[]) =>
+    !isPrefix(log, leader.log) && !isLogEndUpToDate(logEndAtElection, getLogEnd(log))
+  const refusing = listFollowers(board, leader)
+    .filter(
+      ({ server, log }) => !couldHaveVotedFor(board, server, leader.server, term) || wasMoreUpToDate(log),
+    )
+    .map(({ server }) => server)
+  const [firstRefusing] = refusing
+  const possibleVotes = board.length - refusing.length
+  if (firstRefusing === undefined || possibleVotes > board.length / 2) return null
+  const cells = [toServerCell(leader.server), toServerCell(firstRefusing)] as const
+  return { kind: 'LeaderLacksVotes', term, refusing, cells }
+}
+
+const listFollowers = (board: LogBoardState, leader: BoardLeader) =>
+  board
+    .map((state, s) => ({ ...state, server: serverId(s + 1) }))
+    .filter(({ server }) => server !== leader.server)
+
+const isPrefix = (prefix: readonly Term[], log: readonly Term[]): boolean =>
+  commonPrefixLength(prefix, log) === prefix.length
+
+/** Returns the cell that stands for a server itself, rather than for one of its entries. */
+export const toServerCell = (server: ServerId): LogBoardCell => ({ server, index: 0 })
 
 function checkCommit(board: LogBoardState): ContradictedClaim | null {
   const cell = findLogBoardCommit(board)
   if (cell === null) return null
   const log = board[cell.server - 1]?.log ?? []
-  const cells = [cell, { server: cell.server, index: 0 }] as const
+  const cells = [cell, toServerCell(cell.server)] as const
   if (cell.index > log.length) return { kind: 'CommitBeyondLog', cells }
   const leader = findLogBoardLeader(board)
   if (leader !== null && commonPrefixLength(log, leader.log) < cell.index)
-    return { kind: 'CommitNotOnLeader', cells: [cell, { server: leader.server, index: 0 }] }
+    return { kind: 'CommitNotOnLeader', cells: [cell, toServerCell(leader.server)] }
   const holders = board.filter((other) => commonPrefixLength(log, other.log) >= cell.index).length
   return holders * 2 > board.length
     ? null
@@ -93,8 +125,8 @@ export function findHistoryReachingCommitIndex(
   const cell = findLogBoardCommit(board)
   if (cell === null) return findLeaderHistoryProducingLogs(board, constraints)
   const { server, log } = findMajorityPrefix(board)
-  const last = Math.min(log.length, (constraints.uncommitted?.length ?? Infinity) - 1)
-  for (let length = cell.index; length <= last; length++) {
+  const lastCommittable = Math.min(log.length, (constraints.uncommitted?.length ?? Infinity) - 1)
+  for (let length = cell.index; length <= lastCommittable; length++) {
     const history = findLeaderHistoryProducingLogs(board, { ...constraints, committed: { server, length } })
     if (history !== null) return history
   }
@@ -111,8 +143,9 @@ export interface MajorityPrefix {
 export function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
   let best: MajorityPrefix = { server: 0, log: [] }
   for (const [server, { log }] of board.entries()) {
-    const shared = board.map((other) => commonPrefixLength(log, other.log)).sort((a, b) => b - a)
-    const length = shared[Math.floor(board.length / 2)] as number
+    const matchingLengths = board.map((other) => commonPrefixLength(log, other.log)).sort((a, b) => b - a)
+    // In descending order, the middle value is the highest that a majority reaches.
+    const length = matchingLengths[Math.floor(board.length / 2)] as number
     if (length > best.log.length) best = { server, log: log.slice(0, length) }
   }
   return best

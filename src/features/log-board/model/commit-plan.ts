@@ -22,10 +22,11 @@ export function planCommitInTerm(
   leaderTerm: ReconstructedLeaderTerm,
 ): TermCommitPlan {
   const target = findLogBoardCommit(board)?.index ?? Infinity
-  const first = history.find((other) => findLastCommittableIndex(other, board.length) >= target)
+  const committingTerm = history.find((other) => findLastCommittableIndex(other, board.length) >= target)
   const committable = findLastCommittableIndex(leaderTerm, board.length)
   if (committable < target) return { commitIndex: null, loseRepliesAfter: null }
-  const commitIndex = leaderTerm === first ? Math.max(target, leaderTerm.from + 1) : null
+  const firstOwnIndex = leaderTerm.from + 1
+  const commitIndex = leaderTerm === committingTerm ? Math.max(target, firstOwnIndex) : null
   const acknowledged = commitIndex ?? leaderTerm.from
   const losesReplies =
     committable > acknowledged && leaderTerm.to - acknowledged <= MAX_UNACKNOWLEDGED_ENTRIES
@@ -38,6 +39,7 @@ function findLastCommittableIndex(
   serverCount: number,
 ): number {
   const lengths = [to, ...recipients.map(({ length }) => length)].sort((a, b) => b - a)
+  // In descending order, the cluster's middle value is the highest that a majority reaches.
   const onMajority = lengths[Math.floor(serverCount / 2)] ?? 0
   return onMajority > from ? onMajority : 0
 }

@@ -31,7 +31,8 @@ export function findLogEntryOverwritePlan(
   board: LogBoardState,
   cell: LogBoardCell,
 ): LogEntryOverwritePlan | null {
-  const lacks = ({ server, wins }: LogBasedElectionResult) => wins && !hasEntry(board, server, cell)
+  const winsWithoutEntry = ({ server, wins }: LogBasedElectionResult) =>
+    wins && !hasEntry(board, server, cell)
   const toPlan = ({ server, voters }: LogBasedElectionResult, votersMustRestart: boolean) => ({
     winner: server,
     voters,
@@ -41,11 +42,12 @@ export function findLogEntryOverwritePlan(
   const afterOwnRestart = board.flatMap((state, s) =>
     state.up ? [] : (predictElectionsFromLogs(board.with(s, { ...state, up: true }))[s] ?? []),
   )
-  const winner = predictElectionsFromLogs(board).find(lacks) ?? afterOwnRestart.find(lacks)
+  const winner =
+    predictElectionsFromLogs(board).find(winsWithoutEntry) ?? afterOwnRestart.find(winsWithoutEntry)
   if (winner !== undefined) return toPlan(winner, false)
   const allUp = board.map((candidate) => ({ ...candidate, up: true }))
-  const last = predictElectionsFromLogs(allUp).find(lacks)
-  return last === undefined ? findLaterOverwritePlan(allUp, cell) : toPlan(last, true)
+  const winnerIfAllUp = predictElectionsFromLogs(allUp).find(winsWithoutEntry)
+  return winnerIfAllUp === undefined ? findLaterOverwritePlan(allUp, cell) : toPlan(winnerIfAllUp, true)
 }
 
 /**

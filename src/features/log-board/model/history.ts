@@ -1,10 +1,6 @@
-import {
-  findLogBoardLeader,
-  isLogEndUpToDate,
-  type LogBoardState,
-  type LogEndPosition,
-} from '#analysis/logs/board.ts'
+import { findLogBoardLeader, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import { LogPrefix } from './log-prefix.ts'
 import {
   couldHaveBeenCandidate,
   couldHaveVotedFor,
@@ -83,7 +79,7 @@ export interface UnwinnableElection {
  *
  * A vote specified on the board may require a nonempty log, because the candidate's log had to be as
  * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
- * (`choicesFor`). Random walks check that this suffices (`testing/random-walk.ts`).
+ * (`listPriorLogs`). Random walks check that this suffices (`testing/random-walk.ts`).
  */
 export function findLeaderHistoryProducingLogs(
   board: LogBoardState,
@@ -132,9 +128,23 @@ const MAX_ATTEMPTS = 20_000
 interface Path {
   readonly cost: number
   readonly leaderTerm: ReconstructedLeaderTerm | null
-  readonly before: Path | null
+  readonly earlier: Path | null
 }
-const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
+const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, earlier: null }
+
+const ELECTION_COST = 3
+/** Reelecting a leader requires deposing it first. */
+const REELECTION_COST = 2
+/** Skipping a term requires a failed election. */
+const SKIPPED_TERM_COST = 1
+
+function extendPath(earlier: Path, leaderTerm: ReconstructedLeaderTerm): Path {
+  const previous = earlier.leaderTerm
+  const skippedTerms = leaderTerm.term - (previous?.term ?? 0) - 1
+  const reelectionCost = previous?.leader === leaderTerm.leader ? REELECTION_COST : 0
+  const cost = earlier.cost + ELECTION_COST + reelectionCost + skippedTerms * SKIPPED_TERM_COST
+  return { cost, leaderTerm, earlier }
+}
 
 /** The cluster at the end of a term. */
 interface State {
@@ -146,6 +156,11 @@ interface State {
   readonly awaitingReply: readonly ServerId[]
   /** Whether the server of `HistoryConstraints.keepsRunning` leads the very next term. */
   readonly leadsNextTerm?: boolean
+}
+
+/** The cluster before a term, and what the leader of that term then did. */
+interface UndoneTerm extends State {
+  readonly leaderTerm: ReconstructedLeaderTerm
 }
 
 class HistorySearch {
@@ -162,16 +177,16 @@ class HistorySearch {
   /** The board's current leader, which must lead the last term. */
   private readonly leader: { readonly server: ServerId; readonly term: Term } | null
   private readonly memo = new Map<string, Path | null>()
-  private readonly before: PriorLogs
-  private tried = 0
+  private readonly priorLogs: PriorLogs
+  private attemptCount = 0
 
   constructor(
     board: LogBoardState,
     { committed, uncommitted, keepsRunning }: HistoryConstraints,
-    before: PriorLogs,
+    priorLogs: PriorLogs,
   ) {
     this.board = board
-    this.before = before
+    this.priorLogs = priorLogs
     this.keepsRunning = keepsRunning
     const empty = new LogPrefix()
     this.finalLogs = board.map(({ log }) => log.reduce((start, term) => start.append(term), empty))
@@ -189,7 +204,7 @@ class HistorySearch {
     const history: ReconstructedLeaderTerm[] = []
     let path = this.findPath({ logs: this.finalLogs, awaitingReply: [] }, this.terms.length - 1)
     if (path === null) return null
-    for (; path !== null; path = path.before) if (path.leaderTerm !== null) history.push(path.leaderTerm)
+    for (; path !== null; path = path.earlier) if (path.leaderTerm !== null) history.push(path.leaderTerm)
     return history.reverse()
   }
 
@@ -199,21 +214,21 @@ class HistorySearch {
    * @param i The position in `this.terms` of the last term to use.
    */
   private findPath(state: State, i: number): Path | null {
-    const { logs, awaitingReply, leadsNextTerm = false } = state
-    const last = this.terms[i] ?? 0
-    // In a term without a leader, any server may have been a candidate.
-    const mayHaveSentRequests = awaitingReply.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
-    const rest = mayHaveSentRequests ? [] : awaitingReply
-    const isEmpty = logs.every((log) => log.index === 0)
-    const isBefore = last < (this.committed?.term ?? Infinity) && last !== this.leader?.term
-    if (isEmpty && rest.length === 0 && !this.hasVotes(last) && isBefore) return EMPTY_PATH
+    const { logs, leadsNextTerm = false } = state
+    const term = this.terms[i] ?? 0
+    // In a term without a leader, any server may have been a candidate, and so have sent a request.
+    const followsSkippedTerm = term > (this.terms[i - 1] ?? 0) + 1
+    const awaitingReply = followsSkippedTerm ? [] : state.awaitingReply
+    const isInitialState = logs.every((log) => log.index === 0) && awaitingReply.length === 0
+    const needsLeader = term >= (this.committed?.term ?? Infinity) || term === this.leader?.term
+    if (isInitialState && !needsLeader && !this.hasVotes(term)) return EMPTY_PATH
     if (i < 0) return null
-    const key = `${i} ${logs.map(({ id }) => id)} ${rest} ${leadsNextTerm}`
-    const known = this.memo.get(key)
-    if (known !== undefined) return known
-    const found = this.search({ logs, awaitingReply: rest, leadsNextTerm }, i)
-    this.memo.set(key, found)
-    return found
+    const key = `${i} ${logs.map(({ id }) => id)} ${awaitingReply} ${leadsNextTerm}`
+    const memoized = this.memo.get(key)
+    if (memoized !== undefined) return memoized
+    const path = this.tryEachLeader({ logs, awaitingReply, leadsNextTerm }, i)
+    this.memo.set(key, path)
+    return path
   }
 
   /** Whether the user specified any server's vote in `term` or earlier. */
@@ -221,30 +236,34 @@ class HistorySearch {
     return this.board.some(({ votedFor }, s) => votedFor !== null && (this.maxTerms[s] as number) <= term)
   }
 
-  private search(state: State, i: number): Path | null {
+  /** Does the work of `findPath`: tries term `this.terms[i]` without a leader, and then with each possible one. */
+  private tryEachLeader(state: State, i: number): Path | null {
     const term = this.terms[i] as Term
-    const { logs } = state
-    const latest = Math.max(...logs.map((log) => log.term))
-    if (latest > term || (this.committed?.term === term && !this.isOnMajority(this.committed, logs, term)))
-      return null
-    let best: Path | null = null
-    const required = term === this.leader?.term ? this.leader.server : null
-    if (latest < term && required === null) {
-      const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
-      if (awaitingReply !== null) best = this.findPath({ logs, awaitingReply }, i - 1)
-    } else if (this.commitsForbiddenEntry(logs, term)) return null
-    for (let leader = 0; leader < logs.length; leader++) {
-      if (required !== null && leader !== required - 1) continue
-      for (const step of this.undo(state, term, leader)) {
-        const before = this.findPath(step, i - 1)
-        if (before === null) continue
-        // Reelecting a leader requires deposing it first, and skipping a term requires a failed election.
-        const reelectionCost = before.leaderTerm?.leader === step.leaderTerm.leader ? 2 : 0
-        const cost = before.cost + 3 + reelectionCost + (term - (before.leaderTerm?.term ?? 0) - 1)
-        if (best === null || cost < best.cost) best = { cost, leaderTerm: step.leaderTerm, before }
+    if (!this.canEndTermWith(state.logs, term)) return null
+    let cheapest = this.findPathWithoutLeader(state, i)
+    const leaders = term === this.leader?.term ? [this.leader.server - 1] : state.logs.keys()
+    for (const leader of leaders)
+      for (const undone of this.undo(state, term, leader)) {
+        const earlier = this.findPath(undone, i - 1)
+        const path = earlier && extendPath(earlier, undone.leaderTerm)
+        if (path !== null && path.cost < (cheapest?.cost ?? Infinity)) cheapest = path
       }
-    }
-    return best
+    return cheapest
+  }
+
+  /** Whether the logs have no entry from a later term, and `term` meets the constraints on what it commits. */
+  private canEndTermWith(logs: readonly LogPrefix[], term: Term): boolean {
+    const { committed, uncommitted } = this
+    if (logs.some((log) => log.term > term)) return false
+    if (committed?.term === term && !this.isOnMajority(committed, logs, term)) return false
+    return uncommitted === null || !this.isOnMajority(uncommitted, logs, term)
+  }
+
+  private findPathWithoutLeader({ logs }: State, i: number): Path | null {
+    const term = this.terms[i] as Term
+    if (term === this.leader?.term || logs.some((log) => log.term === term)) return null
+    const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
+    return awaitingReply && this.findPath({ logs, awaitingReply }, i - 1)
   }
 
   /**
@@ -255,21 +274,20 @@ class HistorySearch {
     { logs, awaitingReply, leadsNextTerm = false }: State,
     term: Term,
     leader: number,
-  ): Generator<State & { leaderTerm: ReconstructedLeaderTerm }> {
+  ): Generator<UndoneTerm> {
     const id = serverId(leader + 1)
     if (!couldHaveBeenCandidate(this.board, id, term) || this.forcesRestart(id, term, leadsNextTerm)) return
-    const log = logs[leader] as LogPrefix
-    const base = log.before(term)
+    const leaderLog = logs[leader] as LogPrefix
     const choices = logs.map((serverLog, s) => {
-      if (s === leader) return [base]
+      if (s === leader) return [leaderLog.before(term)]
       const isRecipient =
-        serverLog.index > 0 && serverLog.isPrefixOf(log) && (this.maxTerms[s] as number) >= term
-      return isRecipient ? this.choicesFor(s, serverLog, term, awaitingReply) : [serverLog]
+        serverLog.index > 0 && serverLog.isPrefixOf(leaderLog) && (this.maxTerms[s] as number) >= term
+      return isRecipient ? this.listPriorLogs(s, serverLog, term, awaitingReply) : [serverLog]
     })
-    for (const before of combinations(choices)) {
-      if (this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS && this.tried++ > MAX_ATTEMPTS) return
-      const step = this.stepTo(before, logs, awaitingReply, term, id)
-      if (step !== null) yield step
+    for (const logsBefore of combinations(choices)) {
+      if (this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS && this.attemptCount++ > MAX_ATTEMPTS) return
+      const undone = this.reconstructTerm(logsBefore, { logs, awaitingReply }, term, id)
+      if (undone !== null) yield undone
     }
   }
 
@@ -280,61 +298,76 @@ class HistorySearch {
     return leadsNextTerm || nextVotes.some(({ votedFor }) => votedFor === leader)
   }
 
-  private stepTo(
-    before: readonly LogPrefix[],
-    logs: readonly LogPrefix[],
-    awaitingReply: readonly ServerId[],
+  /** Returns how `leader` turns `logsBefore` into a state, or `null` if it cannot, or if its term would explain nothing. */
+  private reconstructTerm(
+    logsBefore: readonly LogPrefix[],
+    { logs: logsAfter, awaitingReply }: State,
     term: Term,
-    id: ServerId,
-  ) {
-    const log = logs[id - 1] as LogPrefix
-    const base = before[id - 1] as LogPrefix
-    const changes = term === this.leader?.term || before.some((prior, s) => prior !== logs[s])
-    if (!changes && awaitingReply.length === 0 && listLogBoardVotesInTerm(this.board, term).length === 0)
-      return null
-    const lowest = before.map((prior, s) =>
-      prior === logs[s] || s === id - 1 ? prior : prior.replacedBy(logs[s] as LogPrefix),
-    )
-    if (findServersLearningTermFromReply(this.board, term, before, id, lowest) === null) return null
-    const present = this.board.flatMap((_, s) =>
-      couldHaveVotedFor(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
-    )
-    const refusing = present.filter((voter) => !isLogEndUpToDate(base, before[voter - 1] as LogPrefix))
-    const votes = present.length - refusing.length
-    const needed = Math.floor(before.length / 2) + 1
-    if (votes < needed) {
-      if (base !== log)
-        this.noteObstacle({
-          term,
-          leader: id,
-          from: base.index,
-          newer: refusing.map((server) => ({ server, length: (before[server - 1] as LogPrefix).index })),
-          absent: this.absentIn(term),
-        })
+    leader: ServerId,
+  ): UndoneTerm | null {
+    const explainsSomething =
+      term === this.leader?.term ||
+      logsBefore.some((prior, s) => prior !== logsAfter[s]) ||
+      awaitingReply.length > 0 ||
+      listLogBoardVotesInTerm(this.board, term).length > 0
+    if (!explainsSomething || !this.allowsEnteredVotes(logsBefore, logsAfter, term, leader)) return null
+    const from = getLog(logsBefore, leader).index
+    const to = getLog(logsAfter, leader).index
+    const { voters, newer, spareVotes } = this.countVotes(logsBefore, term, leader)
+    if (spareVotes < 0) {
+      if (to > from) this.noteObstacle({ term, leader, from, newer, absent: this.absentIn(term) })
       return null
     }
-    const voters = present.filter((voter) => voter !== id && !refusing.includes(voter))
-    const recipients = before.flatMap((prior, s) =>
-      s === id - 1 || prior === logs[s]
-        ? []
-        : [{ server: serverId(s + 1), length: (logs[s] as LogPrefix).index }],
+    const recipients = logsAfter.flatMap((log, s) =>
+      s === leader - 1 || log === logsBefore[s] ? [] : [{ server: serverId(s + 1), length: log.index }],
     )
-    // Servers whose votes were not needed may have voted for themselves.
-    let spare = votes - needed
-    const rest = awaitingReply.filter((voter) => voter !== id && voters.includes(voter) && spare-- <= 0)
     return {
-      logs: before,
-      awaitingReply: rest,
-      leadsNextTerm: id === this.keepsRunning && this.terms.includes(term - 1),
-      leaderTerm: { term, leader: id, from: base.index, to: log.index, voters, recipients },
+      logs: logsBefore,
+      // A server whose vote was not needed may have been a candidate, and so have sent its request in this term.
+      awaitingReply: awaitingReply.filter((server) => voters.includes(server)).slice(spareVotes),
+      leadsNextTerm: leader === this.keepsRunning && this.terms.includes(term - 1),
+      leaderTerm: { term, leader, from, to, voters, recipients },
     }
+  }
+
+  /** Whether the board's votes in `term` can have been cast at some point while `leader` changed the logs. */
+  private allowsEnteredVotes(
+    logsBefore: readonly LogPrefix[],
+    logsAfter: readonly LogPrefix[],
+    term: Term,
+    leader: ServerId,
+  ): boolean {
+    const leastUpToDate = logsBefore.map((prior, s) =>
+      prior === logsAfter[s] || s === leader - 1
+        ? prior
+        : prior.leastUpToDateUntil(logsAfter[s] as LogPrefix),
+    )
+    return findServersLearningTermFromReply(this.board, term, logsBefore, leader, leastUpToDate) !== null
+  }
+
+  /**
+   * Returns the other servers that can vote for `candidate`, those that refuse because their logs are newer (§5.4.1),
+   * and the number of votes beyond a majority, which is negative if it loses.
+   */
+  private countVotes(logs: readonly LogPrefix[], term: Term, candidate: ServerId) {
+    const voters: ServerId[] = []
+    const newer: { server: ServerId; length: number }[] = []
+    for (const [s, log] of logs.entries()) {
+      const server = serverId(s + 1)
+      if (server === candidate || !couldHaveVotedFor(this.board, server, candidate, term)) continue
+      if (isLogEndUpToDate(getLog(logs, candidate), log)) voters.push(server)
+      else newer.push({ server, length: log.index })
+    }
+    const votesIncludingOwn = voters.length + 1
+    const majority = Math.floor(logs.length / 2) + 1
+    return { voters, newer, spareVotes: votesIncludingOwn - majority }
   }
 
   /**
    * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
    * but the user-entered votes may require the follower to have been a candidate with a nonempty log.
    */
-  private choicesFor(
+  private listPriorLogs(
     server: number,
     log: LogPrefix,
     term: Term,
@@ -342,31 +375,39 @@ class HistorySearch {
   ): readonly LogPrefix[] {
     const { committed, uncommitted } = this
     // A server keeps a committed entry. With votes, it may instead have received the entry later.
-    const keeps = committed !== null && committed.term < term && committed.isPrefixOf(log)
-    const shortest = keeps ? committed : log.upTo(0)
+    const keepsCommitted = committed !== null && committed.term < term && committed.isPrefixOf(log)
+    const shortest = keepsCommitted ? committed : log.upTo(0)
     // With its older entries, the follower can have led an earlier term in place of the server that keeps running.
-    const own =
-      keeps && this.keepsRunning !== undefined ? [...new Set([shortest, log.before(term)])] : [shortest]
-    const isNamed =
+    const ownPrefixes =
+      keepsCommitted && this.keepsRunning !== undefined
+        ? [...new Set([shortest, log.before(term)])]
+        : [shortest]
+    const mayNeedCandidacy =
       awaitingReply.length > 0 ||
       listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
-    if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return own
+    if (
+      this.priorLogs === 'nothing' ||
+      (!mayNeedCandidacy && !this.hasVotes(keepsCommitted ? term : term - 1))
+    )
+      return ownPrefixes
     // A leader never erases entries that match its own.
-    const isOther = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
-    const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(isOther)
+    const canBecomeLog = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
+    const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(canBecomeLog)
     // The longest prefix with which the follower would not have helped commit the entry.
     if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
-    if (this.before === 'lost entries')
-      choices.push(...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(isOther))
-    return [...new Set([...own, log.upTo(0), ...choices])]
+    if (this.priorLogs === 'lost entries')
+      choices.push(
+        ...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(canBecomeLog),
+      )
+    return [...new Set([...ownPrefixes, log.upTo(0), ...choices])]
   }
 
   /** Returns variants of the given logs that end in an entry that is later overwritten on every server. */
-  private lostEntries(bases: readonly LogPrefix[], before: Term): readonly LogPrefix[] {
-    const lost = this.terms.filter(
-      (term) => term < before && !this.finalLogs.some((final) => final.has(term)),
+  private lostEntries(bases: readonly LogPrefix[], beforeTerm: Term): readonly LogPrefix[] {
+    const lostTerms = this.terms.filter(
+      (term) => term < beforeTerm && !this.finalLogs.some((final) => final.has(term)),
     )
-    return lost.flatMap((term) =>
+    return lostTerms.flatMap((term) =>
       bases.filter((base) => base.term < term).map((base) => base.append(term as Term)),
     )
   }
@@ -385,18 +426,15 @@ class HistorySearch {
   }
 
   private readonly absentIn = (term: Term): ServerId[] =>
-    this.maxTerms.flatMap((until, s) => (until < term ? [serverId(s + 1)] : []))
-
-  /** Whether this term commits the entry that the constraints require to stay uncommitted. */
-  private commitsForbiddenEntry(logs: readonly LogPrefix[], term: Term): boolean {
-    return this.uncommitted !== null && this.isOnMajority(this.uncommitted, logs, term)
-  }
+    this.maxTerms.flatMap((maxTerm, s) => (maxTerm < term ? [serverId(s + 1)] : []))
 
   /** Whether a majority of the logs have the given prefix and end with an entry from `term`. */
   private isOnMajority(part: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
     return logs.filter((log) => log.term === term && part.isPrefixOf(log)).length * 2 > logs.length
   }
 }
+
+const getLog = (logs: readonly LogPrefix[], server: ServerId): LogPrefix => logs[server - 1] as LogPrefix
 
 function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonly T[]> {
   const [first, ...rest] = choices
@@ -409,72 +447,13 @@ function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonl
  * first N terms of each gap around them, for N servers. More are not needed: a leader that appends nothing
  * matters only if it supplies some follower's entire log.
  */
-function relevantTerms(logs: readonly (readonly Term[])[], until: readonly number[]): number[] {
-  const marks = [0, ...logs.flat(), ...until.filter((term) => term < Infinity)]
-  const last = Math.max(...until)
+function relevantTerms(logs: readonly (readonly Term[])[], maxTerms: readonly number[]): number[] {
+  const boardTerms = [0, ...logs.flat(), ...maxTerms.filter((term) => term < Infinity)]
+  const lastTerm = Math.max(...maxTerms)
   const terms = new Set<number>()
-  for (const mark of marks)
-    for (let more = 0; more <= logs.length; more++) if (mark + more <= last) terms.add(mark + more)
+  for (const boardTerm of boardTerms)
+    for (let offset = 0; offset <= logs.length; offset++)
+      if (boardTerm + offset <= lastTerm) terms.add(boardTerm + offset)
   terms.delete(0)
   return [...terms].sort((a, b) => a - b)
-}
-
-/** A log prefix, interned in a trie so that equal prefixes can be compared by identity. */
-class LogPrefix implements LogEndPosition {
-  readonly id: number
-  /** The term of the last entry, or 0 if the prefix is empty. */
-  readonly term: number
-  /** The number of entries. */
-  readonly index: number
-  /** All prefixes of this one, including itself, indexed by length. */
-  private readonly prefixes: readonly LogPrefix[]
-  private readonly children = new Map<number, LogPrefix>()
-  private readonly count: { value: number }
-
-  constructor(before: LogPrefix | null = null, term = 0) {
-    this.count = before?.count ?? { value: 0 }
-    this.id = this.count.value++
-    this.term = term
-    this.index = before === null ? 0 : before.index + 1
-    this.prefixes = [...(before?.prefixes ?? []), this]
-  }
-
-  append(term: Term): LogPrefix {
-    const known = this.children.get(term) ?? new LogPrefix(this, term)
-    this.children.set(term, known)
-    return known
-  }
-
-  upTo(index: number): LogPrefix {
-    return this.prefixes[index] as LogPrefix
-  }
-
-  /** Returns this prefix without its trailing entries of `term`. */
-  before(term: Term): LogPrefix {
-    let { index } = this
-    while (this.upTo(index).term === term) index--
-    return this.upTo(index)
-  }
-
-  /** Returns the longest prefix whose entries all have a term of at most `term`. */
-  upToTerm(term: number): LogPrefix {
-    return this.prefixes.findLast((part) => part.term <= term) as LogPrefix
-  }
-
-  has(term: number): boolean {
-    return this.prefixes.some((part) => part.term === term)
-  }
-
-  /** Returns the least up-to-date log that a follower holds while its log changes from this one to `log`. */
-  replacedBy(log: LogPrefix): LogPrefix {
-    let shared = 0
-    while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])
-      shared++
-    const next = log.upTo(Math.min(shared + 1, log.index))
-    return next.term < this.term || (next.term === this.term && next.index < this.index) ? next : this
-  }
-
-  isPrefixOf(other: LogPrefix): boolean {
-    return other.prefixes[this.index] === this
-  }
 }

@@ -48,21 +48,21 @@ const mayBeReachable = (board: LogBoardState): boolean =>
  * But a vote or a commit index can rule out that a server led a term, and a copy of its log lets another one lead.
  */
 function listLogsToAdd(board: LogBoardState, count: number): Log[][] {
-  const short = findSharedLog(board)
+  const shortLog = findShortLog(board)
   const copies = board
     .filter(({ votedFor, commitIndex }) => votedFor !== null || commitIndex !== undefined)
     .map(({ log }) => log)
   const choices = [[], ...copies.map((log) => [log]), copies].map((first) =>
-    Array.from({ length: count }, (_, i) => first[i] ?? short),
+    Array.from({ length: count }, (_, i) => first[i] ?? shortLog),
   )
   return [...new Map(choices.map((logs) => [JSON.stringify(logs), logs])).values()]
 }
 
 /** Returns the entries that all logs start with or, if they are more, the committed ones, which need a majority. */
-function findSharedLog(board: LogBoardState): Log {
-  const common = board.map(({ log }) => log).reduce((a, b) => a.slice(0, commonPrefixLength(a, b)))
+function findShortLog(board: LogBoardState): Log {
+  const onEveryServer = board.map(({ log }) => log).reduce((a, b) => a.slice(0, commonPrefixLength(a, b)))
   const committed = listCommittedTerms(board)
-  return committed.length > common.length ? committed : common
+  return committed.length > onEveryServer.length ? committed : onEveryServer
 }
 
 /** Appends a running server for each log. If its default name is taken, it gets the first free one of S1, S2 and so on. */

@@ -71,17 +71,17 @@ function* checkpointStates(
 /** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
 function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
-  const current = groupsAfter((script[i] as ScriptItem).act, servers)
-  const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
-  const other = next < 0 ? null : groupsAfter((script[next] as ScriptItem).act, servers)
-  if (current === null || other === null) return
-  const both = current.flatMap((group) =>
-    other.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
+  const currentGroups = groupsAfter((script[i] as ScriptItem).act, servers)
+  const nextPosition = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
+  const nextGroups = nextPosition < 0 ? null : groupsAfter((script[nextPosition] as ScriptItem).act, servers)
+  if (currentGroups === null || nextGroups === null) return
+  const intersections = currentGroups.flatMap((group) =>
+    nextGroups.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
   )
-  for (const groups of [other, both.filter((group) => group.length > 0)]) {
+  for (const groups of [nextGroups, intersections.filter((group) => group.length > 0)]) {
     const act: Intervention =
       groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
-    yield script.toSpliced(next, 1).with(i, { ...(script[i] as ScriptItem), act })
+    yield script.toSpliced(nextPosition, 1).with(i, { ...(script[i] as ScriptItem), act })
   }
 }
 

@@ -18,6 +18,7 @@ import {
   couldHaveVotedFor,
   findRejectedCandidate,
   listLogBoardVotesInTerm,
+  winsElection,
 } from './votes.ts'
 
 /** The simulated time at which a leader's term ends in a replay. */
@@ -50,16 +51,16 @@ export function replayLeaderHistory(
   board: LogBoardState,
   history: LeaderTermHistory,
 ): LeaderHistoryReplay | null {
-  const early: EarlyRequest[] = []
+  const earlyRequests: EarlyRequest[] = []
   for (;;)
     try {
-      return new ReplayBuilder(board, history, early).result()
+      return new ReplayBuilder(board, history, earlyRequests).result()
     } catch (error) {
       if (!(error instanceof ScriptDivergedError)) throw error
       const found =
-        error instanceof MissingRequestError ? planEarlyRequest(board, history, early, error) : null
+        error instanceof MissingRequestError ? planEarlyRequest(board, history, earlyRequests, error) : null
       if (found === null) return null
-      early.push(found)
+      earlyRequests.push(found)
     }
 }
 
@@ -96,17 +97,17 @@ class MissingRequestError extends ScriptDivergedError {
 function planEarlyRequest(
   board: LogBoardState,
   history: LeaderTermHistory,
-  early: readonly EarlyRequest[],
+  earlyRequests: readonly EarlyRequest[],
   { server, to, term }: MissingRequestError,
 ): EarlyRequest | null {
-  if (early.some((request) => request.server === server)) return null
-  for (let t = term - 1; t > 0; t--) {
-    const leaderTerm = history.find((candidate) => candidate.term === t)
+  if (earlyRequests.some((request) => request.server === server)) return null
+  for (let earlierTerm = term - 1; earlierTerm > 0; earlierTerm--) {
+    const leaderTerm = history.find((candidate) => candidate.term === earlierTerm)
     const isBusy = (id: ServerId) =>
-      id === server || early.some((request) => request.server === id && request.term === t)
+      id === server || earlyRequests.some((request) => request.server === id && request.term === earlierTerm)
     const votes = leaderTerm?.voters.filter((id) => !isBusy(id)) ?? []
-    if (leaderTerm === undefined || leaderTerm.leader === server || (votes.length + 1) * 2 > board.length)
-      return { server, to, term: t as Term }
+    if (leaderTerm === undefined || leaderTerm.leader === server || winsElection(votes, board))
+      return { server, to, term: earlierTerm as Term }
   }
   return null
 }
@@ -120,14 +121,14 @@ type Recipient = ReconstructedLeaderTerm['recipients'][number]
 class ReplayBuilder {
   private readonly board: LogBoardState
   private readonly history: LeaderTermHistory
-  private readonly early: readonly EarlyRequest[]
+  private readonly earlyRequests: readonly EarlyRequest[]
   private readonly cluster: ScriptedCluster
   private readonly commit: LogBoardCell | null
 
-  constructor(board: LogBoardState, history: LeaderTermHistory, early: readonly EarlyRequest[]) {
+  constructor(board: LogBoardState, history: LeaderTermHistory, earlyRequests: readonly EarlyRequest[]) {
     this.board = board
     this.history = history
-    this.early = early
+    this.earlyRequests = earlyRequests
     this.commit = findLogBoardCommit(board)
     this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
   }
@@ -148,7 +149,7 @@ class ReplayBuilder {
     const voted = this.board.flatMap(({ currentTerm, votedFor }) =>
       votedFor === null ? [] : (currentTerm ?? []),
     )
-    const others = [...this.history, ...this.early].map(({ term }) => term)
+    const others = [...this.history, ...this.earlyRequests].map(({ term }) => term)
     return [...new Set([...voted, ...others])].sort((a, b) => a - b)
   }
 
@@ -156,7 +157,7 @@ class ReplayBuilder {
   private playTerm(term: Term): TermEnd | null {
     const leaderTerm = this.history.find((candidate) => candidate.term === term)
     this.loseElections(term, leaderTerm?.leader ?? null)
-    const requests = this.early.filter((request) => request.term === term)
+    const requests = this.earlyRequests.filter((request) => request.term === term)
     for (const request of requests) if (request.server !== leaderTerm?.leader) this.sendEarlyRequest(request)
     if (leaderTerm === undefined) {
       this.learnLeaderlessTerm(term)
@@ -191,22 +192,24 @@ class ReplayBuilder {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
     // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
-    const late = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const lateVoters = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
-    this.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
-    for (const voter of late) cluster.delay(leader, voter)
+    this.startElection(leader, term, [...this.electorate(leaderTerm), ...lateVoters])
+    for (const voter of lateVoters) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
-    const silent = listLogBoardVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
-    if (silent.length > 0) {
+    const nonVoters = listLogBoardVotesInTerm(this.board, term).filter(
+      ({ votedFor }) => votedFor === 'nobody',
+    )
+    if (nonVoters.length > 0) {
       cluster.connectNow([
         leader,
         ...recipients.map(({ server }) => server),
-        ...silent.map(({ server }) => server),
+        ...nonVoters.map(({ server }) => server),
       ])
-      cluster.runUntil(() => silent.every(({ server }) => cluster.server(server).currentTerm === term))
+      cluster.runUntil(() => nonVoters.every(({ server }) => cluster.server(server).currentTerm === term))
     }
-    this.replicate(leaderTerm, late, commitPlan)
+    this.replicate(leaderTerm, lateVoters, commitPlan)
   }
 
   /**
@@ -214,27 +217,31 @@ class ReplayBuilder {
    */
   private replicate(
     { leader, to, recipients }: ReconstructedLeaderTerm,
-    late: readonly ServerId[],
+    lateVoters: readonly ServerId[],
     commitPlan: TermCommitPlan,
   ): void {
     const { cluster } = this
-    let rest = recipients
-    let voting = late
+    let connected = recipients
+    let yetToVote = lateVoters
     for (;;) {
-      cluster.connectNow([leader, ...rest.map(({ server }) => server)])
-      const now = cluster.server(leader).log.length
-      const isDone = ({ server, length }: Recipient) =>
-        cluster.isEqualUpTo(Math.min(length, now), server, leader)
+      cluster.connectNow([leader, ...connected.map(({ server }) => server)])
+      const leaderLength = cluster.server(leader).log.length
+      const isCaughtUp = ({ server, length }: Recipient) =>
+        cluster.isEqualUpTo(Math.min(length, leaderLength), server, leader)
       // Such a follower would receive too many entries if it stayed connected.
-      const isFull = (recipient: Recipient) => recipient.length < now && isDone(recipient)
-      cluster.runUntil(() => rest.some(isFull) || rest.every(isDone))
-      const ready = rest.filter((recipient) => voting.includes(recipient.server) && isDone(recipient))
+      const hasFinalLog = (recipient: Recipient) => recipient.length < leaderLength && isCaughtUp(recipient)
+      cluster.runUntil(() => connected.some(hasFinalLog) || connected.every(isCaughtUp))
+      const ready = connected.filter(
+        (recipient) => yetToVote.includes(recipient.server) && isCaughtUp(recipient),
+      )
       for (const { server } of ready) cluster.release(leader, server)
-      voting = voting.filter((id) => !ready.some(({ server }) => server === id))
-      const leaving = rest.some(isFull) ? isFull : ({ length }: Recipient) => length === now && length < to
-      if (rest.some(leaving)) rest = rest.filter((recipient) => !leaving(recipient))
-      else if (now === to) return
-      else this.append(leader, Math.min(to, ...rest.map(({ length }) => length)), commitPlan)
+      yetToVote = yetToVote.filter((id) => !ready.some(({ server }) => server === id))
+      const mustLeave = connected.some(hasFinalLog)
+        ? hasFinalLog
+        : ({ length }: Recipient) => length === leaderLength && length < to
+      if (connected.some(mustLeave)) connected = connected.filter((recipient) => !mustLeave(recipient))
+      else if (leaderLength === to) return
+      else this.append(leader, Math.min(to, ...connected.map(({ length }) => length)), commitPlan)
     }
   }
 
@@ -291,19 +298,19 @@ class ReplayBuilder {
    */
   private electorate({ term, leader, voters, recipients }: ReconstructedLeaderTerm): readonly ServerId[] {
     const sendsEarlyRequest = (id: ServerId) =>
-      this.early.some((request) => request.server === id && request.term === term)
-    const all = this.cluster.ids.filter(
+      this.earlyRequests.some((request) => request.server === id && request.term === term)
+    const eligible = this.cluster.ids.filter(
       (id) => id === leader || (couldHaveVotedFor(this.board, id, leader, term) && !sendsEarlyRequest(id)),
     )
-    const receiving = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
-    const next = this.history.find((later) => later.term > term)?.leader
-    const needed = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const receiving = eligible.filter((id) => id === leader || recipients.some(({ server }) => server === id))
+    const nextLeader = this.history.find((later) => later.term > term)?.leader
+    const mustBeAsked = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
     )
-    if (next !== undefined) needed.push(next)
-    const votes = receiving.filter((id) => id === leader || voters.includes(id))
-    const isEnough = votes.length * 2 > this.board.length && needed.every((id) => receiving.includes(id))
-    return isEnough ? receiving : all
+    if (nextLeader !== undefined) mustBeAsked.push(nextLeader)
+    const votes = receiving.filter((id) => voters.includes(id))
+    const isEnough = winsElection(votes, this.board) && mustBeAsked.every((id) => receiving.includes(id))
+    return isEnough ? receiving : eligible
   }
 
   /** Simulates the candidates that lost in `term`, so that they get the votes shown on the log board. */
@@ -344,18 +351,19 @@ class ReplayBuilder {
   private learnTerm(term: Term, server: ServerId): void {
     const { board, cluster } = this
     const logEnds = cluster.ids.map((id) => cluster.logEnd(id))
-    const refused = findRejectedCandidate(board, term, logEnds, server)
+    const rejectedCandidate = findRejectedCandidate(board, term, logEnds, server)
     const hasReachedTerm = () => cluster.server(server).currentTerm === term
-    if (refused !== null) {
-      if (cluster.server(refused).currentTerm < term) this.startElection(refused, term, [server])
+    if (rejectedCandidate !== null) {
+      if (cluster.server(rejectedCandidate).currentTerm < term)
+        this.startElection(rejectedCandidate, term, [server])
       else {
-        cluster.connect([refused, server])
-        cluster.intervene({ kind: 'Retry', server: refused, peer: server })
+        cluster.connect([rejectedCandidate, server])
+        cluster.intervene({ kind: 'Retry', server: rejectedCandidate, peer: server })
       }
       return cluster.runUntil(hasReachedTerm)
     }
     const others = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
-    const earlyRequest = this.early.find((request) => request.server === server)
+    const earlyRequest = this.earlyRequests.find((request) => request.server === server)
     const other =
       earlyRequest?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
     if (other === undefined) throw new ScriptDivergedError()

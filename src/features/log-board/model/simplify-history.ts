@@ -1,6 +1,7 @@
 import { commonPrefixLength, getLogEnd, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
+import { winsElection } from './votes.ts'
 
 /**
  * Returns a history that produces the same logs but takes fewer interventions to replay. Entries are
@@ -9,17 +10,26 @@ import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 export function simplifyLeaderHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   // The rewrites below do not preserve votes.
   if (board.some(({ votedFor }) => votedFor !== null)) return history
+  return avoidReelections(board, replicateEarly(board, history))
+}
+
+function replicateEarly(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   let best = history
   for (const { term } of history)
     for (let s = 0; s < board.length; s++) {
       best = revalidate(board, withRecipient(best, term, serverId(s + 1))) ?? best
     }
+  return best
+}
+
+function avoidReelections(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
+  let best = history
   for (const [i, { leader, recipients }] of history.entries()) {
     if (best[i + 1]?.leader !== leader) continue
-    for (const { server } of best[i]?.recipients ?? recipients) {
-      const other = revalidate(board, withLeader(best, i, server))
-      if (other === null) continue
-      best = other
+    for (const { server } of recipients) {
+      const swapped = revalidate(board, withLeader(best, i, server))
+      if (swapped === null) continue
+      best = swapped
       break
     }
   }
@@ -80,21 +90,21 @@ function revalidate(board: LogBoardState, history: LeaderTermHistory | null): Le
   for (const leaderTerm of history) {
     const { term, leader, from, to, recipients } = leaderTerm
     const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
-    const base = logs[leader - 1] as readonly Term[]
-    const votes = logs.flatMap((log, s) =>
-      isLogEndUpToDate(getLogEnd(base), getLogEnd(log)) ? [serverId(s + 1)] : [],
+    const logAtElection = logs[leader - 1] as readonly Term[]
+    const noMoreUpToDate = logs.flatMap((log, s) =>
+      isLogEndUpToDate(getLogEnd(logAtElection), getLogEnd(log)) ? [serverId(s + 1)] : [],
     )
-    const voters = votes.filter((id) => id !== leader && reachedTerm(id))
-    if (base.length !== from || !reachedTerm(leader) || (voters.length + 1) * 2 <= board.length) return null
-    const log = [...base, ...Array.from({ length: to - from }, () => term)]
+    const voters = noMoreUpToDate.filter((id) => id !== leader && reachedTerm(id))
+    if (logAtElection.length !== from || !reachedTerm(leader) || !winsElection(voters, board)) return null
+    const log = [...logAtElection, ...Array.from({ length: to - from }, () => term)]
     const next = [...logs]
     next[leader - 1] = log
     for (const { server, length } of recipients) {
-      const taken = log.slice(0, length)
+      const received = log.slice(0, length)
       // Entries that the follower already has would not truncate its log.
-      const hasThem = commonPrefixLength(taken, logs[server - 1] as readonly Term[]) === taken.length
+      const hasThem = commonPrefixLength(received, logs[server - 1] as readonly Term[]) === received.length
       if (!reachedTerm(server) || hasThem) return null
-      next[server - 1] = taken
+      next[server - 1] = received
     }
     logs = next
     checked.push({ ...leaderTerm, voters })

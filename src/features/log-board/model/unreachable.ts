@@ -5,7 +5,7 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { type ContradictedClaim, listContradictedClaims } from './claims.ts'
+import { type ContradictedClaim, listContradictedClaims, toServerCell } from './claims.ts'
 import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
@@ -79,15 +79,15 @@ export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogs
     ...listContradictedClaims(board),
     checkCandidates(board),
   ].filter((reason) => reason !== null)
-  const simple = reasons.find(holdsForAnyClusterSize) ?? reasons[0] ?? null
-  if (simple !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return simple
+  const directReason = reasons.find(holdsForAnyClusterSize) ?? reasons[0] ?? null
+  if (directReason !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return directReason
   const withoutLeader = board.map(({ isLeader: _, ...server }) => server)
   if (findLeaderHistoryProducingLogs(withoutLeader) === null)
     return checkElections(withoutLeader) ?? checkVotes(withoutLeader)
   const leader = findLogBoardLeader(board)
   if (leader !== null && findLeaderHistoryProducingLogs(board) === null) {
-    const own = { server: leader.server, index: 0 }
-    return { kind: 'LeaderImpossible', term: leader.term, cells: [own, own] }
+    const leaderCell = toServerCell(leader.server)
+    return { kind: 'LeaderImpossible', term: leader.term, cells: [leaderCell, leaderCell] }
   }
   const commit = findLogBoardCommit(board)
   return commit === null ? null : { kind: 'CommitImpossible', cells: [commit, commit] }
@@ -102,7 +102,7 @@ function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
       if (before !== undefined && before > term)
         return { kind: 'TermsFall', cells: [{ server, index: i }, cell], terms: [before, term] }
       if (currentTerm !== null && term > currentTerm)
-        return { kind: 'TermAhead', cells: [cell, { server, index: 0 }], term, currentTerm }
+        return { kind: 'TermAhead', cells: [cell, toServerCell(server)], term, currentTerm }
     }
   }
   return null
@@ -112,19 +112,27 @@ function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
  * Looks for two logs that disagree on what precedes a term's entries. One leader cannot have written both.
  */
 function checkLogPairs(board: LogBoardState): UnreachableLogsReason | null {
-  for (const [s, { log }] of board.entries())
-    for (const [t, { log: other }] of board.slice(0, s).entries())
-      for (const [i, term] of log.entries()) {
-        const [mine, theirs] = [
-          { server: serverId(s + 1), index: i + 1 },
-          { server: serverId(t + 1), index: i + 1 },
-        ]
-        if (other[i] === term && other[i - 1] !== log[i - 1])
-          return { kind: 'EntriesBefore', cells: [theirs, mine], term }
-        const first = other.indexOf(term)
-        if (log[i - 1] !== term && first >= 0 && first !== i)
-          return { kind: 'TwoLeaders', cells: [{ ...theirs, index: first + 1 }, mine], term }
-      }
+  for (let second = 2; second <= board.length; second++)
+    for (let first = 1; first < second; first++) {
+      const reason = checkLogPair(board, serverId(first), serverId(second))
+      if (reason !== null) return reason
+    }
+  return null
+}
+
+function checkLogPair(board: LogBoardState, first: ServerId, second: ServerId): UnreachableLogsReason | null {
+  const firstLog = board[first - 1]?.log ?? []
+  const secondLog = board[second - 1]?.log ?? []
+  for (const [i, term] of secondLog.entries()) {
+    const cell = { server: second, index: i + 1 }
+    const previousTerm = secondLog[i - 1]
+    if (firstLog[i] === term && firstLog[i - 1] !== previousTerm)
+      return { kind: 'EntriesBefore', cells: [{ ...cell, server: first }, cell], term }
+    const startsTerm = previousTerm !== term
+    const otherStart = { server: first, index: firstLog.indexOf(term) + 1 }
+    if (startsTerm && firstLog.includes(term) && otherStart.index !== cell.index)
+      return { kind: 'TwoLeaders', cells: [otherStart, cell], term }
+  }
   return null
 }
 
@@ -138,10 +146,7 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
     )
       continue
     const candidate = board[votedFor - 1]
-    const cells = [
-      { server: serverId(s + 1), index: 0 },
-      { server: votedFor, index: 0 },
-    ] as const
+    const cells = [toServerCell(serverId(s + 1)), toServerCell(votedFor)] as const
     return {
       kind: 'NoCandidate',
       cells,
@@ -158,22 +163,29 @@ function checkElections(board: LogBoardState): UnreachableLogsReason | null {
   const { leader, from, newer, absent } = obstacle
   const [first] = newer
   const other =
-    first === undefined
-      ? { server: absent[0] ?? leader, index: 0 }
-      : { server: first.server, index: first.length }
+    first === undefined ? toServerCell(absent[0] ?? leader) : { server: first.server, index: first.length }
   return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
 }
 
 /** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
 function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
-  const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
-  const s = board.findIndex((_, s) => findLeaderHistoryProducingLogs(before(s + 1)) === null)
+  const withVotesUpTo = (end: number) =>
+    board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
+  const s = board.findIndex((_, s) => findLeaderHistoryProducingLogs(withVotesUpTo(s + 1)) === null)
   const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
   if (term === null || votedFor === null) return null
-  const mine = { server: serverId(s + 1), index: 0 }
-  const isOther = votedFor !== 'nobody' && votedFor !== mine.server
-  const theirs = isOther ? { server: votedFor, index: 0 } : findEvidenceOfTerm(board, term, mine.server)
-  return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
+  const voterCell = toServerCell(serverId(s + 1))
+  const votedForAnother = votedFor !== 'nobody' && votedFor !== voterCell.server
+  const evidence = votedForAnother
+    ? toServerCell(votedFor)
+    : findEvidenceOfTerm(board, term, voterCell.server)
+  return {
+    kind: 'WrongVote',
+    cells: [voterCell, evidence ?? voterCell],
+    term,
+    votedFor,
+    hasEntries: log.length > 0,
+  }
 }
 
 /**
@@ -187,5 +199,5 @@ function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId):
   const writer = others.find(({ log }) => log.includes(term))
   if (writer !== undefined) return { server: writer.server, index: writer.log.indexOf(term) + 1 }
   const rival = others.find(({ currentTerm }) => currentTerm === term) ?? others[0]
-  return rival === undefined ? null : { server: rival.server, index: 0 }
+  return rival === undefined ? null : toServerCell(rival.server)
 }

@@ -32,11 +32,15 @@ export function couldHaveVotedFor(
 export const couldHaveBeenCandidate = (board: LogBoardState, server: ServerId, term: Term): boolean =>
   couldHaveVotedFor(board, server, server, term)
 
+/** Whether a candidate's own vote and those of `otherVoters` are a majority of the board's servers (§5.2). */
+export const winsElection = (otherVoters: readonly ServerId[], board: LogBoardState): boolean =>
+  otherVoters.length + 1 > board.length / 2
+
 /**
  * Returns the servers that can have reached `term` only by seeing it in an RPC reply, because no leader or
  * candidate can have told them. Returns `null` if the votes entered for that term are impossible.
  * @param logEnds Each server's last entry at the start of the term.
- * @param lowest Each server's least up-to-date log during the term. A server can vote after its log is
+ * @param leastUpToDate Each server's least up-to-date log during the term. A server can vote after its log is
  * overwritten.
  */
 export function findServersLearningTermFromReply(
@@ -44,24 +48,25 @@ export function findServersLearningTermFromReply(
   term: Term,
   logEnds: readonly LogEndPosition[],
   leader: ServerId | null,
-  lowest = logEnds,
+  leastUpToDate = logEnds,
 ): readonly ServerId[] | null {
   const awaitingReply: ServerId[] = []
   for (const { server, votedFor } of listLogBoardVotesInTerm(board, term)) {
     if (votedFor === server) continue
     if (votedFor !== 'nobody') {
       if (!couldHaveBeenCandidate(board, votedFor, term)) return null
-      if (!isLogEndUpToDate(logEndOf(logEnds, votedFor), logEndOf(lowest, server))) return null
+      if (!isLogEndUpToDate(logEndOf(logEnds, votedFor), logEndOf(leastUpToDate, server))) return null
     } else if (leader === null && findRejectedCandidate(board, term, logEnds, server) === null) {
-      const other = board.some(
-        (_, s) => s + 1 !== server && couldHaveBeenCandidate(board, serverId(s + 1), term),
-      )
-      if (!other || term === 1) return null
+      if (!couldHaveLearnedTermFromReply(board, server, term)) return null
       awaitingReply.push(server)
     }
   }
   return awaitingReply
 }
+
+/** The server must have sent its request in an earlier term, and another server must have started this one. */
+const couldHaveLearnedTermFromReply = (board: LogBoardState, server: ServerId, term: Term): boolean =>
+  term !== 1 && board.some((_, s) => s + 1 !== server && couldHaveBeenCandidate(board, serverId(s + 1), term))
 
 /** Returns a possible candidate in `term` that `server` would reject for its outdated log, or `null`. */
 export function findRejectedCandidate(

@@ -41,37 +41,49 @@ const ASSIGNMENT = /^\p{L}\d?[←=]\w+$/u
  * @param hasPairs Whether other logs are written as pairs, so that a lone `(1,2)` is a pair and not a list.
  */
 export function tokenizeLog(line: string, log: string, hasPairs: boolean): EntryToken[] {
-  let list = unwrapList(log, hasPairs).replace(/(?<=\d)·(?=\d)|→/g, ' ')
-  // Where spaces separate the entries, tabs only align them.
-  if (/\d +\d/.test(list)) list = list.replaceAll('\t', ' ')
-  const words = list.replaceAll(TAKEN, ' ').trim().split(/\s+/)
-  if ((words.length > 1 || hasPairs) && words.every((word) => /^\d+,\d+$/.test(word)))
-    list = list.replaceAll(',', '/')
+  const list = normalizeSeparators(unwrapList(log, hasPairs), hasPairs)
+  const groupDividers = findGroupDividers(list)
   const tokens: EntryToken[] = []
-  let previous = ''
+  let previousText = ''
   let divider: EntryToken | null = null
-  const hasPipeDividers = /\d[ ,]+\d/.test(list)
-  // Commas between runs of numbers, as in `1 1, 2 1`, may separate pairs or whole logs.
-  const runs = list.replace(new RegExp(GROUP, 'g'), '').split(',')
-  const hasCommaDividers = runs.filter((run) => /\d +\d/.test(run)).length > 1
   for (const { 0: text, index } of list.matchAll(TOKEN)) {
     const column = index + text.length
-    const last = tokens.at(-1)
-    if (text.startsWith(TAKEN) || (text === '|' && hasPipeDividers) || (text === ',' && hasCommaDividers)) {
-      if (last?.kind === 'entry')
+    const lastToken = tokens.at(-1)
+    if (text.startsWith(TAKEN) || groupDividers.includes(text)) {
+      if (lastToken?.kind === 'entry')
         divider ??= { kind: 'invalid', text: line.slice(index, column).trim(), column }
     } else if (/^[,|\t]$/.test(text)) {
-      if (text === previous) tokens.push({ kind: 'blank', text: '', column })
-    } else if (ASSIGNMENT.test(text) && last?.kind === 'entry' && last.command === null)
-      tokens[tokens.length - 1] = { ...last, command: text }
+      if (text === previousText) tokens.push({ kind: 'blank', text: '', column })
+    } else if (ASSIGNMENT.test(text) && lastToken?.kind === 'entry' && lastToken.command === null)
+      tokens[tokens.length - 1] = { ...lastToken, command: text }
     else {
       const token = { ...classify(text), text, column }
       if (divider !== null && token.kind === 'entry') tokens.push(divider)
       tokens.push(token)
     }
-    previous = text
+    previousText = text
   }
   return tokens
+}
+
+/** Turns decorative separators into spaces, and pairs such as `1,1 2,1` into `1/1 2/1`. Keeps the columns. */
+function normalizeSeparators(log: string, hasPairs: boolean): string {
+  let list = log.replace(/(?<=\d)·(?=\d)|→/g, ' ')
+  // Where spaces separate the entries, tabs only align them.
+  if (/\d +\d/.test(list)) list = list.replaceAll('\t', ' ')
+  const words = list.replaceAll(TAKEN, ' ').trim().split(/\s+/)
+  if ((words.length > 1 || hasPairs) && words.every((word) => /^\d+,\d+$/.test(word)))
+    list = list.replaceAll(',', '/')
+  return list
+}
+
+/** Returns the characters that divide this log into groups of entries, rather than into single ones. */
+function findGroupDividers(list: string): string[] {
+  const dividers = /\d[ ,]+\d/.test(list) ? ['|'] : []
+  // Commas between runs of numbers, as in `1 1, 2 1`, may separate pairs or whole logs.
+  const runs = list.replace(new RegExp(GROUP, 'g'), '').split(',')
+  if (runs.filter((run) => /\d +\d/.test(run)).length > 1) dividers.push(',')
+  return dividers
 }
 
 /** Removes the brackets around a whole log, as in `[1, 1, 2]` or `[(1,1), (2,1)]`, but not those of its only entry. */
@@ -110,12 +122,14 @@ function parseEntry(text: string): WrittenEntry | null {
     if (!/^[\p{L}"']/u.test(rest) || BLANK.test(rest) || (UNKNOWN.test(rest) && inside !== '')) return null
     commands.push(rest)
   }
+  // One character for each number: `t` for a term, `i` for an index, or `-` if it is unmarked.
   const marks = fields.map(({ mark }) => mark || '-').join('')
   if (!/^(?:[-t]|--|it|ti|[it]-|-[it])$/.test(marks)) return null
+  const isTermFirst = /^t.|.i$/.test(marks)
   const numbers = fields.map(({ digits }) => digits)
   return {
     kind: 'entry',
-    numbers: /^t.|.i$/.test(marks) ? numbers.toReversed() : numbers,
+    numbers: isTermFirst ? numbers.toReversed() : numbers,
     isOrdered: marks.length === 2 && marks !== '--',
     command: commands.length === 0 ? null : commands.join(', '),
   }

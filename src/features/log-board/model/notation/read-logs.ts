@@ -106,13 +106,15 @@ function readEntries(
         : { term: parseTerm(term, 1, nameOf(s)), command: readCommand(written[s]?.[i]?.command) },
     ),
   )
-  const runTogether =
-    logs.every(({ length }) => length <= 1) && written.flat().find(({ text }) => /^\d\d$/.test(text))
-  if (runTogether && indexRow === null)
-    context.notes.add(
-      t('“{token}” was read as a single term. Separate entries with spaces.', { token: runTogether.text }),
-    )
+  if (indexRow === null && logs.every(({ length }) => length <= 1)) noteTwoDigitTerm(written.flat(), context)
   return { logs, firstIndex: hasDummy ? 1 : first }
+}
+
+/** A log that is only `12` may have been meant as `1 2`. */
+function noteTwoDigitTerm(entries: readonly Entry[], { notes }: BoardTextContext): void {
+  const token = entries.find(({ text }) => /^\d\d$/.test(text))?.text
+  if (token !== undefined)
+    notes.add(t('“{token}” was read as a single term. Separate entries with spaces.', { token }))
 }
 
 /** Returns a log's entries. Blanks may only follow them, and an ellipsis may only precede them. */
@@ -124,25 +126,20 @@ function listEntries(
 ): Entry[] {
   const cells = tokens.slice(tokens[0]?.kind === 'omitted' ? 1 : 0)
   const entries = cells.filter((token) => token.kind === 'entry')
-  const end = cells.findLastIndex(({ kind }) => kind === 'entry')
+  const lastEntryPosition = cells.findLastIndex(({ kind }) => kind === 'entry')
   for (const [i, token] of cells.entries()) {
     if (token.kind === 'entry') continue
-    if (i < end && (token.kind === 'blank' || token.kind === 'unknown')) {
+    if (i < lastEntryPosition && (token.kind === 'blank' || token.kind === 'unknown')) {
       // A pair carries its own index, which the position in the line may not match.
       const isPair = entries[0]?.numbers.length === 2 && indexRow === null
       failAtServer(server, isPair ? describeNonEntry(token) : describeGap((indexRow?.first ?? 1) + i))
     }
     if (/^[,|]$/.test(token.text)) failAtServer(server, describeDivider(token.text))
     if (token.kind !== 'blank') failAtServer(server, describeNonEntry(token))
-    if (end >= 0 && token.text !== '')
+    if (entries.length > 0 && token.text !== '')
       notes.add(t('“{token}” at the end of a log was read as no entry.', { token: token.text }))
   }
-  // A bracket or a T on only some entries means something that the board cannot know.
-  const getStyle = ({ text, command }: Entry) =>
-    command === null ? /^\D?/.exec(text)?.[0].toLowerCase() : null
-  const [first, ...others] = entries.filter((entry) => getStyle(entry) !== null)
-  const odd = first && others.find((entry) => getStyle(entry) !== getStyle(first))
-  if (first && odd) failAtServer(server, describeMixedNotation(first, odd))
+  checkSameStyle(entries, server)
   if (entries.length > MAX_LOG_BOARD_ENTRIES)
     failAtServer(
       server,
@@ -152,6 +149,15 @@ function listEntries(
       }),
     )
   return entries
+}
+
+/** A bracket or a T on only some entries means something that the board cannot know. */
+function checkSameStyle(entries: readonly Entry[], server: string): void {
+  const getStyle = ({ text, command }: Entry) =>
+    command === null ? /^\D?/.exec(text)?.[0].toLowerCase() : null
+  const [first, ...others] = entries.filter((entry) => getStyle(entry) !== null)
+  const odd = first && others.find((entry) => getStyle(entry) !== getStyle(first))
+  if (first && odd) failAtServer(server, describeMixedNotation(first, odd))
 }
 
 const describeGap = (index: number): string =>
