@@ -82,7 +82,12 @@ function explainElectionTimeout(
   const messages = new MessageLog()
   replay(history, first, timeout, periods, messages)
   if (periods.all.length > 0)
-    return explainMissedHeartbeats(world, id, periods.all, messages, timeout, duration)
+    return explainMissedHeartbeats(
+      world,
+      { follower: id, duration, event: timeout.event - 1 },
+      periods.all,
+      messages,
+    )
   const { currentTerm: term } = hostOf(world, id).server
   const noLeader: Weighted = [{ kind: 'NoLeader', term, event: timeout.cause }, 0]
   if (candidate === null) {
@@ -122,54 +127,94 @@ function explainLostQuorum(
   return timeoutCauses
 }
 
-/** @param duration How long the follower's election timer ran, in µs of simulated time. */
+/** The time in which a follower's election timer ran out. */
+interface HeartbeatWait {
+  readonly follower: ServerId
+  /** In µs of simulated time. */
+  readonly duration: number
+  /** The last event before the timeout. */
+  readonly event: number
+}
+
+/** These are less than one heartbeat, so `rank` keeps such a cause only if nothing weighs more. */
+const JUST_ELECTED_WEIGHT = 0.9
+const TIGHT_TIMEOUT_WEIGHT = 0.8
+
 function explainMissedHeartbeats(
   world: World,
-  follower: ServerId,
+  wait: HeartbeatWait,
   periods: readonly LeadershipPeriod[],
   messages: MessageLog,
-  timeout: ExecutedEvent,
-  duration: number,
 ): Weighted[] {
   const { heartbeatInterval: interval } = world.settings
-  const faults = messages.list(world).filter(({ kind, to }) => to === follower && isHeartbeat(kind))
-  const event = timeout.event - 1
-  const speedOf = (id: ServerId) => hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
+  const faults = messages.list(world).filter(({ kind, to }) => to === wait.follower && isHeartbeat(kind))
+  const leaderCauses = periods.flatMap((period) => {
+    const linkFaults = faults.filter(({ from }) => from === period.leader)
+    return [
+      ...weighMessageFaults(linkFaults, 'heartbeat', interval),
+      ...weighInterruptions(period, interval),
+      ...weighLeaderState(world, wait, period, linkFaults),
+      ...weighRareHeartbeats(world, wait, period),
+    ]
+  })
+  return [...leaderCauses, ...weighFastClock(world, wait)]
+}
+
+/** Weighs the heartbeats that a leader skipped, or did not send while it was paused. */
+function weighInterruptions({ leader, pause, skips }: LeadershipPeriod, interval: Micros): Weighted[] {
   const weighted: Weighted[] = []
-  for (const { leader, electedAt, pause, skips, end } of periods) {
-    const own = faults.filter(({ from }) => from === leader)
-    weighted.push(...weighMessageFaults(own, 'heartbeat', interval))
-    const [skip] = skips
-    if (skip !== undefined) weighted.push([{ kind: 'SkippedHeartbeats', leader, event: skip }, skips.length])
-    if (pause !== null)
-      weighted.push([
-        { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
-        pause.duration / interval,
-      ])
-    if (end !== null) weighted.push([end.timeoutCause, end.duration / interval])
-    else if (findPeer(hostOf(world, leader).server, follower) === undefined)
-      weighted.push([{ kind: 'Removed', leader, follower, event }, duration / interval])
-    else if (electedAt >= 0 && skip === undefined && own.every(({ fate }) => fate === 'InFlight'))
-      weighted.push([{ kind: 'JustElected', leader, event: electedAt }, 0.9])
-    else if (speedOf(leader) < 1)
-      weighted.push([
-        { kind: 'SlowClock', server: leader, event },
-        ((1 - speedOf(leader)) * duration) / interval,
-      ])
-    // The timeout leaves little or no room for the next heartbeat, even if nothing else goes wrong.
-    if (2 * interval > duration * speedOf(follower) && end === null)
-      weighted.push([
-        { kind: 'RareHeartbeats', leader, interval, event },
-        interval > duration * speedOf(follower) ? 1 : 0.8,
-      ])
-  }
-  if (speedOf(follower) > 1)
+  const [firstSkip] = skips
+  if (firstSkip !== undefined)
+    weighted.push([{ kind: 'SkippedHeartbeats', leader, event: firstSkip }, skips.length])
+  if (pause !== null)
     weighted.push([
-      { kind: 'FastClock', server: follower, event },
-      ((speedOf(follower) - 1) * duration) / interval,
+      { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
+      pause.duration / interval,
     ])
   return weighted
 }
+
+/** Weighs the first that applies: the leader no longer leads, has removed the follower, is new, or has a slow clock. */
+function weighLeaderState(
+  world: World,
+  { follower, duration, event }: HeartbeatWait,
+  { leader, electedAt, skips, end }: LeadershipPeriod,
+  linkFaults: readonly MessageFault[],
+): Weighted[] {
+  const { heartbeatInterval: interval } = world.settings
+  if (end !== null) return [[end.timeoutCause, end.duration / interval]]
+  if (findPeer(hostOf(world, leader).server, follower) === undefined)
+    return [[{ kind: 'Removed', leader, follower, event }, duration / interval]]
+  if (electedAt >= 0 && skips.length === 0 && linkFaults.every(({ fate }) => fate === 'InFlight'))
+    return [[{ kind: 'JustElected', leader, event: electedAt }, JUST_ELECTED_WEIGHT]]
+  const speed = getClockSpeed(world, leader)
+  const timeLost = (1 - speed) * duration
+  return speed < 1 ? [[{ kind: 'SlowClock', server: leader, event }, timeLost / interval]] : []
+}
+
+/** A timeout of less than two intervals leaves little or no room for the next heartbeat, even without a fault. */
+function weighRareHeartbeats(
+  world: World,
+  { follower, duration, event }: HeartbeatWait,
+  { leader, end }: LeadershipPeriod,
+): Weighted[] {
+  const { heartbeatInterval: interval } = world.settings
+  const timeoutOnOwnClock = duration * getClockSpeed(world, follower)
+  if (end !== null || timeoutOnOwnClock >= 2 * interval) return []
+  const weight = timeoutOnOwnClock < interval ? 1 : TIGHT_TIMEOUT_WEIGHT
+  return [[{ kind: 'RareHeartbeats', leader, interval, event }, weight]]
+}
+
+function weighFastClock(world: World, { follower, duration, event }: HeartbeatWait): Weighted[] {
+  const speed = getClockSpeed(world, follower)
+  if (speed <= 1) return []
+  const timeGained = (speed - 1) * duration
+  return [[{ kind: 'FastClock', server: follower, event }, timeGained / world.settings.heartbeatInterval]]
+}
+
+/** Returns 1 for a clock without drift, and more for a fast one. */
+const getClockSpeed = (world: World, id: ServerId): number =>
+  hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
 
 /** Groups the faults on one link by fate. A holdup weighs as many heartbeat intervals as it lasted. */
 function weighMessageFaults(

@@ -149,13 +149,17 @@ function findSegments(
     if (owner === segment) placed.push({ line, segment })
   }
   // Lines that are grouped by server are merged by time. Without a clock, the nth starts are taken to coincide.
-  const switches = lines.filter((line, i) => i > 0 && line.node !== lines[i - 1]?.node).length
-  if (hasSteadyClocks && switches < 4 * segments.length)
-    placed.sort((a, b) => (a.line.at ?? 0) - (b.line.at ?? 0))
-  else if (switches < latest.size) placed.sort((a, b) => a.segment.ordinal - b.segment.ordinal)
+  const serverChanges = lines.filter((line, i) => i > 0 && line.node !== lines[i - 1]?.node).length
+  const isMostlyGrouped = serverChanges < INTERLEAVED_CHANGES_PER_SEGMENT * segments.length
+  const hasOneGroupPerServer = serverChanges < latest.size
+  if (hasSteadyClocks && isMostlyGrouped) placed.sort((a, b) => (a.line.at ?? 0) - (b.line.at ?? 0))
+  else if (hasOneGroupPerServer) placed.sort((a, b) => a.segment.ordinal - b.segment.ordinal)
   recordPositions(placed)
   return segments.sort((a, b) => a.start - b.start)
 }
+
+/** A file that changes from one server to another at least this often is taken to be in the order of events. */
+const INTERLEAVED_CHANGES_PER_SEGMENT = 4
 
 /** Returns an empty segment, and marks the server's previous one as continued. */
 function openSegment(node: string, previous: Segment | undefined): Segment {
