@@ -1,11 +1,13 @@
 import { type KeyboardEvent, useId, useState } from 'react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addInterventions } from '#services/actions/edit.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { formatLatencyRange, getInheritedLinkSettings } from '#ui/cluster/selectors/link-latencies.ts'
-import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import type { DialogPage } from './dialog-page.ts'
 import {
   formatLinkLatencies,
   LINK_LATENCY_LIMITS,
@@ -14,8 +16,29 @@ import {
 } from './link-latency-text.ts'
 import './links-page.css'
 
+export const LINKS_PAGE_TITLE = t('Links')
+
 /** The page of the settings dialog with a table of latencies, which has one cell for each pair of servers. */
-export function LinksPage() {
+export function useLinksPage(): DialogPage {
+  const run = useRun()
+  const isChanged = useRunState(({ frame }) => frame !== null && frame.links.length > 0)
+  return {
+    title: LINKS_PAGE_TITLE,
+    content: <LinksPage />,
+    warnings: [],
+    isChanged,
+    reset: () => resetLinks(run),
+  }
+}
+
+function resetLinks(run: Run): void {
+  run.withSettledFrame(({ links }) => {
+    const resets = links.map(({ from, to }) => ({ kind: 'SetLink', from, to, settings: null }) as const)
+    if (resets.length > 0) addInterventions(run, resets)
+  })
+}
+
+function LinksPage() {
   const frame = useThrottledRunState((state) => state.frame)
   const errorsId = useId()
   const [invalidLinks, setInvalidLinks] = useState<readonly string[]>([])
@@ -26,10 +49,10 @@ export function LinksPage() {
   const setInvalid = (link: string, isInvalid: boolean) =>
     setInvalidLinks((links) => [...links.filter((other) => other !== link), ...(isInvalid ? [link] : [])])
   return (
-    <section className="settings-group links-page" aria-label={TITLE}>
-      <h3>{TITLE}</h3>
+    <section className="settings-group links-page" aria-label={TABLE_TITLE}>
+      <h3>{TABLE_TITLE}</h3>
       <div className="links-table">
-        <table aria-label={TITLE}>
+        <table aria-label={TABLE_TITLE}>
           <thead>
             <tr>
               <td />
@@ -89,7 +112,7 @@ export function LinksPage() {
 export const findFirstLatencyCell = (): HTMLElement | null =>
   document.querySelector('.links-table input[data-running]:enabled')
 
-const TITLE = t('One-way latency of each link, in ms')
+const TABLE_TITLE = t('One-way latency of each link, in ms')
 
 interface CellProps {
   readonly frame: Frame

@@ -10,6 +10,7 @@ import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { Segments } from '#ui/components/Segments.tsx'
 import { NumberSettingInput } from './NumberSettingInput.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
+import { WarningNotice } from './WarningNotice.tsx'
 
 interface Props {
   readonly definition: SettingDefinition
@@ -80,9 +81,7 @@ export const SettingField = memo(function SettingField(props: Props) {
       )}
       <SettingDescription id={`${id}-about`} about={definition.about} rule={definition.rule} />
       {warnings.map((sentence) => (
-        <p className="notice setting-warning" key={sentence}>
-          {sentence}
-        </p>
+        <WarningNotice key={sentence} sentence={sentence} />
       ))}
     </div>
   )

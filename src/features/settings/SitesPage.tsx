@@ -6,16 +6,38 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { SettingsWarning } from '#core/scenario/settings/warnings.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import { CLIENT_IDS, findSiteIndex, MAX_SITE_LATENCY } from '#core/simulation/model/topology.ts'
+import {
+  CLIENT_IDS,
+  findSiteIndex,
+  MAX_SITE_LATENCY,
+  type Topology,
+} from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { addIntervention } from '#services/actions/edit.ts'
-import { formatClientPlace, listClientPlaces } from '#services/actions/sites.ts'
+import { addIntervention, addInterventions } from '#services/actions/edit.ts'
+import { formatClientPlace, listClientPlaces, listInterventionsToFlatten } from '#services/actions/sites.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import type { DialogPage } from './dialog-page.ts'
+import { WarningNotice } from './WarningNotice.tsx'
 import './sites-page.css'
 
+export const SITES_PAGE_TITLE = t('Sites')
+
 /** The page of the settings dialog that sets up sites, edits their latencies, and places servers and clients. */
-export function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }) {
+export function useSitesPage(topology: Topology, allWarnings: readonly SettingsWarning[]): DialogPage {
+  const run = useRun()
+  const warnings = allWarnings.filter(({ isAboutSites }) => isAboutSites)
+  const resets = listInterventionsToFlatten(topology)
+  return {
+    title: SITES_PAGE_TITLE,
+    content: <SitesPage warnings={warnings} />,
+    warnings,
+    isChanged: resets.length > 0,
+    reset: () => addInterventions(run, resets),
+  }
+}
+
+function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
@@ -96,9 +118,7 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
         {t('Each message’s latency varies by up to 10%. Settings for an individual link take precedence.')}
       </p>
       {warnings.map(({ sentence }) => (
-        <p key={sentence} className="notice setting-warning">
-          {sentence}
-        </p>
+        <WarningNotice key={sentence} sentence={sentence} />
       ))}
     </section>
   )

@@ -38,6 +38,8 @@ export function useDraftSettings() {
   return { settings, clockRates, draft, commit, disabled }
 }
 
+export type DraftSettings = ReturnType<typeof useDraftSettings>
+
 /**
  * Scrolls the dialog to the setting `key` and focuses its input. Without a key, it only scrolls to the first
  * element that matches `fallbackSelector`, if any.
