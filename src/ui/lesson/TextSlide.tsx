@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { type PointerEvent, useRef } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { parseTextBlocks } from '#content/narration/text-blocks.ts'
 import { useShrinkTextToFit } from '../hooks/use-shrink-text-to-fit.ts'
@@ -11,17 +11,25 @@ const MIN_TEXT_SCALE = 0.5
 /** A longer paragraph would take too much of an image's height, in characters. */
 const MAX_CAPTION_LENGTH = 160
 
+interface Props {
+  readonly step: Pick<LessonStep, 'title' | 'text' | 'image'>
+  /** Called on a click or tap. Everything around the image counts as the text. */
+  readonly onPartClick?: ((part: 'text' | 'image') => void) | undefined
+}
+
 /**
  * The picture of a text step: its title, its text and any image, as large as the room allows. A title alone is
  * centered. A short paragraph goes below the image, and any other text beside it.
  */
-export function TextSlide({ step }: { readonly step: Pick<LessonStep, 'title' | 'text' | 'image'> }) {
+export function TextSlide({ step, onPartClick }: Props) {
   const { title, text, image } = step
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box, MIN_TEXT_SCALE)
+  const reportClick = ({ target }: PointerEvent) =>
+    onPartClick?.(target instanceof HTMLImageElement ? 'image' : 'text')
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: A long text scrolls.
-    <div className="text-slide" ref={box} tabIndex={0}>
+    <div className="text-slide" ref={box} tabIndex={0} onPointerUp={reportClick}>
       <div
         data-title-only={(text.trim() === '' && !image) || undefined}
         data-image={image && (isCaption(text) ? 'above' : 'beside')}

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
-import { type CSSProperties, type ReactNode, useMemo, useRef } from 'react'
+import { type CSSProperties, type PointerEvent, type ReactNode, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -24,6 +24,9 @@ import { getSlideText, type SlideOption, type SlideText } from './slide-text.ts'
 import '../lesson/step-content.css'
 import './slide.css'
 
+/** A part of a slide that its author writes or chooses. */
+export type SlidePart = 'title' | 'text' | 'image'
+
 interface Props {
   /** The size in CSS pixels below which text does not go, however small the slide is. */
   readonly minFontSize?: number
@@ -31,6 +34,8 @@ interface Props {
   readonly replacement?: { readonly title: ReactNode; readonly text: ReactNode } | undefined
   /** Takes the place of the step's picture, such as a live experiment in place of a still one. */
   readonly picture?: ReactNode
+  /** Called on a click or tap, except on a cluster, an experiment or `picture`. The margins count as the text. */
+  readonly onPartClick?: ((part: SlidePart) => void) | undefined
   /** Further parts of the picture, such as the debugger. */
   readonly children?: ReactNode
 }
@@ -42,15 +47,20 @@ const MIN_TITLE_SCALE = 0.7
  * The current step of the run, which may be frozen, as a slide: a title, one picture and a line of text. It fills its
  * container, which must give it a size, and scales with it. The picture is the element `.slide-picture`.
  */
-export function Slide({ minFontSize = 0, replacement, picture, children }: Props) {
+export function Slide({ minFontSize = 0, replacement, picture, onPartClick, children }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const fontSize = Math.max(minFontSize, getSlideFontSize(useElementSize(box, { width: 1280, height: 720 })))
   const titleBox = useRef<HTMLDivElement>(null)
+  const pictureBox = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(titleBox, MIN_TITLE_SCALE)
   const step = useCurrentStep()
   const { shown, rings } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
   const isPlaying = useLessonState(({ isAnimating, attempt }) => isAnimating || attempt?.phase === 'showing')
+  const reportClick = ({ target }: PointerEvent) => {
+    if (pictureBox.current?.contains(target as Node)) return
+    onPartClick?.(titleBox.current?.contains(target as Node) ? 'title' : 'text')
+  }
   return (
     <div
       className="slide"
@@ -60,6 +70,7 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
       data-animating={isPlaying || undefined}
       data-asking={isAsking || undefined}
       data-title-only={(!replacement && step && hasOnlyTitle(step)) || undefined}
+      onPointerUp={reportClick}
     >
       <div className="slide-layout">
         <section
@@ -78,8 +89,8 @@ export function Slide({ minFontSize = 0, replacement, picture, children }: Props
           </div>
           {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...shown} />}
         </section>
-        <div className="slide-picture" data-subject={usePictureSubject(true)}>
-          {picture ?? <Picture fontSize={fontSize} />}
+        <div className="slide-picture" ref={pictureBox} data-subject={usePictureSubject(true)}>
+          {picture ?? <Picture fontSize={fontSize} onPartClick={onPartClick} />}
           {children}
         </div>
         {/* These keep room for the longest words, so that the picture never moves within a step. */}
@@ -121,13 +132,14 @@ function useSlideText(): { shown: SlideText; rings: readonly SlideText[] } {
   return { shown, rings: [open, answered] }
 }
 
-function Picture({ fontSize }: { readonly fontSize: number }) {
+function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { readonly fontSize: number }) {
   const step = useCurrentStep()
   // A close-up needs the width more than the rules do.
   const hasRules = useCloseUp().ring === undefined
   if (step?.experiment !== undefined)
     return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
-  if (step?.scene === null) return <TextSlide key={step.id} step={{ ...step, title: '' }} />
+  if (step?.scene === null)
+    return <TextSlide key={step.id} step={{ ...step, title: '' }} onPartClick={onPartClick} />
   return (
     <>
       <StepPicture isLesson={false} minFontSize={fontSize} hasAudience />

@@ -12,23 +12,49 @@ interface Props extends TitleSlideFields {
   readonly heading?: 'h1' | 'h2'
   /** Goes below the words. */
   readonly footnote?: ReactNode
+  /** Called on a click or tap on one of the lines. */
+  readonly onLineClick?: (line: 'title' | 'description' | 'author' | 'course') => void
   /** Go below the picture. */
   readonly children?: ReactNode
 }
 
 /** The first or last slide of a lesson. It fills its container, which must give it a size, and scales with it. */
 export function TitleSlide(props: Props) {
-  const { title, description, author, course, image, heading: Heading = 'h1', footnote, children } = props
+  const {
+    title,
+    description,
+    author,
+    course,
+    image,
+    heading: Heading = 'h1',
+    footnote,
+    onLineClick,
+    children,
+  } = props
   const words = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(words, MIN_TEXT_SCALE)
   return (
     <div className="title-slide">
       <div className="title-slide-layout">
         <div className="title-slide-words" ref={words}>
-          <Heading className="title-slide-title">{title}</Heading>
-          {description && <p className="title-slide-description">{description}</p>}
-          {author && <p className="title-slide-author">{author}</p>}
-          {course && <p className="title-slide-course">{course}</p>}
+          <Heading className="title-slide-title" onPointerUp={() => onLineClick?.('title')}>
+            {title}
+          </Heading>
+          {description && (
+            <p className="title-slide-description" onPointerUp={() => onLineClick?.('description')}>
+              {description}
+            </p>
+          )}
+          {author && (
+            <p className="title-slide-author" onPointerUp={() => onLineClick?.('author')}>
+              {author}
+            </p>
+          )}
+          {course && (
+            <p className="title-slide-course" onPointerUp={() => onLineClick?.('course')}>
+              {course}
+            </p>
+          )}
           {footnote}
         </div>
         <div className="title-slide-picture">

@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react'
-import { type PointerEvent, useEffect } from 'react'
+import { useEffect } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,7 +15,7 @@ import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/TextSlide.tsx'
-import { Slide } from '#ui/slide/Slide.tsx'
+import { Slide, type SlidePart } from '#ui/slide/Slide.tsx'
 import { TitleSlide } from '#ui/slide/TitleSlide.tsx'
 import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getMoment } from '../state/moments.ts'
@@ -37,25 +37,10 @@ export function SlidePane() {
     return startPickingHighlights(run, (target) => session.edit((draft) => toggleHighlight(draft, target)))
   }, [run, session, isAtStep])
   if (step === undefined) return <TitlePane />
-  const isBlank = isTextStep(step) && step.title + step.text === '' && step.question === null && !step.image
   return (
     <section className="editor-slide-pane" aria-label={t('Slide')}>
       <div className="editor-slide-room">
-        <div className="editor-slide" onPointerUp={editClickedText}>
-          <Slide
-            minFontSize={MIN_FONT_SIZE_PX}
-            replacement={
-              isBlank
-                ? { title: <h2>{t('Add a title')}</h2>, text: null }
-                : isAtStep
-                  ? undefined
-                  : { title: <AwayBar step={step} />, text: <LiveCaption /> }
-            }
-            picture={
-              isBlank ? <TextSlide step={{ title: '', text: `- ${t('Add your points')}` }} /> : undefined
-            }
-          />
-        </div>
+        <div className="editor-slide">{renderSlide(step, isAtStep)}</div>
       </div>
       {step.scene !== null && (
         <div className="editor-cluster-controls">
@@ -77,29 +62,49 @@ export function SlidePane() {
   )
 }
 
+/** Shows prompts in a blank step, and the live caption while the playhead is away from the step. */
+function renderSlide(step: LessonStep, isAtStep: boolean) {
+  if (isBlank(step))
+    return (
+      <Slide
+        minFontSize={MIN_FONT_SIZE_PX}
+        replacement={{ title: <h2>{t('Add a title')}</h2>, text: null }}
+        picture={<TextSlide step={{ title: '', text: `- ${t('Add your points')}` }} onPartClick={editPart} />}
+        onPartClick={editPart}
+      />
+    )
+  if (isAtStep) return <Slide minFontSize={MIN_FONT_SIZE_PX} onPartClick={editPart} />
+  return (
+    <Slide
+      minFontSize={MIN_FONT_SIZE_PX}
+      replacement={{ title: <AwayBar step={step} />, text: <LiveCaption /> }}
+      // Buttons have taken the title's place.
+      onPartClick={(part) => part !== 'title' && editPart(part)}
+    />
+  )
+}
+
+const isBlank = (step: LessonStep): boolean =>
+  isTextStep(step) && step.title + step.text === '' && step.question === null && !step.image
+
+const editPart = (part: SlidePart): void => focusStepField(part === 'image' ? 'alt' : part)
+
 /** The title slide, with a prompt in place of each empty line. */
 function TitlePane() {
   const lesson = useEditorState(({ draft }) => draft?.lesson)
   if (lesson === undefined) return null
   const { title, author, course } = lesson
-  const editClickedLine = ({ target }: PointerEvent) => {
-    const name = TITLE_LINES.find((name) => (target as Element).closest(`.title-slide-${name}`))
-    if (name !== undefined) focusStepField(name)
-  }
   return (
     <section className="editor-slide-pane" aria-label={t('Slide')}>
       <div className="editor-slide-room">
-        <div
-          className="editor-slide"
-          data-empty={TITLE_LINES.filter((name) => !lesson[name]).join(' ')}
-          onPointerUp={editClickedLine}
-        >
+        <div className="editor-slide" data-empty={TITLE_LINES.filter((name) => !lesson[name]).join(' ')}>
           <TitleSlide
             {...lesson}
             heading="h2"
             title={title || t('Add a title')}
             author={author || t('Add your name')}
             course={course || t('Add your course')}
+            onLineClick={focusStepField}
           />
         </div>
       </div>
@@ -108,15 +113,6 @@ function TitlePane() {
 }
 
 const TITLE_LINES = ['title', 'description', 'author', 'course'] as const
-
-/** A click on the slide's title or text leads to its field. */
-function editClickedText({ target }: PointerEvent): void {
-  if (!(target instanceof Element) || target.closest('.editor-away') !== null) return
-  if (target.closest('.slide-heading') !== null) focusStepField('title')
-  else if (target.matches('.lesson-image')) focusStepField('alt')
-  else if (target.closest('.slide-picture') === null || target.closest('.text-slide') !== null)
-    focusStepField('text')
-}
 
 /** These questions are tied to their moment. */
 const FIXED_QUESTIONS: readonly unknown[] = ['decide', 'goal', 'what if']
