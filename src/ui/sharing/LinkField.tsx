@@ -11,12 +11,21 @@ interface Props {
   readonly detail?: ReactNode
   /** Called when the user copies the link out of the field. */
   readonly onCopy?: () => void
+  /** Says where the link works. Defaults to a collapsed `LocalLinkNotice`. */
+  readonly notice?: ReactNode
   /** The buttons. */
   readonly children: ReactNode
 }
 
 /** Shows a link to share, and says where it works. */
-export function LinkField({ url, label = t('Link'), detail, onCopy, children }: Props) {
+export function LinkField({
+  url,
+  label = t('Link'),
+  detail,
+  onCopy,
+  notice = <LocalLinkNotice />,
+  children,
+}: Props) {
   const id = useId()
   return (
     <div className="share-link">
@@ -32,7 +41,7 @@ export function LinkField({ url, label = t('Link'), detail, onCopy, children }: 
         onFocus={({ currentTarget }) => currentTarget.select()}
         onCopy={onCopy}
       />
-      <LocalLinkNotice />
+      {notice}
       <div className="button-row">{children}</div>
     </div>
   )
