@@ -1,7 +1,7 @@
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { hostedAddressStore } from '#services/sharing/public-address.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -98,39 +98,56 @@ type DeckState =
   | { readonly kind: 'failed'; readonly message: string }
   | { readonly kind: 'ready'; readonly deck: PrintedDeck }
 
+/** Prepares the slides, and starts over when the hosted copy's address changes, because their links start with it. */
 function usePrintedDeck(fragment: string): DeckState {
   const mainRun = useRun()
   const [state, setState] = useState<DeckState>({ kind: 'loading', done: 0 })
-  const hostedAddress = useStore(hostedAddressStore)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the slides' links start with the address
   useEffect(() => {
-    const controller = new AbortController()
-    const { signal } = controller
-    const report = (next: DeckState) => signal.aborted || setState(next)
-    const prepare = async (): Promise<DeckState> => {
-      // The page shows its progress while the pictures' code downloads.
-      const [{ loadDeck }, { renderSlides }, { PrintTitleSlide }] = await Promise.all([
-        import('./deck.ts'),
-        import('./render-slides.tsx'),
-        import('./PrintTitleSlide.tsx'),
-      ])
-      const deck = await loadDeck(fragment, mainRun)
-      if (typeof deck === 'string') return { kind: 'failed', message: deck }
-      const onProgress = (done: number) => report({ kind: 'loading', done })
-      const titleSlide = <PrintTitleSlide deck={deck} />
-      const slides = await renderSlides(deck, titleSlide, copySlide, { signal, onProgress })
-      return { kind: 'ready', deck: { ...deck, slides } }
+    let cancel = startPreparingDeck(fragment, mainRun, setState)
+    const unsubscribe = hostedAddressStore.subscribe(() => {
+      cancel()
+      cancel = startPreparingDeck(fragment, mainRun, setState)
+    })
+    return () => {
+      unsubscribe()
+      cancel()
     }
-    report({ kind: 'loading', done: 0 })
-    prepare().then(report, () =>
-      report({
-        kind: 'failed',
-        message: t('The slides could not be prepared. Reload the page to try again.'),
-      }),
-    )
-    return () => controller.abort()
-  }, [fragment, mainRun, hostedAddress])
+  }, [fragment, mainRun])
   return state
+}
+
+/** Reports the progress and then the outcome to `onChange`. Returns a function that cancels the work. */
+function startPreparingDeck(
+  fragment: string,
+  mainRun: Run,
+  onChange: (state: DeckState) => void,
+): () => void {
+  const controller = new AbortController()
+  const { signal } = controller
+  const report = (state: DeckState) => signal.aborted || onChange(state)
+  const onProgress = (done: number) => report({ kind: 'loading', done })
+  onProgress(0)
+  prepareDeck(fragment, mainRun, { signal, onProgress }).then(report, () =>
+    report({ kind: 'failed', message: t('The slides could not be prepared. Reload the page to try again.') }),
+  )
+  return () => controller.abort()
+}
+
+async function prepareDeck(
+  fragment: string,
+  mainRun: Run,
+  options: { signal: AbortSignal; onProgress: (done: number) => void },
+): Promise<DeckState> {
+  // The page shows its progress while the pictures' code downloads.
+  const [{ loadDeck }, { renderSlides }, { PrintTitleSlide }] = await Promise.all([
+    import('./deck.ts'),
+    import('./render-slides.tsx'),
+    import('./PrintTitleSlide.tsx'),
+  ])
+  const deck = await loadDeck(fragment, mainRun)
+  if (typeof deck === 'string') return { kind: 'failed', message: deck }
+  const slides = await renderSlides(deck, <PrintTitleSlide deck={deck} />, copySlide, options)
+  return { kind: 'ready', deck: { ...deck, slides } }
 }
 
 /** The copy has no event handlers, so its controls are only illustrations. */

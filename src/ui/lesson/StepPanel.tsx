@@ -63,6 +63,9 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   )
 }
 
+const TEXT_AND_INPUTS = '.step-text, .question-option, .question-number'
+const GOAL_BUTTONS = '.goal-actions'
+
 /**
  * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option or button. It is measured
  * once for each step, so that feedback does not resize the picture. Returns the ref for the panel's content.
@@ -71,24 +74,24 @@ function useNeededHeight(isShown: boolean) {
   const ref = useRef<HTMLDivElement>(null)
   const step = useLessonState((state) => (state.isAnimating ? undefined : getCurrentStep(state)))
   // A goal's buttons appear once its attempt has been set up.
-  const hasAttempt = useLessonState(({ attempt }) => attempt !== null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `hasAttempt` changes what is measured.
+  const neededParts = useLessonState(({ attempt }) =>
+    attempt === null ? TEXT_AND_INPUTS : `${TEXT_AND_INPUTS}, ${GOAL_BUTTONS}`,
+  )
   useLayoutEffect(() => {
     const content = ref.current
     if (content === null || !isShown || step === undefined) return
-    const measure = () => measureNeededHeight(content)
+    const measure = () => measureNeededHeight(content, neededParts)
     measure()
     addEventListener('resize', measure)
     return () => removeEventListener('resize', measure)
-  }, [isShown, step, hasAttempt])
+  }, [isShown, step, neededParts])
   return ref
 }
 
-function measureNeededHeight(content: HTMLElement): void {
+/** Measures down to the last element that matches the selector `neededParts`. */
+function measureNeededHeight(content: HTMLElement, neededParts: string): void {
   const panel = content.parentElement
-  const last = [
-    ...content.querySelectorAll('.step-text, .question-option, .question-number, .goal-actions'),
-  ].at(-1)
+  const last = [...content.querySelectorAll(neededParts)].at(-1)
   if (panel === null || last === undefined) return
   const overflow =
     last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
