@@ -60,12 +60,21 @@ export async function decodeUrlFragment(
   const [, compression, text] = new RegExp(`^${prefix}(\\d{1,4})\\.([\\w-]*)[^\\w-]*$`).exec(bare) ?? []
   if (compression === undefined || text === undefined) return 'damaged'
   if (Number(compression) > DEFLATED) return 'newer version'
-  const read = (data: string) => readBody(Number(compression), data, limits)
-  let body = read(text)
-  // Markdown leaves a final underscore out of an automatic link. The checksum shows whether that is what is missing.
-  if (body === 'cut short' && typeof read(`${text}_`) !== 'string') body = read(`${text}_`)
+  const body = readBodyRestoringUnderscore(Number(compression), text, limits)
   if (typeof body === 'string' || Number(compression) === PLAIN) return body
   return (await inflate(body, limits.payloadBytes)) ?? 'damaged'
+}
+
+/** Markdown leaves a final underscore out of an automatic link. The checksum shows whether that is what is missing. */
+function readBodyRestoringUnderscore(
+  compression: number,
+  text: string,
+  limits: FragmentLimits,
+): Uint8Array | UrlFragmentDecodeFailure {
+  const body = readBody(compression, text, limits)
+  if (body !== 'cut short') return body
+  const restored = readBody(compression, `${text}_`, limits)
+  return typeof restored === 'string' ? 'cut short' : restored
 }
 
 /**
