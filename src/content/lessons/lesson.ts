@@ -220,10 +220,30 @@ export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null |
   a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
 /**
+ * Returns the index at which a moment of a run belongs among the steps: after the run's last step at or before that
+ * moment, or else before its first step. Only the stretch of steps around `index` is searched.
+ * @param at The moment's simulated time, in µs.
+ */
+export function findMomentInsertionIndex(
+  steps: readonly LessonStep[],
+  index: number,
+  at: number,
+  isThisRun: (scene: Scenario) => boolean,
+): number {
+  const { start, stretch } = findRunStretch(steps, index, isThisRun)
+  const lastPassed = stretch.findLastIndex(
+    (step) => step.scene !== null && isThisRun(step.scene) && step.at <= at,
+  )
+  if (lastPassed !== -1) return start + lastPassed + 1
+  const firstWithRun = stretch.findIndex(({ scene }) => scene !== null)
+  return start + Math.max(0, firstWithRun)
+}
+
+/**
  * Returns the steps around `index` that no other run interrupts, and the index of the first. A run can appear in
  * several such stretches. Steps without a run interrupt none.
  */
-export function findRunStretch(
+function findRunStretch(
   steps: readonly LessonStep[],
   index: number,
   isThisRun: (scene: Scenario) => boolean,

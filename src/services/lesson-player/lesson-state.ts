@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import {
   BLANK_LESSON,
-  findRunStretch,
+  findMomentInsertionIndex,
   isSameScene,
   type Lesson,
   type LessonStep,
@@ -288,9 +288,7 @@ export function getReachedStepIndex(run: Run, state: LessonState): number {
 
 /** A run can appear in several places. This looks only at the stretch of steps around the current one. */
 function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: number): number {
-  const { start, stretch } = findRunStretch(steps, index, (scene) => isSameScene(scene, steps[index]?.scene))
-  const passed = stretch.findLastIndex(({ scene, at }) => scene !== null && at <= now)
-  return start + (passed === -1 ? stretch.findIndex(({ scene }) => scene !== null) - 1 : passed)
+  return findMomentInsertionIndex(steps, index, now, (scene) => isSameScene(scene, steps[index]?.scene)) - 1
 }
 
 /** Plays to the next step (1) or jumps to the previous one (−1). Returns false if there is none. */

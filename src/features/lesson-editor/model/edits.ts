@@ -6,7 +6,7 @@ import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/de
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
 import {
   BLANK_STEP,
-  findRunStretch,
+  findMomentInsertionIndex,
   isSameScene,
   isTextStep,
   type Lesson,
@@ -124,16 +124,9 @@ export function insertSteps(draft: Draft, added: readonly LessonStep[], index = 
 /** Inserts a step among those of its run, in the order of their moments. */
 export function insertMoment(draft: Draft, step: LessonStep): Draft {
   const { steps } = draft.lesson
-  const isEarlier = (other: LessonStep) => isSameRun(other.scene, step.scene) && other.at <= step.at
   // A run can appear in several places. The step stays in the stretch that the selected one is in.
-  const { start, stretch } = findRunStretch(steps, draft.index, (scene) => isSameRun(scene, step.scene))
-  const place =
-    stretch.findLastIndex(isEarlier) + 1 ||
-    Math.max(
-      0,
-      stretch.findIndex(({ scene }) => scene !== null),
-    )
-  return insertSteps(draft, [step], start + place)
+  const place = findMomentInsertionIndex(steps, draft.index, step.at, (scene) => isSameRun(scene, step.scene))
+  return insertSteps(draft, [step], place)
 }
 
 /** Puts copies of the selected steps after the last of them, and selects those. */
