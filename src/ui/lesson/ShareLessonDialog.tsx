@@ -8,12 +8,12 @@ import { removeSpeakerNotes } from '#core/scenario/lesson-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { embedStoredImages } from '#services/lessons/images.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
-import { webPageHasNotes } from '#services/lessons/web-page-lessons.ts'
 import { onNavigation } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
+import { linkRevealsNotes } from '#services/sharing/link-notes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { DialogFrame } from '../components/DialogFrame.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
@@ -34,40 +34,42 @@ interface Props {
 }
 
 /** Offers a lesson as a link, as a web page, as slides and, unless it is built in, as a file. */
-export function ShareLessonDialog({ title, link, getLocalId, text, mistake }: Props) {
+export function ShareLessonDialog(props: Props) {
+  const { text, mistake } = props
   // The next page may not have this dialog.
   useEffect(() => onNavigation(closeDialog), [])
-  const reach = useLinkReach()
-  const linkWithImages = useLinkWithImages(text)
-  const id = linkWithImages === undefined ? undefined : (linkWithImages ?? link)
-  const url = id && buildPublicUrl(lessonUrlFragment(id))
-  const lacksImages = linkWithImages === null && listImageIds(text ?? '').length > 0
-  const hasNotes = text !== undefined && removeSpeakerNotes(text) !== text
-  const omitsNotes = hasNotes && !(reach.kind === 'public' && webPageHasNotes())
-  const isPageBest = url === null || lacksImages
-  const saveButton = text !== undefined && (
-    <Button
-      variant={mistake === undefined ? 'plain' : 'primary'}
-      singleClick
-      onClick={() => void downloadLesson(text)}
+  const sharedLink = useSharedLink(props)
+  const fileNotice = hasNotes(text)
+    ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.')
+    : ''
+  return (
+    <DialogFrame
+      title={t('Share this lesson')}
+      description={joinSentences(mistake ?? describeLink(sharedLink), fileNotice)}
+      shape="small"
     >
-      <Download aria-hidden="true" /> {t('Save to file')}
-    </Button>
+      {mistake === undefined ? (
+        <WaysToShare {...props} sharedLink={sharedLink} />
+      ) : (
+        <div className="button-row">
+          <SaveButton text={text} variant="primary" />
+        </div>
+      )}
+    </DialogFrame>
   )
+}
+
+function WaysToShare({ title, getLocalId, text, sharedLink }: Props & { readonly sharedLink: SharedLink }) {
+  const { url, lacksImages } = sharedLink
+  const isPageBest = url === null || lacksImages
+  const saveButton = <SaveButton text={text} variant="plain" />
   const createPage = async ({ includesNotes }: { includesNotes: boolean }) =>
     text === undefined
       ? { title, fragment: lessonUrlFragment(getLocalId()), lessons: [] }
       : (await import('#services/sharing/lesson-page.ts')).createLessonPage(text, includesNotes)
   return (
-    <DialogFrame
-      title={t('Share this lesson')}
-      description={joinSentences(
-        mistake ?? describeLink({ isTooLong: url === null, lacksImages, omitsNotes }),
-        hasNotes ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.') : '',
-      )}
-      shape="small"
-    >
-      {mistake === undefined && url !== null ? (
+    <>
+      {url !== null ? (
         <LinkField url={url}>
           <Button
             variant={isPageBest ? 'plain' : 'primary'}
@@ -81,15 +83,23 @@ export function ShareLessonDialog({ title, link, getLocalId, text, mistake }: Pr
       ) : (
         <div className="button-row">{saveButton}</div>
       )}
-      {mistake === undefined && (
-        <>
-          <WebPageSection getDocument={createPage} hasNotes={hasNotes} isPreferred={isPageBest} />
-          <FeatureSlot name="slideExport" getSource={() => lessonUrlFragment(getLocalId())} />
-        </>
-      )}
-    </DialogFrame>
+      <WebPageSection getDocument={createPage} hasNotes={hasNotes(text)} isPreferred={isPageBest} />
+      <FeatureSlot name="slideExport" getSource={() => lessonUrlFragment(getLocalId())} />
+    </>
   )
 }
+
+/** Renders nothing for a built-in lesson, which has no `text`. */
+function SaveButton({ text, variant }: Pick<Props, 'text'> & { readonly variant: 'plain' | 'primary' }) {
+  if (text === undefined) return null
+  return (
+    <Button variant={variant} singleClick onClick={() => void downloadLesson(text)}>
+      <Download aria-hidden="true" /> {t('Save to file')}
+    </Button>
+  )
+}
+
+const hasNotes = (text = ''): boolean => removeSpeakerNotes(text) !== text
 
 /** Shares a built-in lesson, a saved one or one from a link. */
 export function ShareLoadedLessonDialog({ lesson }: { readonly lesson: Lesson }) {
@@ -105,7 +115,7 @@ export function ShareLoadedLessonDialog({ lesson }: { readonly lesson: Lesson })
   )
 }
 
-/** Returns the Markdown in a lesson's link, once it has been decoded. */
+/** Returns the Markdown in a lesson's link, once it has been decoded. A failed download is reported in a toast. */
 function useLinkedText(link: string | null): string | undefined {
   const [text, setText] = useState<string>()
   useEffect(() => {
@@ -113,13 +123,37 @@ function useLinkedText(link: string | null): string | undefined {
     const loading = import('#services/lessons/lesson-links.ts').then(({ loadLessonText }) =>
       loadLessonText(link),
     )
-    void trackWork(loading).then((found) => typeof found !== 'string' && setText(found.text))
+    void trackWork(loading).then(
+      (found) => typeof found !== 'string' && setText(found.text),
+      notifyChunkLoadError,
+    )
   }, [link])
   return text
 }
 
+interface SharedLink {
+  /** It is `null` if the lesson is too long for a link, and undefined until that is known. */
+  readonly url: string | null | undefined
+  /** Whether the lesson has images that do not fit in the link. */
+  readonly lacksImages: boolean
+  /** Whether the lesson has speaker notes that the link's recipient cannot read. */
+  readonly omitsNotes: boolean
+}
+
+/** Returns the link to offer, which has the lesson's images if they fit. */
+function useSharedLink({ link, text = '' }: Props): SharedLink {
+  const reach = useLinkReach()
+  const linkWithImages = useLinkWithImages(text)
+  const id = linkWithImages === null ? link : linkWithImages
+  return {
+    url: id && buildPublicUrl(lessonUrlFragment(id)),
+    lacksImages: linkWithImages === null && listImageIds(text).length > 0,
+    omitsNotes: hasNotes(text) && !linkRevealsNotes(reach),
+  }
+}
+
 /** Returns the ID that holds a lesson with its images: `null` if it has none or they do not fit, and undefined until that is known. */
-function useLinkWithImages(text = ''): string | null | undefined {
+function useLinkWithImages(text: string): string | null | undefined {
   const hasImages = listImageIds(text).length > 0
   const [encoded, setEncoded] = useState<{ readonly text: string; readonly link: string | null }>()
   useEffect(() => {
@@ -134,12 +168,8 @@ function useLinkWithImages(text = ''): string | null | undefined {
   return encoded?.text === text ? encoded.link : undefined
 }
 
-function describeLink({
-  isTooLong,
-  lacksImages,
-  omitsNotes,
-}: Record<'isTooLong' | 'lacksImages' | 'omitsNotes', boolean>): string {
-  if (isTooLong)
+function describeLink({ url, lacksImages, omitsNotes }: SharedLink): string {
+  if (url === null)
     return t(/* id: lessonTooLongForLink */ 'This lesson is too long for a link. Save it as a web page.')
   if (lacksImages)
     return t(/* id: imagesTooLargeForLink */ 'The images do not fit in a link. A web page has them.')

@@ -1,7 +1,7 @@
 import { type FormEvent, useId, useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { webPageHasNotes } from '#services/lessons/web-page-lessons.ts'
 import { parseHostedAddress } from '#services/sharing/hosted-address.ts'
+import { linkRevealsNotes } from '#services/sharing/link-notes.ts'
 import { setHostedAddress } from '#services/sharing/public-address.ts'
 import { Button } from '../components/Button.tsx'
 import { tRich } from '../components/rich-message.ts'
@@ -28,7 +28,8 @@ export function LocalLinkNotice({
   const reach = useLinkReach()
   const [isOpen, setOpen] = useState(startsOpen)
   const summary = useRef<HTMLElement>(null)
-  if (reach.kind === 'public') return <SpeakerNotesWarning />
+  if (linkRevealsNotes(reach)) return <SpeakerNotesWarning />
+  if (reach.kind === 'public') return null
   const collapse = () => {
     setOpen(false)
     summary.current?.focus()
@@ -52,15 +53,13 @@ export function LocalLinkNotice({
   )
 }
 
-/** The links of an uploaded web page lead to that same file. */
-const SpeakerNotesWarning = () =>
-  webPageHasNotes() && (
-    <p className="notice">
-      {t(
-        /* id: linkRevealsNotes */ 'The link leads to this web page, so anyone who opens it can read the speaker notes.',
-      )}
-    </p>
-  )
+const SpeakerNotesWarning = () => (
+  <p className="notice">
+    {t(
+      /* id: linkRevealsNotes */ 'The link leads to this web page, so anyone who opens it can read the speaker notes.',
+    )}
+  </p>
+)
 
 /** Lists the ways to reach other people, with the field for the address of a hosted copy. */
 function WaysToReachOthers({ offersWebPage, onSaved }: { offersWebPage: boolean; onSaved: () => void }) {
