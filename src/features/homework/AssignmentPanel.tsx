@@ -2,9 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
-import { navigate } from '#services/routing/navigation.ts'
-import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
-import { copyLink } from '#services/sharing/copy-link.ts'
+import { assignmentUrlFragment } from '#services/routing/routes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -20,9 +18,14 @@ import {
   isLinkTooLong,
   resolveAssignment,
 } from './data/assignment.ts'
-import { listQuestionIds } from './data/result-file.ts'
 import { countItems } from './draft.ts'
-import { saveAssignment } from './saved-assignments.ts'
+import {
+  copyAssignmentLink,
+  countPoints,
+  openGradingPage,
+  previewAssignment,
+  rememberAssignment,
+} from './draft-actions.ts'
 import { UpdateNotice } from './UpdateNotice.tsx'
 
 interface Props {
@@ -38,8 +41,8 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   const assignment = useMemo(() => resolveAssignment(draft), [draft])
   const encoded = useEncodedDraft(draft)
   useLinkReach()
-  const { id, title, lessons, challenges, lastStage } = assignment
-  const points = listQuestionIds(assignment).length + challenges.length + lastStage
+  const { lessons } = assignment
+  const points = countPoints(assignment)
   const problem = describeProblem(draft, assignment, encoded?.exceeds === 'webPage')
   const limit = problem === null ? describeLinkLimit(assignment, encoded?.exceeds === 'link') : null
   const linkProblem = encoded?.exceeds === 'link' ? (problem ?? limit) : problem
@@ -47,18 +50,6 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
     linkProblem === null && encoded?.draft === draft
       ? buildPublicUrl(assignmentUrlFragment(encoded.link))
       : ''
-  // The buttons wait for the link, which may still be being encoded.
-  const getFragment = (toFragment: (link: string) => string) => encodeAssignmentLink(draft).then(toFragment)
-  const remember = async () => {
-    const link = await encodeAssignmentLink(draft)
-    return saveAssignment({ id, title, link, savedAt: Date.now(), itemCount: countItems(draft), points })
-  }
-  const copy = () =>
-    copyLink(getFragment(assignmentUrlFragment).then(buildPublicUrl), async () =>
-      (await remember())
-        ? t('The assignment is saved under Teach.')
-        : t('Keep it for grading, because this browser cannot store it.'),
-    )
   const setCounted = (changed: AssignedLesson, ids: readonly string[]) =>
     onChange({
       counted: lessons.map((lesson) => ({
@@ -74,22 +65,23 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Clear')}
         </Button>
       </div>
-      <LinkField label={t('Assignment link')} url={url} onCopy={() => url !== '' && void remember()}>
+      <LinkField
+        label={t('Assignment link')}
+        url={url}
+        onCopy={() => url !== '' && void rememberAssignment(draft, assignment)}
+      >
         <Button
           variant={limit === null ? 'primary' : 'plain'}
           autoFocus={takesFocus}
           disabledReason={linkProblem}
-          onClick={() => void copy()}
+          onClick={() => void copyAssignmentLink(draft, assignment)}
         >
           {t('Copy link')}
         </Button>
-        <Button
-          disabledReason={problem}
-          onClick={() => void getFragment(assignmentUrlFragment).then(navigate)}
-        >
+        <Button disabledReason={problem} onClick={() => void previewAssignment(draft)}>
           {t('Preview')}
         </Button>
-        <Button disabledReason={problem} onClick={() => void getFragment(gradingUrlFragment).then(navigate)}>
+        <Button disabledReason={problem} onClick={() => void openGradingPage(draft)}>
           {t('Grade results')}
         </Button>
       </LinkField>
@@ -100,7 +92,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
         getDocument={() => encodeAssignmentLink(draft).then(createAssignmentPage)}
         isPreferred={limit !== null}
         disabledReason={problem}
-        onSaved={() => void remember()}
+        onSaved={() => void rememberAssignment(draft, assignment)}
       />
       <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />
       {lessons.length > 0 && (

@@ -3,21 +3,19 @@ import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { getCompletionId } from '#services/lessons/grading.ts'
-import { downloadFile } from '#services/persistence/files.ts'
-import { markHomeworkSavedToFile, saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
-import { toFileNameStem } from '#services/persistence/names.ts'
+import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
-import { isInFrame, isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
+import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { lazyPage } from '#ui/lazy/lazy-component.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './AssignedItems.tsx'
 import { type Assignment, PROGRAM_ITEM_ID } from './data/assignment.ts'
 import { gradeSubmission, type ItemGrade, tallyMarks } from './data/grading.ts'
-import { type Submission, serializeResultFile } from './data/result-file.ts'
+import type { Submission } from './data/result-file.ts'
+import { downloadResultFile } from './download-result.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
 import { NameForm } from './NameForm.tsx'
 import {
@@ -163,19 +161,6 @@ function Overview({
     const step = kind === 'practice' ? marks.findIndex(({ isAnswered }) => !isAnswered) + 1 : 1
     navigate(assignmentUrlFragment(route.source, id, Math.max(1, step)))
   }
-  const save = () => {
-    const name = `${toFileNameStem(`${assignment.title} ${student}`) ?? 'homework'}.result.json`
-    downloadFile(name, serializeResultFile(assignment, submission, grade.score))
-    if (isInFrame())
-      return showToast(
-        t(
-          /* id: resultMayBeBlocked */ 'Look for {name} in your downloads, and hand it in. If this site has blocked it, open the page in a tab of its own.',
-          { name },
-        ),
-      )
-    markHomeworkSavedToFile()
-    showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
-  }
   return (
     <PageLayout title={assignment.title}>
       <Notices assignment={assignment} />
@@ -193,7 +178,11 @@ function Overview({
             <progress value={grade.answered} max={grade.total} />
           </label>
           <div className="button-row">
-            <Button variant={grade.answered === grade.total ? 'primary' : 'plain'} singleClick onClick={save}>
+            <Button
+              variant={grade.answered === grade.total ? 'primary' : 'plain'}
+              singleClick
+              onClick={() => downloadResultFile(assignment, submission, grade.score)}
+            >
               {t('Save result file')}
             </Button>
             <LoadResultButton assignment={assignment} onLoad={onLoad} />
