@@ -29,48 +29,57 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
     .text()
     .catch(() => '')
   if (isWebPage(file.name, prefix)) return openWebPage(file)
-  const isLesson = isLessonFile(file.name, prefix)
-  if (!isLesson && isTraceFile(file.name, prefix)) {
+  if (isLessonFile(file.name, prefix)) return openLessonFile(file)
+  if (isTraceFile(file.name, prefix)) {
     checkTraceFiles(file, ...others)
     navigate(TRACE_CHECKER_URL_FRAGMENT)
     return true
   }
-  if (isLesson) return openLessonFile(file)
   if (file.type.startsWith('image/')) {
     showToast(
       t(/* id: imageNeedsEditor */ 'To add an image to a lesson, drop it onto a slide in the lesson editor.'),
     )
     return false
   }
-  if (file.size > MAX_SCENARIO_FILE_LENGTH) {
-    const [size, maxSize] = [(file.size / 1e6).toFixed(1), MAX_SCENARIO_FILE_LENGTH / 1e6]
-    showToast(
-      t(
-        /* id: fileTooLarge */ 'This file is too large to be a scenario: it is {size} MB, and the limit is {maxSize} MB.',
-        {
-          size,
-          maxSize,
-        },
-      ),
-      'bad',
-    )
-    return false
-  }
+  return openJsonFile(run, file)
+}
+
+/** Lectures, experiments and scenarios are all JSON, and are told apart by their fields. */
+async function openJsonFile(run: Run, file: File): Promise<boolean> {
+  if (file.size > MAX_SCENARIO_FILE_LENGTH) return rejectLargeScenario(file)
   const text = await file.text().catch(() => null)
-  if (text !== null && isLectureFile(text)) return openAsLesson(text)
-  if (text !== null && isExperimentFile(text)) return openExperiment(text)
-  const checked = text === null ? null : parseScenarioFile(text)
-  if (checked?.ok === true) {
-    if (currentRoute().kind !== 'cluster') {
-      navigate(SIMULATOR_URL_FRAGMENT)
-      // Otherwise, the browser's Back button would first show the simulator's previous scenario.
-      clearHistoryEntryScenarioId()
-    }
-    // Stay at the position at which the file was saved.
-    if (checked.scenario.view.at > 0) pausePlayback(run)
-    void openScenario(run, checked.scenario)
-  } else showToast(checked?.sentence ?? t('This file could not be read.'), 'bad')
-  return checked?.ok === true
+  if (text === null) return rejectFile(t('This file could not be read.'))
+  if (isLectureFile(text)) return openAsLesson(text)
+  if (isExperimentFile(text)) return openExperiment(text)
+  return openScenarioText(run, text)
+}
+
+function openScenarioText(run: Run, text: string): boolean {
+  const checked = parseScenarioFile(text)
+  if (!checked.ok) return rejectFile(checked.sentence)
+  if (currentRoute().kind !== 'cluster') {
+    navigate(SIMULATOR_URL_FRAGMENT)
+    // Otherwise, the browser's Back button would first show the simulator's previous scenario.
+    clearHistoryEntryScenarioId()
+  }
+  // Stay at the position at which the file was saved.
+  if (checked.scenario.view.at > 0) pausePlayback(run)
+  void openScenario(run, checked.scenario)
+  return true
+}
+
+const rejectLargeScenario = ({ size }: File): false =>
+  rejectFile(
+    t(
+      /* id: fileTooLarge */ 'This file is too large to be a scenario: it is {size} MB, and the limit is {maxSize} MB.',
+      { size: (size / 1e6).toFixed(1), maxSize: MAX_SCENARIO_FILE_LENGTH / 1e6 },
+    ),
+  )
+
+/** Tells the user why a file was not opened. */
+function rejectFile(reason: string): false {
+  showToast(reason, 'bad')
+  return false
 }
 
 async function openLessonFile(file: File): Promise<boolean> {
@@ -78,17 +87,13 @@ async function openLessonFile(file: File): Promise<boolean> {
   if (lessons === undefined) return false
   if (file.size > MAX_LESSON_FILE_BYTES) return lessons.rejectLargeLesson()
   const markdown = await file.text().catch(() => null)
-  if (markdown !== null) return lessons.openLessonMarkdown(markdown)
-  showToast(t('This file could not be read.'), 'bad')
-  return false
+  if (markdown === null) return rejectFile(t('This file could not be read.'))
+  return lessons.openLessonMarkdown(markdown)
 }
 
 async function openWebPage(file: File): Promise<boolean> {
   const saved = await readWebPageFile(file)
-  if (typeof saved === 'string') {
-    showToast(saved, 'bad')
-    return false
-  }
+  if (typeof saved === 'string') return rejectFile(saved)
   const [lesson] = saved.lessons
   if (lesson !== undefined && parseRoute(saved.fragment).kind === 'lesson')
     return (await loadLessonOpener())?.openLessonMarkdown(lesson) ?? false
