@@ -56,19 +56,8 @@ export function QrCodeDialog() {
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
   const to = fallback?.to ?? target?.to ?? null
-  const url = to === null ? '' : buildPublicUrl(to, { keepsLanguage: true })
   const isLocal = useLinkReach().kind === 'local'
-  const code = to === null || isLocal ? null : createQrCode(url)
-  const rating = code === null ? 'too dense' : rateProjectedCode(code)
-  const isShown = code !== null && (allowsDense || rating !== 'too dense')
-  const isTooLong = target !== null && !isShown && !isLocal
-  const offer = fallback === null && !isLocal && rating !== 'scans' ? target?.fallback : null
-  const onKeyDown = (event: KeyboardEvent) => {
-    const keys = event.target instanceof HTMLInputElement ? CLOSE_KEYS_IN_FIELD : CLOSE_KEYS
-    if (!keys.test(shortcutFromKeyEvent(event) ?? '')) return
-    event.preventDefault()
-    close()
-  }
+  const display: Display = target === null || isLocal ? { kind: 'none' } : chooseDisplay(to, allowsDense)
   return (
     <Dialog.Root open onOpenChange={(open) => !open && close()}>
       <Dialog.Portal>
@@ -78,33 +67,20 @@ export function QrCodeDialog() {
           initialFocus={popup}
           // `useFocusRecovery` restores the focus.
           finalFocus={false}
-          onKeyDown={onKeyDown}
+          onKeyDown={closeOnKey}
         >
-          {isShown && <QrCodeFigure code={code} url={url} />}
+          {display.kind === 'code' && <QrCodeFigure code={display.code} url={display.url} />}
           <div className="qr-dialog-text">
             <Heading key={to} to={to} />
             {fallback !== null && <p>{FALLBACK_TEXTS[fallback.kind].note}</p>}
-            {fallback === null && isShown && target?.lacksImages && (
-              <p>{t('This code opens the lesson without its images.')}</p>
-            )}
-            {isShown && (
-              <p>
-                {rating === 'scans'
-                  ? t('Scan the code with your phone’s camera.')
-                  : t(/* id: qrCodeNeedsZoom */ 'Zoom in with your phone’s camera to scan the code.')}
-              </p>
-            )}
-            {isTooLong && <DenseCodeWarning length={to === null ? null : url.length} />}
+            <Advice display={display} lacksImages={fallback === null && target?.lacksImages === true} />
             <div className="qr-dialog-actions">
-              {offer && (
-                <Button variant={isShown ? 'plain' : 'primary'} onClick={() => setFallback(offer)}>
-                  {FALLBACK_TEXTS[offer.kind].label}
-                </Button>
-              )}
-              {isTooLong && <SaveScenarioButton isPrimary={!offer} />}
-              {code !== null && !isShown && (
-                <Button onClick={() => setAllowsDense(true)}>{t('Show the code anyway')}</Button>
-              )}
+              <Alternatives
+                display={display}
+                fallback={fallback === null ? target?.fallback : null}
+                onFallback={setFallback}
+                onShowAnyway={() => setAllowsDense(true)}
+              />
             </div>
             <LocalLinkNotice
               message={t(
@@ -119,6 +95,31 @@ export function QrCodeDialog() {
       </Dialog.Portal>
     </Dialog.Root>
   )
+}
+
+type Display =
+  /** The link is still being built, or works only on this computer. */
+  | { readonly kind: 'none' }
+  | { readonly kind: 'code'; readonly url: string; readonly code: QrCode; readonly needsZoom: boolean }
+  /** `url` is `null` for a lesson that is too long even for a link. */
+  | { readonly kind: 'too long'; readonly url: string | null; readonly fitsInCode: boolean }
+
+/** Shows a URL fragment's code unless it is too dense to scan from across a room, which `allowsDense` overrides. */
+function chooseDisplay(fragment: string | null, allowsDense: boolean): Display {
+  if (fragment === null) return { kind: 'too long', url: null, fitsInCode: false }
+  const url = buildPublicUrl(fragment, { keepsLanguage: true })
+  const code = createQrCode(url)
+  if (code === null) return { kind: 'too long', url, fitsInCode: false }
+  const rating = rateProjectedCode(code)
+  if (rating === 'too dense' && !allowsDense) return { kind: 'too long', url, fitsInCode: true }
+  return { kind: 'code', url, code, needsZoom: rating !== 'scans' }
+}
+
+function closeOnKey(event: KeyboardEvent): void {
+  const keys = event.target instanceof HTMLInputElement ? CLOSE_KEYS_IN_FIELD : CLOSE_KEYS
+  if (!keys.test(shortcutFromKeyEvent(event) ?? '')) return
+  event.preventDefault()
+  close()
 }
 
 /** Pauses playback and returns the link to the current position, or `null` while it is being built. */
@@ -185,22 +186,56 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
   )
 }
 
-/**
- * Says why no QR code is shown.
- * @param props.length The link's length in characters, or `null` if there is no link.
- */
-const DenseCodeWarning = ({ length }: { readonly length: number | null }) => (
-  <p>
-    {length === null
-      ? t(
-          /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Choose Share to save it as a web page.',
-        )
-      : t(
-          /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',
-          { length: formatInteger(length) },
-        )}
-  </p>
-)
+/** Says how to scan the code, or why none is shown. */
+function Advice({ display, lacksImages }: { readonly display: Display; readonly lacksImages: boolean }) {
+  if (display.kind === 'none') return null
+  if (display.kind === 'too long') return <p>{describeLongLink(display.url)}</p>
+  return (
+    <>
+      {lacksImages && <p>{t('This code opens the lesson without its images.')}</p>}
+      <p>
+        {display.needsZoom
+          ? t(/* id: qrCodeNeedsZoom */ 'Zoom in with your phone’s camera to scan the code.')
+          : t('Scan the code with your phone’s camera.')}
+      </p>
+    </>
+  )
+}
+
+const describeLongLink = (url: string | null): string =>
+  url === null
+    ? t(
+        /* id: lessonHasNoLink */ 'This lesson is too long for a link, so it has no QR code. Choose Share to save it as a web page.',
+      )
+    : t(
+        /* id: qrCodeTooDense */ 'This link has {length} characters, which makes the QR code too dense to scan from across a room.',
+        { length: formatInteger(url.length) },
+      )
+
+interface AlternativesProps {
+  readonly display: Display
+  /** A shorter link that the user has not chosen yet, if there is one. */
+  readonly fallback: QrCodeFallback | null | undefined
+  readonly onFallback: (fallback: QrCodeFallback) => void
+  readonly onShowAnyway: () => void
+}
+
+/** The buttons for a link whose code is hard or impossible to scan. */
+function Alternatives({ display, fallback, onFallback, onShowAnyway }: AlternativesProps) {
+  if (display.kind === 'none' || (display.kind === 'code' && !display.needsZoom)) return null
+  const isTooLong = display.kind === 'too long'
+  return (
+    <>
+      {fallback && (
+        <Button variant={isTooLong ? 'primary' : 'plain'} onClick={() => onFallback(fallback)}>
+          {FALLBACK_TEXTS[fallback.kind].label}
+        </Button>
+      )}
+      {isTooLong && <SaveScenarioButton isPrimary={!fallback} />}
+      {isTooLong && display.fitsInCode && <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>}
+    </>
+  )
+}
 
 function SaveScenarioButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const run = useRun()
