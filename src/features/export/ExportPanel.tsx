@@ -1,5 +1,5 @@
 import { Copy, Download } from 'lucide-react'
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -10,14 +10,12 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { useIsAtRest, useSubject } from '#ui/cluster/scene/use-subject.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
-import { Segments } from '#ui/components/Segments.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
+import { ExportOptionFields, type ExportOptions } from './ExportOptionFields.tsx'
 import {
   copyImageToClipboard,
-  EXPORT_IMAGE_SECTIONS,
-  EXPORT_IMAGE_THEMES,
   EXPORT_LOG_WINDOW,
   type ExportImageSection,
   type ExportImageTheme,
@@ -25,23 +23,9 @@ import {
   layOutExportImage,
 } from './image-renderer.tsx'
 import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
-import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
+import { renderVideo, type VideoExportOptions } from './video.ts'
 import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './video-range.ts'
 import './export-panel.css'
-
-const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs') } as const
-const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
-const FORMATS = ['svg', 'png', 'video', 'gif'] as const
-const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
-const SCALES = [1, 2, 4] as const
-
-interface ExportOptions {
-  readonly sections: readonly ExportImageSection[]
-  readonly theme: ExportImageTheme
-  readonly format: (typeof FORMATS)[number]
-  /** PNG pixels per SVG unit. */
-  readonly scale: (typeof SCALES)[number]
-}
 
 /** The most recently chosen export options, restored when the dialog reopens. */
 let lastOptions: ExportOptions = { sections: ['ring', 'logs'], theme: 'light', format: 'svg', scale: 2 }
@@ -50,13 +34,9 @@ let lastOptions: ExportOptions = { sections: ['ring', 'logs'], theme: 'light', f
 export function ExportPanel() {
   const run = useRun()
   const source = usePausedState(run)
-  const [options, setOptions] = useState(lastOptions)
+  const [options, updateOptions] = useExportOptions()
   const [chosenRange, setRange] = useState<VideoRange | null>(null)
   const { sections, theme, format, scale } = options
-  const updateOptions = (change: Partial<ExportOptions>) => {
-    lastOptions = { ...options, ...change }
-    setOptions(lastOptions)
-  }
   const { image, isOutdated } = useRenderedImage(run, source?.moment ?? null, sections, theme)
   const { progress, exportVideo } = useVideoExport(run)
   const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
@@ -70,30 +50,6 @@ export function ExportPanel() {
     if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
     else void downloadImage(image, `${name}.${format}`, format === 'png' ? scale : null)
   }
-  // One button both starts and cancels a video export, so that it keeps the focus.
-  const actions = (
-    <div className="dialog-footer export-actions">
-      {progress !== null && <progress value={progress.done} aria-label={t('Rendering the video')} />}
-      {!isVideo && (
-        <Button
-          disabled={isOutdated}
-          onClick={() => image !== null && void copyImageToClipboard(image, scale)}
-        >
-          <Copy aria-hidden="true" /> {t('Copy')}
-        </Button>
-      )}
-      <Button
-        key="main"
-        variant={progress === null ? 'primary' : 'plain'}
-        disabledReason={rangeError}
-        disabled={isOutdated || rangeError !== null}
-        onClick={progress?.cancel ?? save}
-      >
-        {progress === null && <Download aria-hidden="true" />}
-        {progress === null ? t('Save') : t('Cancel')}
-      </Button>
-    </div>
-  )
   return (
     <>
       <div className="export-layout">
@@ -105,47 +61,66 @@ export function ExportPanel() {
           )}
         </div>
         <fieldset className="export-options" disabled={progress !== null}>
-          <CheckboxGroupField
-            title={t('Show')}
-            options={EXPORT_IMAGE_SECTIONS}
-            labels={SECTION_LABELS}
-            value={sections}
-            onChange={(chosen) => chosen.length > 0 && updateOptions({ sections: chosen })}
-          />
-          <RadioGroupField
-            title={t('Colors')}
-            options={EXPORT_IMAGE_THEMES}
-            labels={THEME_LABELS}
-            value={theme}
-            onChange={(value) => updateOptions({ theme: value })}
-          />
-          <RadioGroupField
-            title={t('Format')}
-            options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
-            labels={FORMAT_LABELS}
-            value={format}
-            onChange={(value) => updateOptions({ format: value })}
-          />
-          {format === 'png' && image !== null && (
-            <RadioGroupField
-              title={t('Size in pixels')}
-              options={SCALES}
-              labels={formatSizeLabels(image)}
-              value={scale}
-              onChange={(value) => updateOptions({ scale: value })}
-            />
-          )}
+          <ExportOptionFields options={options} image={image} onChange={updateOptions} />
           {isVideo && range !== null && <VideoRangeFields range={range} onChange={setRange} />}
         </fieldset>
       </div>
-      {actions}
+      <div className="dialog-footer export-actions">
+        {progress !== null && <progress value={progress.done} aria-label={t('Rendering the video')} />}
+        {!isVideo && (
+          <Button
+            disabled={isOutdated}
+            onClick={() => image !== null && void copyImageToClipboard(image, scale)}
+          >
+            <Copy aria-hidden="true" /> {t('Copy')}
+          </Button>
+        )}
+        <SaveOrCancelButton
+          progress={progress}
+          isOutdated={isOutdated}
+          rangeError={rangeError}
+          onSave={save}
+        />
+      </div>
     </>
   )
 }
 
-const formatSizeLabels = ({ width, height }: SvgImage): Readonly<Record<(typeof SCALES)[number], string>> => {
-  const size = (scale: number) => `${width * scale} × ${height * scale}`
-  return { 1: size(1), 2: size(2), 4: size(4) }
+function useExportOptions() {
+  const [options, setOptions] = useState(lastOptions)
+  const updateOptions = (change: Partial<ExportOptions>) => {
+    lastOptions = { ...options, ...change }
+    setOptions(lastOptions)
+  }
+  return [options, updateOptions] as const
+}
+
+interface SaveButtonProps {
+  readonly progress: VideoExportProgress | null
+  readonly isOutdated: boolean
+  readonly rangeError: string | null
+  readonly onSave: () => void
+}
+
+/** One button both starts and cancels a video export, so that it keeps the focus. */
+function SaveOrCancelButton({ progress, isOutdated, rangeError, onSave }: SaveButtonProps) {
+  if (progress !== null)
+    return (
+      <Button disabledReason={null} disabled={isOutdated} onClick={progress.cancel}>
+        {t('Cancel')}
+      </Button>
+    )
+  return (
+    <Button
+      variant="primary"
+      disabledReason={rangeError}
+      disabled={isOutdated || rangeError !== null}
+      onClick={onSave}
+    >
+      <Download aria-hidden="true" />
+      {t('Save')}
+    </Button>
+  )
 }
 
 /** Shows the video frame that is being encoded. */
@@ -265,60 +240,4 @@ function useVideoExport(run: Run) {
     }
   }
   return { progress, exportVideo }
-}
-
-interface OptionGroupProps<T extends string | number> {
-  readonly title: string
-  readonly options: readonly T[]
-  readonly labels: Readonly<Record<T, string>>
-}
-
-/** A labeled group of radio buttons, styled as a segmented control. */
-function RadioGroupField<T extends string | number>({
-  title,
-  options,
-  labels,
-  value,
-  onChange,
-}: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
-  const id = useId()
-  const choices = options.map((option) => ({ value: option, label: labels[option] }))
-  return (
-    <div className="export-option">
-      <b id={id}>{title}</b>
-      <Segments aria-labelledby={id} options={choices} value={value} onChange={onChange} />
-    </div>
-  )
-}
-
-/** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
-function CheckboxGroupField<T extends string | number>({
-  title,
-  options,
-  labels,
-  value,
-  onChange,
-}: OptionGroupProps<T> & {
-  readonly value: readonly T[]
-  readonly onChange: (values: readonly T[]) => void
-}) {
-  return (
-    <fieldset className="export-option">
-      <legend>{title}</legend>
-      <div className="export-checkboxes">
-        {options.map((option) => (
-          <label key={option}>
-            <input
-              type="checkbox"
-              checked={value.includes(option)}
-              onChange={({ currentTarget: { checked } }) =>
-                onChange(options.filter((other) => (other === option ? checked : value.includes(other))))
-              }
-            />
-            {labels[option]}
-          </label>
-        ))}
-      </div>
-    </fieldset>
-  )
 }

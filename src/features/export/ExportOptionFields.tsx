@@ -1,0 +1,133 @@
+import { useId } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { Segments } from '#ui/components/Segments.tsx'
+import type { SvgImage } from '#ui/images/svg-image.ts'
+import {
+  EXPORT_IMAGE_SECTIONS,
+  EXPORT_IMAGE_THEMES,
+  type ExportImageSection,
+  type ExportImageTheme,
+} from './image-renderer.tsx'
+import { canEncodeVideo } from './video.ts'
+
+const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs') } as const
+const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
+const FORMATS = ['svg', 'png', 'video', 'gif'] as const
+const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
+const SCALES = [1, 2, 4] as const
+
+/** What to export, and in which form. */
+export interface ExportOptions {
+  readonly sections: readonly ExportImageSection[]
+  readonly theme: ExportImageTheme
+  readonly format: (typeof FORMATS)[number]
+  /** PNG pixels per SVG unit. */
+  readonly scale: (typeof SCALES)[number]
+}
+
+interface Props {
+  readonly options: ExportOptions
+  /** The preview, which determines a PNG's sizes. It is `null` until it has been rendered. */
+  readonly image: SvgImage | null
+  readonly onChange: (change: Partial<ExportOptions>) => void
+}
+
+/** The fields for an export's contents, colors, format and size. */
+export function ExportOptionFields({ options, image, onChange }: Props) {
+  const { sections, theme, format, scale } = options
+  return (
+    <>
+      <CheckboxGroupField
+        title={t('Show')}
+        options={EXPORT_IMAGE_SECTIONS}
+        labels={SECTION_LABELS}
+        value={sections}
+        onChange={(chosen) => chosen.length > 0 && onChange({ sections: chosen })}
+      />
+      <RadioGroupField
+        title={t('Colors')}
+        options={EXPORT_IMAGE_THEMES}
+        labels={THEME_LABELS}
+        value={theme}
+        onChange={(value) => onChange({ theme: value })}
+      />
+      <RadioGroupField
+        title={t('Format')}
+        options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
+        labels={FORMAT_LABELS}
+        value={format}
+        onChange={(value) => onChange({ format: value })}
+      />
+      {format === 'png' && image !== null && (
+        <RadioGroupField
+          title={t('Size in pixels')}
+          options={SCALES}
+          labels={formatSizeLabels(image)}
+          value={scale}
+          onChange={(value) => onChange({ scale: value })}
+        />
+      )}
+    </>
+  )
+}
+
+const formatSizeLabels = ({ width, height }: SvgImage): Readonly<Record<(typeof SCALES)[number], string>> => {
+  const size = (scale: number) => `${width * scale} × ${height * scale}`
+  return { 1: size(1), 2: size(2), 4: size(4) }
+}
+
+interface OptionGroupProps<T extends string | number> {
+  readonly title: string
+  readonly options: readonly T[]
+  readonly labels: Readonly<Record<T, string>>
+}
+
+/** A labeled group of radio buttons, styled as a segmented control. */
+function RadioGroupField<T extends string | number>({
+  title,
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
+  const id = useId()
+  const choices = options.map((option) => ({ value: option, label: labels[option] }))
+  return (
+    <div className="export-option">
+      <b id={id}>{title}</b>
+      <Segments aria-labelledby={id} options={choices} value={value} onChange={onChange} />
+    </div>
+  )
+}
+
+/** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
+function CheckboxGroupField<T extends string | number>({
+  title,
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & {
+  readonly value: readonly T[]
+  readonly onChange: (values: readonly T[]) => void
+}) {
+  return (
+    <fieldset className="export-option">
+      <legend>{title}</legend>
+      <div className="export-checkboxes">
+        {options.map((option) => (
+          <label key={option}>
+            <input
+              type="checkbox"
+              checked={value.includes(option)}
+              onChange={({ currentTarget: { checked } }) =>
+                onChange(options.filter((other) => (other === option ? checked : value.includes(other))))
+              }
+            />
+            {labels[option]}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  )
+}
