@@ -36,16 +36,9 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   const id = useId()
   const { question, scene } = step
-  // Choosing a decision moves the step to it, so the earlier ones could not be found again.
-  const [found, setFound] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
+  const { choices, findChoices } = useDecisionChoices(step)
   const update = (change: Partial<LessonStep>, field?: string) =>
     session.edit((draft) => updateStep(draft, change), field)
-  const findChoices = () => {
-    if (found?.scene === scene) return found.choices
-    const choices = scene === null ? [] : listDecisionChoices(scene, step)
-    setFound({ scene, choices })
-    return choices
-  }
   // Trying another kind of question must not cost the options.
   const lastChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
   function setKind(kind: string): void {
@@ -83,35 +76,9 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
       {question !== null && (
         <div className="editor-question">
           {question.kind === 'decide' && (
-            <DecisionField
-              question={question}
-              choices={found?.scene === scene ? found.choices : []}
-              onOpen={findChoices}
-              onChoose={update}
-            />
+            <DecisionField question={question} choices={choices} onOpen={findChoices} onChoose={update} />
           )}
-          <TextField
-            label={t('What you ask')}
-            hidesLabel
-            placeholder={t('What you ask')}
-            isLine
-            rows={2}
-            value={question.text}
-            onChange={(text) => update({ question: { ...question, text } }, 'question')}
-          />
-          {question.kind === 'choice' && (
-            <OptionFields question={question} onChange={(question, field) => update({ question }, field)} />
-          )}
-          {question.kind !== 'choice' && (
-            <TextField
-              label={t('Explanation')}
-              hidesLabel
-              placeholder={t('An explanation to show with the answer')}
-              rows={2}
-              value={question.reply}
-              onChange={(reply) => update({ question: { ...question, reply } }, 'reply')}
-            />
-          )}
+          <WordingFields question={question} onChange={(question, field) => update({ question }, field)} />
           {question.kind === 'decide' && (
             <p className="editor-hint">
               {t('Correct answer: {answer}', {
@@ -121,6 +88,55 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
           )}
           {question.kind === 'winners' && <Winners step={step} />}
         </div>
+      )}
+    </>
+  )
+}
+
+/** Returns the decisions that follow the step. `choices` is empty until `findChoices` has simulated them. */
+function useDecisionChoices(step: LessonStep) {
+  const { scene } = step
+  // Choosing a decision moves the step to it, so the earlier ones could not be found again.
+  const [found, setFound] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
+  const findChoices = () => {
+    if (found?.scene === scene) return found.choices
+    const choices = scene === null ? [] : listDecisionChoices(scene, step)
+    setFound({ scene, choices })
+    return choices
+  }
+  return { choices: found?.scene === scene ? found.choices : [], findChoices }
+}
+
+interface WordingFieldsProps {
+  readonly question: Question
+  /** `field` names the text being typed, so that Undo takes it back in one step. */
+  readonly onChange: (question: Question, field?: string) => void
+}
+
+/** The question's text, and its options or its explanation. */
+function WordingFields({ question, onChange }: WordingFieldsProps) {
+  return (
+    <>
+      <TextField
+        label={t('What you ask')}
+        hidesLabel
+        placeholder={t('What you ask')}
+        isLine
+        rows={2}
+        value={question.text}
+        onChange={(text) => onChange({ ...question, text }, 'question')}
+      />
+      {question.kind === 'choice' ? (
+        <OptionFields question={question} onChange={onChange} />
+      ) : (
+        <TextField
+          label={t('Explanation')}
+          hidesLabel
+          placeholder={t('An explanation to show with the answer')}
+          rows={2}
+          value={question.reply}
+          onChange={(reply) => onChange({ ...question, reply }, 'reply')}
+        />
       )}
     </>
   )
