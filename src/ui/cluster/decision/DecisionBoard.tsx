@@ -1,9 +1,8 @@
 import { Mail } from 'lucide-react'
 import { type CSSProperties, useRef } from 'react'
-import { APPEND_ANSWERS, acceptAndErase, type DecisionAnswer } from '#analysis/decisions/answers.ts'
+import type { DecisionAnswer } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
-import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { chooseAnswer, submitAnswer } from '#services/lesson-player/questions.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -13,6 +12,7 @@ import { StaticLogs } from '../logs/StaticLogs.tsx'
 import type { StaticEntry } from '../logs/static-scene.ts'
 import { fitStaticFontSize } from '../logs/static-scene.ts'
 import { clamp } from '../scene/geometry.ts'
+import { getAnswerForm } from './answer-form.ts'
 import { type Board, buildBoard, countColumns, listOptions } from './board.ts'
 import { useDecision } from './use-decision.ts'
 import type { Verdict } from './verdict.ts'
@@ -73,32 +73,15 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const isPrediction = useLessonState(isPredictionStep)
   const board = buildBoard(decision, { chosen, isRevealed, isPlain, hasAudience })
-  const { kind, message, server } = decision
-  // Only entries after prevLogIndex can be erased. Without any, the question is just the consistency check.
-  const offersErasing =
-    kind === 'append' &&
-    message.kind === 'AppendEntries' &&
-    server.log.length > Math.max(server.log.base, message.prevLogIndex) &&
-    // Erasing for a request without entries is a classic bug, but it would only distract a beginner.
-    !(isPlain && message.entries.length === 0)
-  const formatAnswer = (answer: DecisionAnswer) => {
-    if (kind === 'commit')
-      return answer === server.commitIndex
-        ? t('Leave commitIndex at {index}', { index: answer })
-        : t('Commit up to index {index}', { index: answer })
-    return kind === 'append' && answer === APPEND_ANSWERS.accept && !offersErasing
-      ? tInContext('an AppendEntries request', 'Accept')
-      : formatDecisionAnswer(kind, answer)
-  }
-  const getEntryButton = ({ index, isSnapshot }: StaticEntry, row: number) => {
-    if (isRevealed || row !== board.ownRow || !(kind === 'commit' || (offersErasing && !isSnapshot)))
-      return null
-    const [answer, instead] =
-      kind === 'commit' ? [index, server.commitIndex] : [acceptAndErase(index), APPEND_ANSWERS.accept]
+  const { formatAnswer, entryPicker } = getAnswerForm(decision, isPlain)
+  const getEntryButton = (entry: StaticEntry, row: number) => {
+    if (entryPicker === null || isRevealed || row !== board.ownRow) return null
+    const answer = entryPicker.getAnswer(entry)
+    if (answer === null) return null
     return {
       title: formatAnswer(answer),
       'aria-pressed': chosen === answer,
-      onClick: () => chooseAnswer(run, chosen === answer ? instead : answer),
+      onClick: () => chooseAnswer(run, chosen === answer ? entryPicker.deselectedAnswer : answer),
     }
   }
   // A prediction is not graded, so it needs no confirmation.
@@ -116,25 +99,18 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
           <VerdictCard {...board.verdict} action={formatAnswer(decision.answer)} />
         ) : (
           <>
-            {offersErasing && !hasAudience && (
-              <p>{t('To erase entries, select the first of them in your log.')}</p>
-            )}
-            {kind === 'commit' && !hasAudience && (
-              <p>{t('To commit entries, select the last of them in your log.')}</p>
-            )}
-            {listOptions(decision, chosen, hasAudience && (offersErasing || kind === 'commit')).map(
-              (answer, position) => (
-                <button
-                  key={position}
-                  type="button"
-                  className="question-option"
-                  aria-pressed={answer === chosen}
-                  onClick={() => select(answer)}
-                >
-                  {formatAnswer(answer)}
-                </button>
-              ),
-            )}
+            {entryPicker !== null && !hasAudience && <p>{entryPicker.hint}</p>}
+            {listOptions(decision, chosen, hasAudience && entryPicker !== null).map((answer, position) => (
+              <button
+                key={position}
+                type="button"
+                className="question-option"
+                aria-pressed={answer === chosen}
+                onClick={() => select(answer)}
+              >
+                {formatAnswer(answer)}
+              </button>
+            ))}
           </>
         )}
       </div>
