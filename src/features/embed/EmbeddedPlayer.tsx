@@ -34,18 +34,11 @@ interface Props {
  * playback controls.
  */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
-  const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   const run = useRun()
   const step = useCurrentStep()
   const hasCluster = step?.scene !== null
   const hasDebugger = useDebuggerTab() !== null
-  const layout = !hasCluster
-    ? 'without-cluster'
-    : hasDebugger
-      ? 'with-debugger'
-      : options.hasLogs
-        ? 'with-logs'
-        : ''
+  const layout = chooseLayout(hasCluster, hasDebugger, options)
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null)
     return (
@@ -62,43 +55,59 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         {step?.scene === null ? (
           <SlideWithoutCluster step={step} />
         ) : (
-          <>
-            <div className="embed-ring">
-              <PanelErrorBoundary name={t('The cluster')}>
-                <RingPane isLesson showsLogs={!options.hasLogs || hasDebugger} />
-              </PanelErrorBoundary>
-            </div>
-            <DebuggerPane hasControls={options.hasControls} />
-            {options.hasLogs && !hasDebugger && (
-              <div className="embed-logs">
-                <PanelErrorBoundary name={t('The log view')}>
-                  <LogsOrDecision />
-                </PanelErrorBoundary>
-              </div>
-            )}
-          </>
+          <Cluster hasLogPane={layout === 'with-logs'} hasControls={options.hasControls} />
         )}
         {(hasCluster || needsCaption(step)) && <EmbedCaption />}
         <ScreenReaderAnnouncer />
         <ToastRegion />
-        {options.hasControls && (
-          <footer className="embed-footer">
-            {hasSteps ? <StepNavigation endAction={null} /> : <PlaybackButtons />}
-            {hasCluster && <DebuggerButton />}
-            <a
-              className="button quiet icon"
-              href={fullAppUrl}
-              target="_blank"
-              rel="noreferrer"
-              title={t('Open in Whitewater')}
-            >
-              <ExternalLink aria-hidden="true" />
-              <span className="visually-hidden">{t('Open in Whitewater')}</span>
-            </a>
-          </footer>
-        )}
+        {options.hasControls && <Footer hasCluster={hasCluster} fullAppUrl={fullAppUrl} />}
       </main>
     </div>
+  )
+}
+
+/** Returns the CSS class that arranges the player. The debugger takes the place of the logs. */
+function chooseLayout(hasCluster: boolean, hasDebugger: boolean, { hasLogs }: EmbedOptions) {
+  if (!hasCluster) return 'without-cluster'
+  if (hasDebugger) return 'with-debugger'
+  return hasLogs ? 'with-logs' : ''
+}
+
+const Cluster = ({ hasLogPane, hasControls }: { hasLogPane: boolean; hasControls: boolean }) => (
+  <>
+    <div className="embed-ring">
+      <PanelErrorBoundary name={t('The cluster')}>
+        <RingPane isLesson showsLogs={!hasLogPane} />
+      </PanelErrorBoundary>
+    </div>
+    <DebuggerPane hasControls={hasControls} />
+    {hasLogPane && (
+      <div className="embed-logs">
+        <PanelErrorBoundary name={t('The log view')}>
+          <LogsOrDecision />
+        </PanelErrorBoundary>
+      </div>
+    )}
+  </>
+)
+
+function Footer({ hasCluster, fullAppUrl }: { hasCluster: boolean; fullAppUrl: string }) {
+  const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
+  return (
+    <footer className="embed-footer">
+      {hasSteps ? <StepNavigation endAction={null} /> : <PlaybackButtons />}
+      {hasCluster && <DebuggerButton />}
+      <a
+        className="button quiet icon"
+        href={fullAppUrl}
+        target="_blank"
+        rel="noreferrer"
+        title={t('Open in Whitewater')}
+      >
+        <ExternalLink aria-hidden="true" />
+        <span className="visually-hidden">{t('Open in Whitewater')}</span>
+      </a>
+    </footer>
   )
 }
 
