@@ -106,7 +106,7 @@ interface SaveButtonProps {
 function SaveOrCancelButton({ progress, isOutdated, rangeError, onSave }: SaveButtonProps) {
   if (progress !== null)
     return (
-      <Button disabledReason={null} disabled={isOutdated} onClick={progress.cancel}>
+      <Button disabled={isOutdated} onClick={progress.cancel}>
         {t('Cancel')}
       </Button>
     )

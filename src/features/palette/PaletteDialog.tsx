@@ -22,31 +22,7 @@ import './palette.css'
 /** The open command palette: a search field and its results. */
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
-  const { lessons, searchCourse } = useSearchableCourse()
-  const mainRun = useRun()
-  // The results must not change under the user's hands when the presentation moves on.
-  const [state] = useState(presentedLessonStore.getState)
-  const items = useMemo(
-    () => [
-      ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
-      ...(state === null ? [] : listOutlineItems(state)),
-    ],
-    [mainRun, lessons, state],
-  )
-  const link = useMemo(() => parsePastedLink(query), [query])
-  const results = useMemo(
-    () =>
-      keepResultsInPresentation(
-        link === null
-          ? withLessonMatches(searchPaletteItems(items, query), searchCourse(query))
-          : listLinkItems(link),
-        state,
-        query,
-      ),
-    [items, query, link, searchCourse, state],
-  )
-  const findInLessons = (text: string) =>
-    keepResultsInPresentation(withLessonMatches([], searchCourse(text)), state, text)[0]
+  const { results, link, findInLessons } = usePaletteSearch(query)
   const choose = (item: PaletteItem) => {
     // A glossary term that no step names word for word opens the closest match, or else lists what there is.
     const run = item.run ?? findInLessons(item.label)?.run
@@ -90,22 +66,7 @@ export function PaletteDialog() {
             </Autocomplete.Empty>
             <Autocomplete.List className="palette-results" aria-label={t('Results')}>
               {(item: PaletteItem) => (
-                <Autocomplete.Item
-                  key={`${item.category} ${item.label} ${item.detail}`}
-                  className="palette-item"
-                  value={item}
-                  data-category={item.category}
-                  onClick={() => choose(item)}
-                >
-                  <span className="palette-label">{item.label}</span>
-                  {item.shortcut && (
-                    <span className="key" aria-hidden="true">
-                      {item.shortcut}
-                    </span>
-                  )}
-                  <span className="palette-category">{t(item.category)}</span>
-                  {item.detail && <span className="palette-detail">{item.detail}</span>}
-                </Autocomplete.Item>
+                <Result key={`${item.category} ${item.label} ${item.detail}`} item={item} onChoose={choose} />
               )}
             </Autocomplete.List>
           </Autocomplete.Root>
@@ -113,6 +74,57 @@ export function PaletteDialog() {
       </Dialog.Portal>
     </Dialog.Root>
   )
+}
+
+const Result = ({ item, onChoose }: { item: PaletteItem; onChoose: (item: PaletteItem) => void }) => (
+  <Autocomplete.Item
+    className="palette-item"
+    value={item}
+    data-category={item.category}
+    onClick={() => onChoose(item)}
+  >
+    <span className="palette-label">{item.label}</span>
+    {item.shortcut && (
+      <span className="key" aria-hidden="true">
+        {item.shortcut}
+      </span>
+    )}
+    <span className="palette-category">{t(item.category)}</span>
+    {item.detail && <span className="palette-detail">{item.detail}</span>}
+  </Autocomplete.Item>
+)
+
+/**
+ * Returns the `results` for a query, and its `link` if it is a pasted one. `findInLessons` gives the best match in the
+ * lessons for any other text.
+ */
+function usePaletteSearch(query: string) {
+  const { lessons, searchCourse } = useSearchableCourse()
+  const mainRun = useRun()
+  // The results must not change under the user's hands when the presentation moves on.
+  const [state] = useState(presentedLessonStore.getState)
+  const items = useMemo(
+    () => [
+      ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
+      ...(state === null ? [] : listOutlineItems(state)),
+    ],
+    [mainRun, lessons, state],
+  )
+  const link = useMemo(() => parsePastedLink(query), [query])
+  const results = useMemo(
+    () =>
+      keepResultsInPresentation(
+        link === null
+          ? withLessonMatches(searchPaletteItems(items, query), searchCourse(query))
+          : listLinkItems(link),
+        state,
+        query,
+      ),
+    [items, query, link, searchCourse, state],
+  )
+  const findInLessons = (text: string) =>
+    keepResultsInPresentation(withLessonMatches([], searchCourse(text)), state, text)[0]
+  return { results, link, findInLessons }
 }
 
 const listLinkItems = (link: PastedLink): PaletteItem[] =>

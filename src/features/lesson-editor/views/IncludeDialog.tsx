@@ -61,26 +61,9 @@ export function IncludeDialog() {
   const [query, setQuery] = useState('')
   const [picked, setPicked] = useState<Source>()
   const [skipped, setSkipped] = useState<readonly LessonStep[]>([])
-  const found = matchSorter(SOURCES, query.trim(), {
-    keys: ['title', 'description', 'keywords'],
-    threshold: matchSorter.rankings.CONTAINS,
-    sorter: (matches) => matches,
-  })
+  const found = searchSources(query)
   const source = found.find((other) => other === picked) ?? found[0]
-  const all = source?.steps ?? []
-  const steps = all.filter((step) => !skipped.includes(step))
-  const previewed = useMemo(() => ({ ...BLANK_LESSON, steps: source?.steps ?? [] }), [source])
-  const checkbox = (label: string, some: readonly LessonStep[], preview?: ReactNode) => {
-    const isChecked = some.every((step) => steps.includes(step))
-    const toggle = () =>
-      setSkipped([...skipped.filter((step) => !some.includes(step)), ...(isChecked ? some : [])])
-    return (
-      <label>
-        {preview}
-        <input type="checkbox" checked={isChecked} onChange={toggle} /> <span>{label}</span>
-      </label>
-    )
-  }
+  const steps = (source?.steps ?? []).filter((step) => !skipped.includes(step))
   const add = () => {
     session.edit((draft) => insertSteps(draft, steps))
     closeDialog()
@@ -120,32 +103,67 @@ export function IncludeDialog() {
           {source === undefined ? (
             <p role="status">{t('Nothing in the course matches your search.')}</p>
           ) : (
-            <fieldset
+            <StepChecklist
               key={SOURCES.indexOf(source)}
-              className="include-steps"
-              aria-label={t('Steps of “{title}”', { title: source.title })}
-            >
-              {all.length > 1 && <b>{checkbox(t('All steps'), all)}</b>}
-              {all.map((step, i) => {
-                const section = source.sections[i] ?? ''
-                return (
-                  <Fragment key={step.id}>
-                    {section !== '' && section !== source.sections[i - 1] && (
-                      <b>
-                        {checkbox(
-                          section,
-                          all.filter((_, j) => source.sections[j] === section),
-                        )}
-                      </b>
-                    )}
-                    {checkbox(getStepLabel(step), [step], <StepThumbnail step={step} lesson={previewed} />)}
-                  </Fragment>
-                )
-              })}
-            </fieldset>
+              source={source}
+              skipped={skipped}
+              onChange={setSkipped}
+            />
           )}
         </div>
       </ThumbnailProvider>
     </DialogFrame>
+  )
+}
+
+/** Keeps the order of `SOURCES`, so that each group stays together. */
+const searchSources = (query: string): Source[] =>
+  matchSorter(SOURCES, query.trim(), {
+    keys: ['title', 'description', 'keywords'],
+    threshold: matchSorter.rankings.CONTAINS,
+    sorter: (matches) => matches,
+  })
+
+interface StepChecklistProps {
+  readonly source: Source
+  /** The steps that are unchecked, in this or any other source. */
+  readonly skipped: readonly LessonStep[]
+  readonly onChange: (skipped: readonly LessonStep[]) => void
+}
+
+/** A checkbox for each step, for each section and for all of them. */
+function StepChecklist({ source: { title, steps, sections }, skipped, onChange }: StepChecklistProps) {
+  const previewed = useMemo(() => ({ ...BLANK_LESSON, steps }), [steps])
+  const checkbox = (label: string, some: readonly LessonStep[], preview?: ReactNode) => {
+    const isChecked = some.every((step) => !skipped.includes(step))
+    const toggle = () =>
+      onChange([...skipped.filter((step) => !some.includes(step)), ...(isChecked ? some : [])])
+    return (
+      <label>
+        {preview}
+        <input type="checkbox" checked={isChecked} onChange={toggle} /> <span>{label}</span>
+      </label>
+    )
+  }
+  return (
+    <fieldset className="include-steps" aria-label={t('Steps of “{title}”', { title })}>
+      {steps.length > 1 && <b>{checkbox(t('All steps'), steps)}</b>}
+      {steps.map((step, i) => {
+        const section = sections[i] ?? ''
+        return (
+          <Fragment key={step.id}>
+            {section !== '' && section !== sections[i - 1] && (
+              <b>
+                {checkbox(
+                  section,
+                  steps.filter((_, j) => sections[j] === section),
+                )}
+              </b>
+            )}
+            {checkbox(getStepLabel(step), [step], <StepThumbnail step={step} lesson={previewed} />)}
+          </Fragment>
+        )
+      })}
+    </fieldset>
   )
 }
