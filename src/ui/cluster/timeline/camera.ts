@@ -127,29 +127,44 @@ export class TimelineCamera {
    * @param elapsed The real time since the previous call, in ms.
    */
   advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
-    const moved = now - this.lastNow
     const before = this.lastNow
     this.lastNow = now
     if (this.isScrubbing) return
     // A step or seek resumes following.
-    if (!this.following && !playing && moved !== 0) this.follow(true)
+    if (!this.following && !playing && now !== before) this.follow(true)
     if (!this.following) return
-    const x = this.xOf(now) / this.width
-    if (
-      this.savedZoom !== null &&
-      this.start === this.earliest &&
-      this.microsPerPixel < MAX_MICROS_PER_PIXEL
-    ) {
-      if (x > 1 - EDGE_MARGIN) this.fit(1.5 * now)
-      return
-    }
-    if (reducedMotion) {
-      if (x > 1 - EDGE_MARGIN || this.xOf(now) < 0) this.start = this.startFor(now, 0.25)
-      return
-    }
-    if (!playing && (x > 1 - EDGE_MARGIN || this.xOf(now) < 0)) this.isEasing = true
-    if (!playing && !this.isEasing) return
-    // Track continuous playback exactly, but ease after a jump.
+    if (this.isAutoFitting) this.zoomOutToPlayhead(now)
+    else if (reducedMotion) this.jumpToPlayhead(now)
+    else if (playing || this.isEasing || this.needsScrolling(now))
+      this.easeToPlayhead(before, now, elapsed, playing)
+  }
+
+  /** Whether the view shows the run from its start, and can still zoom out to keep all of it. */
+  private get isAutoFitting(): boolean {
+    return (
+      this.savedZoom !== null && this.start === this.earliest && this.microsPerPixel < MAX_MICROS_PER_PIXEL
+    )
+  }
+
+  private isPastRightMargin(now: number): boolean {
+    return this.xOf(now) / this.width > 1 - EDGE_MARGIN
+  }
+
+  private needsScrolling(now: number): boolean {
+    return this.xOf(now) < 0 || this.isPastRightMargin(now)
+  }
+
+  private zoomOutToPlayhead(now: number): void {
+    if (this.isPastRightMargin(now)) this.fit(1.5 * now)
+  }
+
+  private jumpToPlayhead(now: number): void {
+    if (this.needsScrolling(now)) this.start = this.startFor(now, 0.25)
+  }
+
+  /** Tracks continuous playback exactly, but eases after a jump. */
+  private easeToPlayhead(before: number, now: number, elapsed: number, playing: boolean): void {
+    const moved = now - before
     const isContinuous = playing && moved >= 0 && moved < this.span / 8
     const offset = this.start - this.startFor(isContinuous ? before : now, PLAYHEAD_ANCHOR)
     const remainingOffset =
