@@ -16,6 +16,7 @@ import {
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { findServerGlyph } from '../ring/drawing/ServerGlyph.tsx'
 import { getLatestVoterIds } from '../selectors/members.ts'
 
 /** Controls for adding a server or choosing a new set of members. */
@@ -113,7 +114,7 @@ function useAddServer(servers: number): (as: 'voter' | 'learner') => void {
     before.current = Infinity
     // The new glyph appears only once the layout transition starts.
     return run.player.onTick(() => {
-      const glyph = document.querySelector<SVGElement>(`.ring-svg [data-server-id="${servers}"]`)
+      const glyph = findServerGlyph(servers)
       glyph?.focus()
       return glyph === null ? requestRedraw() : 'done'
     })
