@@ -305,6 +305,34 @@ test('images are pasted and dropped, scaled down, and reach another browser in t
   await expect(thumbnails(other).nth(1)).toHaveAttribute('aria-current', 'step')
 })
 
+test('a click on a part of the slide leads to its field', async ({ page }) => {
+  const slide = page.getByRole('region', { name: 'Slide', exact: true })
+  const focusedField = page.locator('[name^=step-]:focus')
+  const expectField = async (part: Locator, name: string) => {
+    // The editor lets clicks pass through the words, to the slide behind them.
+    await part.click({ force: true })
+    await expect(focusedField).toHaveAttribute('name', `step-${name}`)
+  }
+  await openApp(page, '#/write')
+  await page.locator('[name=step-text]').fill('My words')
+  await expectField(slide.locator('.slide-heading'), 'title')
+  await expectField(slide.getByRole('region').getByText('My words'), 'text')
+  await click(serverButton(page, 4))
+  await expect(focusedField).toHaveCount(0)
+
+  await click(button(page, 'Text step'))
+  await expectField(slide.getByText('Add your points'), 'text')
+  await expectField(slide.getByText('Add a title'), 'title')
+  await transferFile(page, 'drop', createSvg(100, 100))
+  await field(page, 'Alternative text').fill('Noise')
+  await expectField(slide.locator('.slide-heading'), 'title')
+  await expectField(slide.getByRole('img', { name: 'Noise' }), 'alt')
+
+  await click(button(page, 'Title slide'))
+  await expectField(slide.getByText('Add your name'), 'author')
+  await expectField(slide.getByText('Add your course'), 'course')
+})
+
 test('a file with a mistake opens in Markdown at its line, and survives a reload', async ({ page }) => {
   await chooseFile(page, SAMPLE_LESSON.replace('at: 90 ms', 'at: soon'))
   const line = SAMPLE_LESSON.split('\n').indexOf('> at: 90 ms') + 1
