@@ -72,36 +72,61 @@ async function main(): Promise<void> {
     )
   const { scenario, expectedHash } = breakRules(await loadScenario(source), values.break ?? [])
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
+  warnIfReplayDiffers(scenario, expectedHash, hash)
+  if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
+  const until = parseEndTime(values.until, scenario)
+  if (values.trace) printRunAsTrace(scenario, until)
+  else if (values.json) printRunAsJson(scenario, until)
+  else printRunAsText(scenario, until, values.all)
+}
+
+function warnIfReplayDiffers(scenario: Scenario, expectedHash: number | null, hash: number | null): void {
   if (expectedHash !== null && expectedHash !== hash)
     printError(describeSharedReplayMismatch(scenario.view.at))
   const notice = describeOlderEngine(scenario)
   if (notice !== '') printError(notice)
-  if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
-  const until = parseEndTime(values.until, scenario)
-  if (!values.json && !values.trace) activateDisplayFormat({ serverNames: listServerNames(scenario.initial) })
+}
+
+function printRunAsText(scenario: Scenario, until: Micros, includesMinor: boolean): void {
+  activateDisplayFormat({ serverNames: listServerNames(scenario.initial) })
+  const { history, verdict } = runScenario(scenario, until, (event) => {
+    for (const line of formatText(event, includesMinor)) printOutput(line)
+  })
+  const { world, end } = history
+  for (const line of formatFindings(verdict)) printOutput(line)
+  printOutput(`${formatTime(end?.at ?? until)}  ${world.eventCount} events, state hash ${formatHash(world)}`)
+}
+
+function printRunAsJson(scenario: Scenario, until: Micros): void {
+  const { history, verdict } = runScenario(scenario, until, (event) => printOutput(formatJson(event)))
+  printOutput(JSON.stringify({ hash: formatHash(history.world), ...verdict }))
+}
+
+/** Findings go to standard error, so that the output remains a valid trace. */
+function printRunAsTrace(scenario: Scenario, until: Micros): void {
+  const { history, verdict } = runScenario(scenario, until)
+  const { eventCount, scriptDone } = history.world
+  printTrace(scenario, eventCount)
+  if (scenario.script.slice(0, scriptDone).some(({ act }) => isEditKind(act.kind))) printError(TRACE_OF_EDITS)
+  for (const line of formatFindings(verdict)) printError(line)
+}
+
+/** Runs and checks all events up to and including time `until`, and sets the exit code from the verdict. */
+function runScenario(scenario: Scenario, until: Micros, onEvent?: (event: ExecutedEvent) => void) {
   const history = createSafetyCheckedHistory(scenario)
-  const { world } = history
   while (history.nextEventTime() <= until) {
-    history.seek(world.eventCount + 1)
-    const executed = history.lastEvent as ExecutedEvent
-    if (values.trace) continue
-    if (values.json) printOutput(formatJson(executed))
-    else for (const line of formatText(executed, values.all)) printOutput(line)
+    history.seek(history.world.eventCount + 1)
+    onEvent?.(history.lastEvent as ExecutedEvent)
   }
   const verdict = buildRunVerdict(history)
   process.exitCode = EXIT_CODES[verdict.verdict]
-  const end = hashWorldState(world).toString(16).padStart(8, '0')
-  if (values.trace) {
-    printTrace(scenario, world.eventCount)
-    if (scenario.script.slice(0, world.scriptDone).some(({ act }) => isEditKind(act.kind)))
-      printError(TRACE_OF_EDITS)
-    for (const { at, sentence } of verdict.findings) printError(`${formatTime(at)}  ${sentence}`)
-  } else if (values.json) printOutput(JSON.stringify({ hash: end, ...verdict }))
-  else {
-    for (const { at, sentence } of verdict.findings) printOutput(`${formatTime(at)}  ${sentence}`)
-    printOutput(`${formatTime(history.end?.at ?? until)}  ${world.eventCount} events, state hash ${end}`)
-  }
+  return { history, verdict }
 }
+
+const formatFindings = ({ findings }: RunVerdict): string[] =>
+  findings.map(({ at, sentence }) => `${formatTime(at)}  ${sentence}`)
+
+const formatHash = (world: World): string => hashWorldState(world).toString(16).padStart(8, '0')
 
 const TRACE_OF_EDITS =
   'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
@@ -157,15 +182,19 @@ function hashAtView(scenario: Scenario): number {
   return hashWorldState(world)
 }
 
+/** Without `--until`: how long a run continues after its view and its last intervention, and its least length. */
+const DEFAULT_RUN_MICROS = { extra: 1_000_000, min: 2_000_000 } as const
+const MAX_RUN_MICROS = 1_000_000_000_000
+
 function parseEndTime(input: string | undefined, { view, steps, script }: Scenario): Micros {
   if (input === undefined)
     return Math.max(
-      Math.max(view.at, script.at(-1)?.at ?? 0) + 1_000_000,
+      Math.max(view.at, script.at(-1)?.at ?? 0) + DEFAULT_RUN_MICROS.extra,
       steps.at(-1)?.at ?? 0,
-      2_000_000,
+      DEFAULT_RUN_MICROS.min,
     ) as Micros
   const until = parseTypedNumber(input, 1000)
-  if (until === null || until > 1_000_000_000_000)
+  if (until === null || until > MAX_RUN_MICROS)
     throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
   return until as Micros
 }

@@ -36,6 +36,8 @@ const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
 The exit code is 1 if a safety rule is violated, 2 if a file cannot be read to its end or has no events,
 and otherwise 0, even if there are warnings.`
 
+const EXIT_CODES = { passed: 0, violated: 1, incomplete: 2 } as const
+
 async function main(): Promise<void> {
   const { values, positionals } = parseArguments(USAGE, {
     allowPositionals: true,
@@ -43,21 +45,23 @@ async function main(): Promise<void> {
   })
   if (positionals.length === 0) throw new UsageError(USAGE)
   const mapping = values.mapping === undefined ? {} : readMapping(values.mapping)
-  const groups = values.merge ? [[...new Set(positionals)]] : positionals.map((file) => [file])
-  let code = 0
-  for (const files of groups) {
+  const filesByTrace = values.merge ? [[...new Set(positionals)]] : positionals.map((file) => [file])
+  let hasViolation = false
+  let isIncomplete = false
+  for (const files of filesByTrace) {
     const read = await readTrace(files, mapping)
     const trace = read?.trace ?? new TraceParser().end()
     const report = buildTraceReport(trace)
     if (values.json) printOutput(JSON.stringify(values.merge ? locateInFiles(trace, report) : report))
     else if (read !== null) {
-      if (files !== groups[0]) printOutput('')
-      printOutput(formatReport(groups.length > 1 ? `${files[0]}: ` : '', trace, report))
+      if (files !== filesByTrace[0]) printOutput('')
+      printOutput(formatReport(filesByTrace.length > 1 ? `${files[0]}: ` : '', trace, report))
     }
-    if (report.problems.length > 0) code = 1
-    else if (code === 0 && (report.events === 0 || !read?.isWhole)) code = 2
+    hasViolation ||= report.problems.length > 0
+    isIncomplete ||= report.events === 0 || !read?.isWhole
   }
-  process.exitCode = code
+  if (hasViolation) process.exitCode = EXIT_CODES.violated
+  else process.exitCode = isIncomplete ? EXIT_CODES.incomplete : EXIT_CODES.passed
 }
 
 function readMapping(file: string): TraceMapping {
@@ -71,9 +75,9 @@ function readMapping(file: string): TraceMapping {
 
 /** Reads files as one trace. Prints an error and returns `null` if one of them cannot be read. */
 async function readTrace(files: readonly string[], mapping: TraceMapping) {
-  let current = ''
+  let lastOpened = ''
   const open = (name: string) => {
-    current = name
+    lastOpened = name
     return createReadStream(name)
   }
   try {
@@ -83,7 +87,9 @@ async function readTrace(files: readonly string[], mapping: TraceMapping) {
     )
   } catch (error) {
     printError(
-      existsSync(current) ? `${current} cannot be read: ${messageOf(error)}` : `There is no file ${current}.`,
+      existsSync(lastOpened)
+        ? `${lastOpened} cannot be read: ${messageOf(error)}`
+        : `There is no file ${lastOpened}.`,
     )
     return null
   }
@@ -123,25 +129,25 @@ function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): 
       ])
   const lines = [
     `${prefix}${formatCount(servers, 'server')}, ${formatCount(events, 'event')}${runs}.`,
-    ...titled('Missing fields', listUnchecked(true)),
-    ...titled(
+    ...formatSection('Missing fields', listUnchecked(true)),
+    ...formatSection(
       'Problems',
       problems.flatMap((problem) => formatFinding(trace, problem)),
     ),
-    ...titled(
+    ...formatSection(
       'Warnings',
       warnings.flatMap((warning) => formatFinding(trace, warning)),
     ),
-    ...titled(
+    ...formatSection(
       'Progress',
       progress.flatMap((run) => formatProgress(trace, run)),
     ),
-    ...titled('Not checked', listUnchecked(false)),
-    ...titled(
+    ...formatSection('Not checked', listUnchecked(false)),
+    ...formatSection(
       'Unreadable lines',
       listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
     ),
-    ...titled(
+    ...formatSection(
       'Conventions (override with --mapping)',
       events === 0 ? [] : indent(describeTraceConventions(conventions)),
     ),
@@ -189,7 +195,7 @@ function listFirstFew<Item>(items: readonly Item[], format: (item: Item) => stri
   return more > 0 ? [...lines, `… and ${more.toLocaleString('en')} more`] : lines
 }
 
-const titled = (title: string, lines: readonly string[]) =>
+const formatSection = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? [] : ['', `${title}:`, ...lines]
 
 const indent = (lines: readonly string[]) => lines.filter((line) => line !== '').map((line) => `  ${line}`)
