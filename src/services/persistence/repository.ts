@@ -182,19 +182,13 @@ export class DocumentRepository<T extends StoredRecord> {
    * the write.
    */
   private async commit(record: T, copyId: string): Promise<DocumentSaveResult> {
-    const { isValid, supersedes } = this.schema
     try {
       const id = await this.database.transact('readwrite', async (store) => {
+        // Try the record's own ID, then that of its copy, and then random ones.
         for (let id = record.id; ; id = id === record.id ? copyId : createRandomId()) {
-          const stored: unknown = await store.get(id)
-          if (stored !== undefined) {
-            if (!isValid(stored)) continue
-            if (!supersedes(record, stored)) {
-              if (supersedes(stored, record)) return id
-              continue
-            }
-          }
-          await store.put({ ...record, id })
+          const stored = this.classifyStored(await store.get(id), record)
+          if (stored === 'conflicting') continue
+          if (stored === 'replaceable') await store.put({ ...record, id })
           return id
         }
       })
@@ -204,6 +198,15 @@ export class DocumentRepository<T extends StoredRecord> {
       const isFull = error instanceof DOMException && error.name === 'QuotaExceededError'
       return { id: record.id, problem: isFull ? 'full' : 'forbidden' }
     }
+  }
+
+  /** Compares what the database holds under an ID, if anything, with a record that is to be saved there. */
+  private classifyStored(stored: unknown, record: T): 'replaceable' | 'newer' | 'conflicting' {
+    const { isValid, supersedes } = this.schema
+    if (stored === undefined) return 'replaceable'
+    if (!isValid(stored)) return 'conflicting'
+    if (supersedes(record, stored)) return 'replaceable'
+    return supersedes(stored, record) ? 'newer' : 'conflicting'
   }
 
   private lookUp(read: () => Promise<unknown>, matches: (record: T) => boolean): Promise<T | null> {

@@ -207,37 +207,53 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
   if (payload === 'newer version') return 'otherVersion'
   if (typeof payload === 'string') return 'damaged'
   try {
-    const reader = new ByteReader(payload)
-    const choices = choicesCodec.read(reader) as object
-    const version = reader.atEnd ? 1 : reader.varint()
-    if (version < PRACTICE_GENERATOR_VERSION) return 'retired'
-    if (version > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
-    const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
-    const questions = reader.atEnd ? null : shortTextCodec.read(reader)
-    const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
-    if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
-    const counted = reader.atEnd ? [] : (countedCodec.read(reader) as unknown[])
-    const goalsVersion = reader.atEnd ? 0 : reader.varint()
-    if (goalsVersion > GOALS_VERSION) return 'otherVersion'
-    const definition: unknown = { ...choices, ownLessons, lastStage, counted }
-    if (!isAssignmentDefinition(definition)) return 'damaged'
-    const assignment = resolveAssignment(definition)
-    const isComplete =
-      reader.atEnd &&
-      definition.lessons.every(findLesson) &&
-      assignment.challenges.length + assignment.removedChallengeIds.length === definition.challenges.length
-    // A link without the checksum is older than the current lessons.
-    const isRevised =
-      counted.length === 0 && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
-    if (!isComplete) return 'otherVersion'
-    const acceptsFormerGoals = goalsVersion === 0 && definition.challenges.some(hasFormerGoal)
-    return {
-      ...assignment,
-      ...(isRevised && { isRevised }),
-      ...(acceptsFormerGoals && { acceptsFormerGoals }),
-    }
+    const contents = fromBytes(payload)
+    return typeof contents === 'string' ? contents : resolveLink(contents)
   } catch (error) {
     if (error instanceof DecodeError) return 'damaged'
     throw error
   }
+}
+
+interface LinkContents {
+  readonly definition: AssignmentDefinition
+  /** The checksum of the lessons' points, or `null` if the link has none. */
+  readonly questions: unknown
+  /** 0 if the link does not state its goals. */
+  readonly goalsVersion: number
+}
+
+/**
+ * Reverses `toBytes`. Fields that an older link lacks get their defaults, and extra bytes mean a newer link.
+ * @throws DecodeError if a field is malformed.
+ */
+function fromBytes(payload: Uint8Array): LinkContents | AssignmentLinkProblem {
+  const reader = new ByteReader(payload)
+  const choices = choicesCodec.read(reader) as object
+  const practiceVersion = reader.atEnd ? 1 : reader.varint()
+  if (practiceVersion < PRACTICE_GENERATOR_VERSION) return 'retired'
+  if (practiceVersion > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
+  const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
+  const questions = reader.atEnd ? null : shortTextCodec.read(reader)
+  const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
+  if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
+  const counted = reader.atEnd ? [] : (countedCodec.read(reader) as unknown[])
+  const goalsVersion = reader.atEnd ? 0 : reader.varint()
+  if (goalsVersion > GOALS_VERSION) return 'otherVersion'
+  const definition: unknown = { ...choices, ownLessons, lastStage, counted }
+  if (!isAssignmentDefinition(definition)) return 'damaged'
+  return reader.atEnd ? { definition, questions, goalsVersion } : 'otherVersion'
+}
+
+/** Looks up a link's items, and notes what may have changed since it was made. */
+function resolveLink({ definition, questions, goalsVersion }: LinkContents): Assignment | 'otherVersion' {
+  const { lessons, challenges, counted = [] } = definition
+  const assignment = resolveAssignment(definition)
+  const knownChallengeCount = assignment.challenges.length + assignment.removedChallengeIds.length
+  if (!lessons.every(findLesson) || knownChallengeCount !== challenges.length) return 'otherVersion'
+  // A link without the checksum is older than the current lessons.
+  const isRevised =
+    counted.length === 0 && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
+  const acceptsFormerGoals = goalsVersion === 0 && challenges.some(hasFormerGoal)
+  return { ...assignment, ...(isRevised && { isRevised }), ...(acceptsFormerGoals && { acceptsFormerGoals }) }
 }

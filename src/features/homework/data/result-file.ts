@@ -120,32 +120,47 @@ export function parseResultFile(assignment: Assignment, text: string): ParsedRes
     return text.includes('"whitewaterResult"') ? 'damaged' : 'notResult'
   }
   if (!isJsonObject(json)) return 'notResult'
-  const { whitewaterResult, assignment: id, questions, student, score, answers, scripts, program } = json
+  return findHeaderProblem(assignment, json) ?? readResult(assignment, json)
+}
+
+/** Checks that a file is a result, in this version's format, for this assignment. */
+function findHeaderProblem(assignment: Assignment, json: Record<string, unknown>): ResultFileProblem | null {
+  const { whitewaterResult, assignment: id, questions } = json
   if (whitewaterResult === undefined) return 'whitewater' in json ? 'scenario' : 'notResult'
   if (whitewaterResult !== FILE_VERSION) return 'otherVersion'
   if (typeof id !== 'string' || typeof questions !== 'string') return 'damaged'
-  if (id !== assignment.id) return 'otherAssignment'
-  if (typeof student !== 'string' || shortTextCodec.validate(student) !== null) return 'damaged'
-  if (normalizeStudentName(student) === '' || !isJsonObject(answers) || !isJsonObject(scripts))
-    return 'damaged'
-  const answered = readAnswers(assignment, student, (id) => answers[id])
+  return id === assignment.id ? null : 'otherAssignment'
+}
+
+function readResult(assignment: Assignment, json: Record<string, unknown>): ParsedResult | 'damaged' {
+  const { questions, student, score, answers, scripts, program } = json
+  if (!isStudentName(student) || !isJsonObject(answers) || !isJsonObject(scripts)) return 'damaged'
+  if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
+
+  const assignedAnswers = readAnswers(assignment, student, (id) => answers[id])
+  if (!assignedAnswers.every(isAnswerEntry)) return 'damaged'
+  const unassignedCount = Object.keys(answers).length - assignedAnswers.length
+
+  // Only an update of the questions excuses a script that cannot run.
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
-  if (!answered.every(isAnswerEntry)) return 'damaged'
   const isOutdated = questions !== getQuestionsVersion(assignment)
   const playable = attempted.filter((challenge) => isChallengeScript(challenge, scripts[challenge.id]))
   const unplayableCount = attempted.length - playable.length
   if (unplayableCount > 0 && !isOutdated) return 'damaged'
-  if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
+
   const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
   return {
     submission: {
       student: sanitizeDisplayName(student),
-      answers: Object.fromEntries(answered),
+      answers: Object.fromEntries(assignedAnswers),
       scripts: Object.fromEntries(playable.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
       ...(assignment.lastStage > 0 && program && { program }),
       ...(ungradedCount > 0 && { ungradedCount }),
     },
     statedScore: typeof score === 'number' ? score : null,
-    ...(isOutdated && { outdatedCount: Object.keys(answers).length - answered.length + unplayableCount }),
+    ...(isOutdated && { outdatedCount: unassignedCount + unplayableCount }),
   }
 }
+
+const isStudentName = (value: unknown): value is string =>
+  typeof value === 'string' && shortTextCodec.validate(value) === null && normalizeStudentName(value) !== ''
