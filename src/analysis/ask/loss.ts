@@ -137,10 +137,7 @@ function findLossWithout(
     const future = fork.createFuture()
     future.dropAtFork(dropped)
     const needsPowerCut = i >= lacking.length
-    if (needsPowerCut) {
-      for (const { id, up } of hosts) if (up) future.intervene({ kind: 'Crash', server: id })
-      for (const { id } of hosts) future.intervene({ kind: 'Restart', server: id })
-    }
+    if (needsPowerCut) cutPower(future, hosts)
     const term = tryToOverwrite(future, candidate.id, entry)
     if (term === null) continue
     const isCurrentLeader = candidate === findLeaderHost(hosts) && candidate.server.currentTerm === term
@@ -149,14 +146,23 @@ function findLossWithout(
   return null
 }
 
+/** Crashes and restarts all servers, which erases what they have not synced. */
+function cutPower(future: ForkedSimulation, hosts: readonly Host[]): void {
+  for (const { id, up } of hosts) if (up) future.intervene({ kind: 'Crash', server: id })
+  for (const { id } of hosts) future.intervene({ kind: 'Restart', server: id })
+}
+
 /** A comparator that sorts running servers before crashed and paused ones. */
 const runningFirst = (a: Host, b: Host): number => Number(isHostRunning(b)) - Number(isHostRunning(a))
+
+/** How long each step of an overwrite may take, in election timeouts or round trips, whichever is longer. */
+const TIMEOUTS_PER_STEP = 4
 
 /** Tries to make `winner` leader and have it overwrite `entry`. Returns its term, or `null` on failure. */
 function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
-  const timeout = 4 * maxElectionTimeoutOrRoundTripMicros(world)
+  const timeout = TIMEOUTS_PER_STEP * maxElectionTimeoutOrRoundTripMicros(world)
   const winnerHost = hosts[winner - 1] as Host
   if (findLeaderHost(hosts) !== winnerHost) {
     connectVoters(future, winnerHost)
@@ -165,12 +171,7 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
   const term = winnerHost.server.currentTerm
   // The winner must commit an entry of its own term at or after the target index.
   const length = Math.max(winnerHost.server.log.length + 1, entry.index)
-  while (winnerHost.server.role === 'leader' && winnerHost.server.log.length < length) {
-    const before = winnerHost.server.log.length
-    const command = { kind: 'Put', key: 'new', value: `${before + 1}` } as const
-    future.sendCommand(winner, command)
-    if (!future.runUntil(() => winnerHost.server.log.length > before, timeout)) return null
-  }
+  if (!growLog(future, winnerHost, length, timeout)) return null
   if (!future.runUntil(() => getEntryCommitOutcome(world, entry) === 'replaced', timeout)) return null
   // Reconnect the other servers so that the user sees them erase the entry too.
   if (hasCutLink(future, hosts)) future.intervene(HEAL_NETWORK)
@@ -181,11 +182,32 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
   return term
 }
 
+/** Sends commands until the log has `length` entries or the leader steps down. Returns false on a timeout (µs). */
+function growLog(future: ForkedSimulation, leader: Host, length: number, timeout: number): boolean {
+  while (leader.server.role === 'leader' && leader.server.log.length < length) {
+    const before = leader.server.log.length
+    const command = { kind: 'Put', key: 'new', value: `${before + 1}` } as const
+    future.sendCommand(leader.id, command)
+    if (!future.runUntil(() => leader.server.log.length > before, timeout)) return false
+  }
+  return true
+}
+
 /**
  * Puts `candidate` in one partition with the servers that could vote for it. Restarts or resumes as many of
  * them as a quorum needs.
  */
 function connectVoters(future: ForkedSimulation, candidate: Host): void {
+  const group = chooseVoters(future, candidate)
+  separateGroup(future, group)
+  for (const { id, up, paused } of group) {
+    if (!up) future.intervene({ kind: 'Restart', server: id })
+    else if (paused) future.intervene({ kind: 'Resume', server: id })
+  }
+}
+
+/** Returns the candidate, the running servers that could vote for it, and as many stopped ones as a quorum needs. */
+function chooseVoters(future: ForkedSimulation, candidate: Host): Host[] {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)
   const mayVote = ({ server }: Host) =>
@@ -196,16 +218,18 @@ function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const isEnough = () =>
     hasQuorum(currentConfiguration(candidate.server), (id) => group.some((host) => host.id === id))
   for (const host of possibleVoters) if (!isEnough() && !group.includes(host)) group.push(host)
+  return group
+}
+
+/** Connects a group's servers to each other and cuts them off from the rest, unless that is already so. */
+function separateGroup(future: ForkedSimulation, group: readonly Host[]): void {
+  const { hosts } = future.world
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
   const others = hosts.filter((host) => !group.includes(host) && host.up)
   const isPartitioned = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
   if (!isPartitioned) future.intervene({ kind: 'Partition', groups: [ids] })
   else if (hasCutLink(future, group))
     future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
-  for (const { id, up, paused } of group) {
-    if (!up) future.intervene({ kind: 'Restart', server: id })
-    else if (paused) future.intervene({ kind: 'Resume', server: id })
-  }
 }
 
 const hasCutLink = ({ world }: ForkedSimulation, hosts: readonly Host[]): boolean =>

@@ -8,7 +8,7 @@ import { currentConfiguration, findPeer, type Server } from '#core/raft/model/se
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
-import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost } from '../queries/world.ts'
 import { SafetyCheckedSimulation, type ViolationFilter } from './counterexample.ts'
@@ -99,28 +99,32 @@ export function checkRecovery(
   faults: SimulationConfig,
   { leavesMinorityDown = false }: RecoveryOptions = {},
 ): RecoveryOutcome {
-  const script = [...faults.script]
-  const simulation = new SafetyCheckedSimulation({ ...faults, script }, IGNORE_VIOLATIONS)
-  const { world } = simulation
-  const undecided = (): RecoveryOutcome => ({ kind: 'undecided', eventCount: world.eventCount })
-  const advance = () => world.eventCount < MAX_EVENTS && simulation.advance(1) && world.halted === null
-  const intervene = (act: Intervention, at = world.now) => {
-    script.push({ at, skip: at === world.now ? world.eventCountNow : 0, act })
-    return advance()
-  }
-  while (world.scriptDone < script.length) if (!advance()) return undecided()
+  const runner = new RecoveryRunner(faults)
+  const { world } = runner
+  if (!runner.finishScript()) return undecided(world)
 
   const value = `${world.client(MANUAL_CLIENT_ID).lastSerial + 1}`
   const command = { kind: 'Put', key: RECOVERY_COMMAND_KEY, value } as const
   const request: Intervention = { kind: 'Command', server: null, command }
   const leftDown = leavesMinorityDown ? listCrashedMinority(world) : []
-  if (![...listFaultRepairs(world, leftDown), request].every((act) => intervene(act))) return undecided()
+  if (![...listFaultRepairs(world, leftDown), request].every((act) => runner.intervene(act)))
+    return undecided(world)
 
+  return waitForRecovery(runner, new RecoveryProgress(world, value, leftDown), request, leftDown)
+}
+
+/** Runs until the cluster recovers or time is up. Meanwhile, it repeats `request` and acts as the operator. */
+function waitForRecovery(
+  runner: RecoveryRunner,
+  progress: RecoveryProgress,
+  request: Intervention,
+  leftDown: readonly ServerId[],
+): RecoveryOutcome {
+  const { world } = runner
   const { now: stoppedAt, eventCount: stoppedAfterEvents } = world
   const timeLimit = getRecoveryTimeLimit(world)
   const deadline = micros(stoppedAt + timeLimit)
-  const progress = new RecoveryProgress(world, value, leftDown)
-  let requestedAt = stoppedAt
+  let lastRequestAt = stoppedAt
   for (;;) {
     const { eventCount, now } = world
     // Nothing changes between now and the next event.
@@ -129,10 +133,10 @@ export function checkRecovery(
     if (recoveredAt !== null)
       return { kind: 'recovered', eventCount, took: micros(recoveredAt - stoppedAt), timeLimit }
     // An idle cluster of one server has no events, so the command cannot wait for the next one.
-    const requestAt = micros(Math.max(now, requestedAt + timeLimit / MAX_COMMANDS))
-    if (requestAt < until && progress.needsAnotherCommand()) {
-      requestedAt = requestAt
-      if (!intervene(request, requestAt)) return undecided()
+    const nextRequestAt = micros(Math.max(now, lastRequestAt + timeLimit / MAX_COMMANDS))
+    if (nextRequestAt < until && progress.needsAnotherCommand()) {
+      lastRequestAt = nextRequestAt
+      if (!runner.intervene(request, nextRequestAt)) return undecided(world)
       continue
     }
     if (world.nextAt() > deadline) {
@@ -141,9 +145,11 @@ export function checkRecovery(
       return { kind: 'stuck', eventCount, run, stoppedAt, leftDown, stoppedAfterEvents, timeLimit, obstacle }
     }
     const act = findMembershipUpkeep(world, leftDown)
-    if (!(act === null ? advance() : intervene(act))) return undecided()
+    if (!(act === null ? runner.advance() : runner.intervene(act))) return undecided(world)
   }
 }
+
+const undecided = ({ eventCount }: World): RecoveryOutcome => ({ kind: 'undecided', eventCount })
 
 /** Returns a counterexample if the cluster does not recover from the script of `setup`, and otherwise `null`. */
 export const reproduceRecoveryFailure = (
@@ -193,6 +199,33 @@ const isNeededBy = (leader: Server, id: ServerId): boolean =>
   id === leader.id || findPeer(leader, id) !== undefined
 
 const hasJoined = (server: Server): boolean => currentConfiguration(server).voters.length > 0
+
+/** A simulation whose script grows as it runs. Each method returns false if the run cannot continue. */
+class RecoveryRunner {
+  readonly world: World
+  private readonly script: ScriptItem[]
+  private readonly simulation: SafetyCheckedSimulation
+
+  constructor(faults: SimulationConfig) {
+    this.script = [...faults.script]
+    this.simulation = new SafetyCheckedSimulation({ ...faults, script: this.script }, IGNORE_VIOLATIONS)
+    this.world = this.simulation.world
+  }
+
+  advance(): boolean {
+    return this.world.eventCount < MAX_EVENTS && this.simulation.advance(1) && this.world.halted === null
+  }
+
+  finishScript(): boolean {
+    while (this.world.scriptDone < this.script.length) if (!this.advance()) return false
+    return true
+  }
+
+  intervene(act: Intervention, at = this.world.now): boolean {
+    this.script.push({ at, skip: at === this.world.now ? this.world.eventCountNow : 0, act })
+    return this.advance()
+  }
+}
 
 /** Follows the leadership and the new command from the moment when the faults stop. */
 class RecoveryProgress {

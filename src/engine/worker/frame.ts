@@ -8,6 +8,7 @@ import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
 import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
 import { type ConfigurationWithLogIndex, listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '#core/raft/model/log.ts'
+import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { PendingMembershipChange, Server } from '#core/raft/model/server.ts'
 import type { ClientSession } from '#core/raft/model/state-machine.ts'
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
@@ -127,28 +128,28 @@ export function buildSimulatedServerViewModel(
     electionDue: up ? hostClockToSimulationTime(clock, server.electionDue) : NEVER,
     electionSetAt: hostClockToSimulationTime(clock, server.electionSetAt),
     clockRate: clock.rate,
-    peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
+    peers: server.role === 'follower' ? NONE : server.peers.map((peer) => buildPeer(host, peer)),
     store: [...server.store],
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
     tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
-    snapshot: snapshotFrame(server),
-    incoming: incomingFrame(server),
-    members: membersFrame(server),
-    sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(sessionFrame),
+    snapshot: buildSnapshot(server),
+    incoming: buildIncomingSnapshot(server),
+    members: buildMembership(server),
+    sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(buildSession),
     heardAt: hostClockToSimulationTime(clock, server.heardAt),
     diskLatency: host.writing.latency,
     stalledUntil: host.writing.stall?.until ?? null,
-    cache: pageCacheFrame(host),
-    writing: diskWriteFrame(host),
+    cache: buildPageCache(host),
+    writing: buildDiskWrite(host),
     followerReads: server.followerReads,
-    leaderState: server.role === 'leader' ? leaderStateFrame(host, settings, now) : null,
+    leaderState: server.role === 'leader' ? buildLeaderState(host, settings, now) : null,
   }
 }
 
-function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerViewModel {
+function buildPeer({ clock }: Host, peer: Server['peers'][number]): PeerViewModel {
   const { id, nextIndex, matchIndex, vote, mode, heardAt, sending } = peer
   return {
     id,
@@ -164,7 +165,7 @@ function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerViewMode
   }
 }
 
-function snapshotFrame({ snapshot, log }: Server): SnapshotViewModel | null {
+function buildSnapshot({ snapshot, log }: Server): SnapshotViewModel | null {
   if (snapshot === null) return null
   const { lastIncludedIndex, lastIncludedTerm, bytes, store, sessions, configuration } = snapshot
   return {
@@ -178,35 +179,35 @@ function snapshotFrame({ snapshot, log }: Server): SnapshotViewModel | null {
   }
 }
 
-function incomingFrame({ incoming }: Server): ServerViewModel['incoming'] {
+function buildIncomingSnapshot({ incoming }: Server): ServerViewModel['incoming'] {
   if (incoming === null) return null
   const { snapshot, received } = incoming
   return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
 }
 
-function membersFrame({ configurations, commitIndex }: Server): MembershipViewModel {
+function buildMembership({ configurations, commitIndex }: Server): MembershipViewModel {
   const { index, configuration } = configurations[configurations.length - 1] as ConfigurationWithLogIndex
   return { index, ...configuration, committed: index <= commitIndex }
 }
 
-const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
+const buildSession = ([session, { client, usedAt, answers }]: readonly [
   LogIndex,
   ClientSession,
 ]): ClientSessionViewModel => ({ session, client, usedAt, answers: [...answers.keys()] })
 
-function pageCacheFrame({ writing: { cache }, server, disk }: Host): ServerViewModel['cache'] {
+function buildPageCache({ writing: { cache }, server, disk }: Host): ServerViewModel['cache'] {
   if (cache === null) return null
   return { flushAt: cache.flushAt, syncedIndex: logIndex(countUnchangedLogEntries(disk.log, server.log)) }
 }
 
-function diskWriteFrame({ writing, server, disk, up, paused }: Host): DiskWriteViewModel | null {
+function buildDiskWrite({ writing, server, disk, up, paused }: Host): DiskWriteViewModel | null {
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
   return { until, durableIndex, durableTerm, durableVote: disk.votedFor, held: writing.heldMessages.length }
 }
 
-function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {
+function buildLeaderState({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
   const leaseUntil = () =>
     hostClockToSimulationTime(
@@ -219,7 +220,7 @@ function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micr
     )
   return {
     transfer: transfer === null ? null : { ...transfer, due: hostClockToSimulationTime(clock, transfer.due) },
-    change: change === null ? null : changeFrame(change, clock),
+    change: change === null ? null : buildMembershipChange(change, clock),
     reads: reads.map((read) => ({
       ...read,
       confirmedBy: server.peers.filter(({ ackedRpc }) => ackedRpc > read.after).map(({ id }) => id),
@@ -232,7 +233,10 @@ function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micr
   }
 }
 
-function changeFrame({ target, learners, round, upTo, due }: PendingMembershipChange, clock: HostClock) {
+function buildMembershipChange(
+  { target, learners, round, upTo, due }: PendingMembershipChange,
+  clock: HostClock,
+) {
   return { target, learners, round, upTo, due: hostClockToSimulationTime(clock, due) }
 }
 
@@ -249,9 +253,7 @@ function findPendingTruncation(server: Server, flights: readonly InFlightMessage
   const { log } = server
   for (const { message, lost } of flights) {
     if (message.to !== server.id || message.kind !== 'AppendEntries' || lost !== null) continue
-    if (message.term < server.currentTerm || message.prevLogIndex > log.length) continue
-    const { prevLogIndex, prevLogTerm } = message
-    if (prevLogIndex >= log.base && termAt(log, prevLogIndex) !== prevLogTerm) continue
+    if (!wouldAccept(server, message)) continue
     for (const entry of message.entries) {
       if (entry.index <= log.base) continue
       if (entry.index > log.length) break
@@ -259,4 +261,13 @@ function findPendingTruncation(server: Server, flights: readonly InFlightMessage
     }
   }
   return null
+}
+
+/** Whether a request would pass the term check and the consistency check. Compacted entries always match (§7). */
+function wouldAccept(
+  { currentTerm, log }: Server,
+  { term, prevLogIndex, prevLogTerm }: AppendEntries,
+): boolean {
+  if (term < currentTerm || prevLogIndex > log.length) return false
+  return prevLogIndex < log.base || termAt(log, prevLogIndex) === prevLogTerm
 }

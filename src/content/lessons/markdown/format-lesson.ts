@@ -24,7 +24,18 @@ import { formatScene } from './scene.ts'
  * keeps its comments.
  */
 export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINAL): string {
-  const pieces = [formatHead(lesson, original)]
+  const pieces = [
+    formatHead(lesson, original),
+    ...formatBody(lesson, original),
+    original.recap ?? formatRecap(lesson),
+    ...listUnplacedLeftovers(lesson, original),
+  ]
+  return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
+}
+
+/** Returns the text of each step, preceded by its heading, its scene and its leftovers. Pieces may be empty. */
+function formatBody(lesson: Lesson, original: OriginalText): string[] {
+  const pieces: string[] = []
   const scenes = formatScenes(lesson.steps, original)
   let section = ''
   let previous: LessonStep | undefined
@@ -37,9 +48,7 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
     pieces.push(...(written?.hasHeadingLast ? [scene, heading] : [heading, scene]))
     pieces.push(...original.leftovers.flatMap(({ stepId, text }) => (stepId === step.id ? text : [])))
     if (step.origin !== undefined) {
-      const isUnchanged =
-        written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
-      pieces.push(isUnchanged ? written.text : carryComments(written?.text, formatInclude(steps)))
+      pieces.push(formatIncludedSteps(steps, original))
       continue
     }
     if (scenes.has(step)) previous = undefined
@@ -49,13 +58,19 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
     pieces.push(isUnchanged ? written.text : carryComments(written?.text, formatStep(step)))
     if (step.scene !== null) previous = step
   }
-  const isPlaced = (stepId: string | undefined) => lesson.steps.some(({ id }) => id === stepId)
-  pieces.push(
-    original.recap ?? formatRecap(lesson),
-    ...original.leftovers.flatMap(({ stepId, text }) => (isPlaced(stepId) ? [] : text)),
-  )
-  return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
+  return pieces
 }
+
+function formatIncludedSteps(steps: [LessonStep, ...LessonStep[]], original: OriginalText): string {
+  const written = original.steps.get(steps[0].id)
+  const isUnchanged =
+    written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
+  return isUnchanged ? written.text : carryComments(written?.text, formatInclude(steps))
+}
+
+/** Returns the leftover text of the original file that has no step to go before. */
+const listUnplacedLeftovers = ({ steps }: Lesson, { leftovers }: OriginalText): string[] =>
+  leftovers.flatMap(({ stepId, text }) => (steps.some(({ id }) => id === stepId) ? [] : text))
 
 function formatHead(lesson: Lesson, { head }: OriginalText): string {
   const { title, misconception, sources } = lesson

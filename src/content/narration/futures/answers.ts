@@ -50,7 +50,7 @@ const BUT_RULE_WAS_BROKEN = t(
 const REPLACED = t(/* id: replaced */ 'Another entry has been committed in its place.')
 
 function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
+  const { outcome, rulesIntact, holders, servers, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BUG
   if (outcome === 'replaced')
     return explained(t(/* id: alreadyLost */ 'It has already been lost.'), [REPLACED], '§5.3')
@@ -73,6 +73,12 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
         )
       : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
+  return answerWithoutLossExample(loss)
+}
+
+/** A failed search proves nothing, so the answer is "No" only if every server stores the entry under intact rules. */
+function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
+  const { outcome, rulesIntact, servers, isStoredOnAllServers } = loss
   if (loss.isCompacted && !rulesIntact) return explained(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
   if (isStoredOnAllServers)
     return rulesIntact
@@ -145,7 +151,12 @@ export const explainHowEntryCanCommit = (commit: EntryCommitAnalysis): ClusterQu
   addConflicts(answerCommit(commit), commit.conflicts)
 
 function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, recoveryPlan } = commit
+  return commit.outcome === 'open' ? answerOpenCommit(commit) : answerDecidedCommit(commit)
+}
+
+/** Answers for an entry at whose index something has been committed. */
+function answerDecidedCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
+  const { outcome, rulesIntact, knownBy } = commit
   if (outcome === 'committed' && commit.mayBeOtherCommand)
     return explained(
       t(/* id: indexAndTermCommitted */ 'An entry with this index and term has been committed.'),
@@ -170,44 +181,15 @@ function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
               ],
           '§5.4.2',
         )
-  if (outcome === 'replaced')
-    return rulesIntact
-      ? explained(t(/* id: neverCommitted */ 'It can never be committed.'), [REPLACED], '§5.3')
-      : REPLACED_UNDER_BUG
-  const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
-  const isOld =
-    !commit.commitsOldTerms &&
-    (leader?.hasEntry === true
-      ? entry.term < leader.term
-      : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true)
-  const reasons = [
-    stored.count * 2 > stored.size
-      ? t(
-          /* id: majorityOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk, which is a majority.',
-          copies,
-        )
-      : t(
-          /* id: shortOfQuorumOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
-          copies,
-        ),
-    ...(isOld
-      ? [
-          t(
-            /* id: onlyOwnTermCounts */ 'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
-          ),
-        ]
-      : []),
-    ...(leader !== null && !leader.hasEntry
-      ? [
-          t(/* id: leaderLacksEntry */ '{leader}, the leader of term {term}, does not have the entry.', {
-            leader: formatNodeName(leader.id),
-            term: leader.term,
-          }),
-        ]
-      : []),
-    ...obstacles.map(describeObstacle),
-  ]
-  const rule = isOld ? '§5.4.2' : '§5.3'
+  return rulesIntact
+    ? explained(t(/* id: neverCommitted */ 'It can never be committed.'), [REPLACED], '§5.3')
+    : REPLACED_UNDER_BUG
+}
+
+function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
+  const { recoveryPlan } = commit
+  const reasons = listReasonsNotCommitted(commit)
+  const rule = needsLaterEntry(commit) ? '§5.4.2' : '§5.3'
   if (recoveryPlan === null)
     return explained(
       t(/* id: noCommittingFuture */ 'No future was found in which it is committed.'),
@@ -236,6 +218,45 @@ function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
     ],
     rule,
   )
+}
+
+function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
+  const { stored, servers, obstacles, leader } = commit
+  const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
+  return [
+    stored.count * 2 > stored.size
+      ? t(
+          /* id: majorityOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk, which is a majority.',
+          copies,
+        )
+      : t(
+          /* id: shortOfQuorumOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
+          copies,
+        ),
+    ...(needsLaterEntry(commit)
+      ? [
+          t(
+            /* id: onlyOwnTermCounts */ 'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
+          ),
+        ]
+      : []),
+    ...(leader !== null && !leader.hasEntry
+      ? [
+          t(/* id: leaderLacksEntry */ '{leader}, the leader of term {term}, does not have the entry.', {
+            leader: formatNodeName(leader.id),
+            term: leader.term,
+          }),
+        ]
+      : []),
+    ...obstacles.map(describeObstacle),
+  ]
+}
+
+/** Whether the entry waits to be committed indirectly, by an entry from a later term (§5.4.2). */
+function needsLaterEntry({ commitsOldTerms, entry, leader, recoveryPlan }: EntryCommitAnalysis): boolean {
+  if (commitsOldTerms) return false
+  if (leader?.hasEntry) return entry.term < leader.term
+  return recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
 }
 
 /**

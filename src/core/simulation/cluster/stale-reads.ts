@@ -79,24 +79,11 @@ export class StaleReadDetector {
   ): StaleReadEvidence | null {
     if (command.kind === 'Increment' || this.counters.has(command.key)) return null
     const values = this.valuesOf(command.key)
-    let evidence: StaleReadEvidence | null = null
-    if (result.kind === 'Found' || result.kind === 'Mismatch') {
-      const read = values.find(({ value }) => value === result.value)
-      evidence = read === undefined ? null : findEvidence(read, sent)
-      if (read !== undefined && evidence === null) recordRead(values, read, sent, now)
-    }
-    if (command.kind === 'Get') return evidence
-    const value = valueWrittenBy(command)
-    const isDone = result.kind === 'Done'
-    for (const known of values) {
-      if (known.value !== value) {
-        if (isDone && known.settledAt < sent && known.overwrittenAt > now) known.overwrittenAt = now
-      } else if (sent > known.readAt) {
-        // No read has accounted for this write yet.
-        known.pending--
-        if (isDone) settle(known, now)
-      }
-    }
+    const hasReadValue = result.kind === 'Found' || result.kind === 'Mismatch'
+    const read = hasReadValue ? values.find(({ value }) => value === result.value) : undefined
+    const evidence = read === undefined ? null : findEvidence(read, sent)
+    if (read !== undefined && evidence === null) recordRead(values, read, sent, now)
+    if (command.kind !== 'Get') recordWrite(values, valueWrittenBy(command), result, sent, now)
     return evidence
   }
 
@@ -133,11 +120,32 @@ function findEvidence(
 function recordRead(values: readonly KnownValue[], read: KnownValue, sent: number, now: number): void {
   for (const known of values)
     if (known !== read && known.settledAt < sent && known.outdatedAt > now) known.outdatedAt = now
+  // If the earlier writes of this value had been replaced, the read must have seen the only pending one.
   const hasOneSource = read.pending === 1 && Math.min(read.overwrittenAt, read.outdatedAt) < sent
   if (!hasOneSource) return
   read.pending = 0
   read.readAt = now
   settle(read, now)
+}
+
+/** Records the reply to a write. If it succeeded, it has replaced the values that had settled before it was sent. */
+function recordWrite(
+  values: readonly KnownValue[],
+  written: string | null,
+  result: CommandResult,
+  sent: number,
+  now: number,
+): void {
+  const isDone = result.kind === 'Done'
+  for (const known of values) {
+    if (known.value !== written) {
+      if (isDone && known.settledAt < sent && known.overwrittenAt > now) known.overwrittenAt = now
+    } else if (sent > known.readAt) {
+      // No read has accounted for this write yet.
+      known.pending--
+      if (isDone) settle(known, now)
+    }
+  }
 }
 
 /** Records that a write of this value has taken effect by `now`, and may be the latest. */

@@ -60,23 +60,20 @@ const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at 
 function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
   const { script } = world.setup
   const connectivity = new Connectivity(world)
-  let gaps: { readonly from: Micros; until: Micros }[] = []
+  let gaps: LeaderlessGap[] = []
   let hasLeader = connectivity.findLeader() !== null
   // A leader that loses its quorum at the instant at which it starts leading does not end the startup.
   let startupEnd = Infinity
   let endsWithNextLeader = !hasLeader && script.length === 0
   while (!(hasLeader && endsWithNextLeader)) {
-    const { now, scriptDone } = world
-    const isOver = world.nextAt() > limit
-    if (!isOver) world.advance()
-    if (!hasLeader) {
-      const until = isOver ? observedUntil(world, limit) : world.now
-      const last = gaps.at(-1)
-      if (last?.until === now) last.until = until
-      else gaps.push({ from: now, until })
+    if (world.nextAt() > limit) {
+      if (!hasLeader) addGap(gaps, world.now, observedUntil(world, limit))
+      break
     }
-    if (isOver) break
-    if (hasLeader && world.now > now) startupEnd = Math.min(startupEnd, now)
+    const { now: before, scriptDone } = world
+    world.advance()
+    if (!hasLeader) addGap(gaps, before, world.now)
+    else if (world.now > before) startupEnd = Math.min(startupEnd, before)
     hasLeader = connectivity.findLeader() !== null
     const item = world.scriptDone > scriptDone ? script[scriptDone] : undefined
     if (item === undefined) continue
@@ -87,6 +84,18 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
   const isFinished = hasLeader && world.halted === null && world.scriptDone === script.length
   const [first, last] = [gaps[0], gaps.at(-1)]
   return first && last ? { value, isFinished, from: first.from, until: last.until } : { value, isFinished }
+}
+
+interface LeaderlessGap {
+  readonly from: Micros
+  until: Micros
+}
+
+/** Appends a gap, or extends the last one if the two touch. */
+function addGap(gaps: LeaderlessGap[], from: Micros, until: Micros): void {
+  const last = gaps.at(-1)
+  if (last?.until === from) last.until = until
+  else gaps.push({ from, until })
 }
 
 /**
@@ -111,8 +120,8 @@ function countElections(world: World, limit: Micros): Measurement {
  */
 function measureRepairTime(world: World, limit: Micros): Measurement {
   const { script } = world.setup
-  const last = script.findLastIndex(({ act }) => act.kind !== 'Command')
-  const from = Math.min(limit, script[last]?.at ?? 0) as Micros
+  const lastIntervention = script.findLastIndex(({ act }) => act.kind !== 'Command')
+  const from = Math.min(limit, script[lastIntervention]?.at ?? 0) as Micros
   const connectivity = new Connectivity(world)
   const result = (until: Micros, isFinished: boolean): Measurement => {
     const start = Math.min(from, until) as Micros
@@ -120,7 +129,7 @@ function measureRepairTime(world: World, limit: Micros): Measurement {
   }
   let goal = { term: -1, index: 0 }
   for (;;) {
-    const leader = world.scriptDone > last ? connectivity.findLeader() : null
+    const leader = world.scriptDone > lastIntervention ? connectivity.findLeader() : null
     if (leader !== null) {
       const { currentTerm, log } = leader.server
       if (goal.term !== currentTerm) goal = { term: currentTerm, index: lastIndex(log) }
@@ -148,12 +157,15 @@ function isLogRepaired({ server: { log } }: Host, leader: Host, index: number): 
 const wasRemoved = ({ id, server }: Host, leader: Host): boolean =>
   findPeer(leader.server, id) === undefined && currentConfiguration(server).voters.length > 0
 
-/** Runs until the time limit, and returns what happened to the clients' commands. Times are in µs. */
+/**
+ * Runs until the time limit. Returns how long each `answered`, `abandoned` and `pending` command has waited, in µs.
+ * The `overdue` ones are among the pending. `messages` counts those between servers.
+ */
 function observeCommands(world: World, limit: Micros) {
   const answered: number[] = []
   const abandoned: number[] = []
   let messages = 0
-  let finishedSteady = 0
+  let finishedWorkloadCount = 0
   world.observer = {
     fact(fact) {
       if (!('client' in fact && 'command' in fact) || fact.command.kind === 'OpenSession') return
@@ -162,23 +174,23 @@ function observeCommands(world: World, limit: Micros) {
       else if (fact.kind === 'ClientLostSession')
         abandoned.push(world.now - (world.client(fact.client).done.at(-1)?.issuedAt ?? world.now))
       else return
-      if (fact.client === WORKLOAD_CLIENT_ID) finishedSteady++
+      if (fact.client === WORKLOAD_CLIENT_ID) finishedWorkloadCount++
     },
     sent({ name, message: { from, to } }) {
       if (isServer(from) && isServer(to) && name.copy === 0) messages++
     },
   }
   advanceWorldTo(world, limit, null)
-  const waits = world.clients
+  const pending = world.clients
     .flatMap(({ open }) => open)
     .filter(({ command }) => command.kind !== 'OpenSession')
     .map(({ issuedAt }) => observedUntil(world, limit) - issuedAt)
   // A command that is still within the client timeout has had no fair chance of an answer.
-  const overdue = waits.filter((wait) => wait > world.settings.clientTimeout)
+  const overdue = pending.filter((wait) => wait > world.settings.clientTimeout)
   const { tickCount, open } = world.client(WORKLOAD_CLIENT_ID)
-  const unsent =
-    tickCount - finishedSteady - open.filter(({ command }) => command.kind !== 'OpenSession').length
-  return { answered, abandoned, overdue, waits, unsent, messages }
+  const unsentCount =
+    tickCount - finishedWorkloadCount - open.filter(({ command }) => command.kind !== 'OpenSession').length
+  return { answered, abandoned, overdue, pending, unsentCount, messages }
 }
 
 /**
@@ -187,8 +199,8 @@ function observeCommands(world: World, limit: Micros) {
  * abandoned, or has waited longer than any answered one took, because the true mean could then be far higher.
  */
 function measureCommitLatency(world: World, limit: Micros): Measurement {
-  const { answered, abandoned, overdue, waits } = observeCommands(world, limit)
-  const times = [...answered, ...abandoned, ...(answered.length > 0 ? overdue : waits)]
+  const { answered, abandoned, overdue, pending } = observeCommands(world, limit)
+  const times = [...answered, ...abandoned, ...(answered.length > 0 ? overdue : pending)]
   const mean = times.length > 0 ? times.reduce((sum, time) => sum + time, 0) / times.length : limit
   const isStuck = abandoned.length > 0 || overdue.some((wait) => answered.every((took) => took < wait))
   return { value: mean / 1000, isFinished: world.halted === null && answered.length > 0 && !isStuck }
@@ -200,8 +212,8 @@ function measureCommitLatency(world: World, limit: Micros): Measurement {
  * open, count as unanswered. Otherwise, a long outage would weigh no more than a short one.
  */
 function measureShareAnswered(world: World, limit: Micros): Measurement {
-  const { answered, abandoned, overdue, unsent } = observeCommands(world, limit)
-  const total = answered.length + abandoned.length + overdue.length + unsent
+  const { answered, abandoned, overdue, unsentCount } = observeCommands(world, limit)
+  const total = answered.length + abandoned.length + overdue.length + unsentCount
   const inTime = answered.filter((latency) => latency <= world.settings.clientTimeout).length
   return { value: (100 * inTime) / Math.max(1, total), isFinished: world.halted === null && total > 0 }
 }

@@ -24,22 +24,28 @@ const EVENTS_BEFORE = 3000
  */
 const EVENTS_AFTER = MIN_RETAINED_RUN_RECORDS / 2
 
+/** With fewer cached events than this before the playhead, the cache no longer covers it. */
+const MIN_EVENTS_BEFORE = EVENTS_BEFORE / 10
+/** With fewer cached events than this ahead of the playhead, the cache is refilled. */
+const MIN_EVENTS_AFTER = EVENTS_AFTER / 2
+const EVENTS_PER_DEADLINE_CHECK = 50
+
 /** Caches the facts and messages that the timeline shows for the part of a trace near the playhead. */
 export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay
   /** The serial number of the next message to record. */
-  private next: number
+  private nextSerial: number
 
   constructor(replay: TraceReplay, position: number) {
     super()
     this.replay = replay
     this.completeFromEvent = this.end = Math.max(0, position - EVENTS_BEFORE)
     this.statusChanges.push(...replay.statusChanges)
-    this.next = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
+    this.nextSerial = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
     // Include earlier messages that are still in flight at the start of the window.
-    for (let i = Math.max(0, this.next - EVENTS_BEFORE); i < this.next; i++)
+    for (let i = Math.max(0, this.nextSerial - EVENTS_BEFORE); i < this.nextSerial; i++)
       if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
   }
 
@@ -47,7 +53,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   isNear(position: number): boolean {
     return (
       position <= this.end + EVENTS_AFTER &&
-      (this.completeFromEvent === 0 || position >= this.completeFromEvent + EVENTS_BEFORE / 10)
+      (this.completeFromEvent === 0 || position >= this.completeFromEvent + MIN_EVENTS_BEFORE)
     )
   }
 
@@ -57,11 +63,11 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
    */
   fillAround(position: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
-    const goal = Math.min(replay.length, position + EVENTS_AFTER / 2)
-    if (this.end >= goal) return true
-    const upTo = Math.min(replay.length, position + EVENTS_AFTER)
-    while (this.end < upTo) {
-      if (this.end % 50 === 0 && isPastDeadline()) return false
+    const requiredEnd = Math.min(replay.length, position + MIN_EVENTS_AFTER)
+    if (this.end >= requiredEnd) return true
+    const refilledEnd = Math.min(replay.length, position + EVENTS_AFTER)
+    while (this.end < refilledEnd) {
+      if (this.end % EVENTS_PER_DEADLINE_CHECK === 0 && isPastDeadline()) return false
       this.writeStep(this.end)
       this.end++
     }
@@ -72,7 +78,8 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   private writeStep(step: number): void {
     for (const fact of deriveReplayFacts(this.replay, step))
       if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
-    while ((this.replay.messages[this.next]?.after ?? Infinity) <= step) this.writeMessage(this.next++)
+    while ((this.replay.messages[this.nextSerial]?.after ?? Infinity) <= step)
+      this.writeMessage(this.nextSerial++)
   }
 
   private writeMessage(serial: number): void {
@@ -97,7 +104,7 @@ export class InFlightMessageIndex {
   /**
    * The time (µs) at which each block of messages has left the network. Lookups skip blocks that have ended.
    */
-  private readonly ends: number[] = []
+  private readonly blockEndTimes: number[] = []
   /** The messages that the last lookup returned, so that the next one can reuse the same objects. */
   private cache = new Map<number, InFlightMessage>()
 
@@ -105,7 +112,7 @@ export class InFlightMessageIndex {
     this.replay = replay
     replay.messages.forEach(({ endsAt }, i) => {
       const block = Math.floor(i / BLOCK_SIZE)
-      this.ends[block] = Math.max(this.ends[block] ?? 0, endsAt)
+      this.blockEndTimes[block] = Math.max(this.blockEndTimes[block] ?? 0, endsAt)
     })
   }
 
@@ -119,24 +126,32 @@ export class InFlightMessageIndex {
   ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
     const { messages } = this.replay
     const sent = countLeadingMatches(messages, ({ after }) => after < eventCount)
-    const known = new Map<number, InFlightMessage>()
+    const flightsBySerial = new Map<number, InFlightMessage>()
     let until = Number.POSITIVE_INFINITY
     for (let block = 0; block * BLOCK_SIZE < sent; block++) {
-      if ((this.ends[block] ?? 0) < time) continue
+      if ((this.blockEndTimes[block] ?? 0) < time) continue
       for (let i = block * BLOCK_SIZE; i < Math.min(sent, (block + 1) * BLOCK_SIZE); i++) {
         const message = messages[i] as ReplayMessage
-        if (message.arrived < 0 ? message.endsAt <= time : message.arrived < eventCount) continue
-        const changesAt =
-          message.sentAt > time ? message.sentAt : message.arrived < 0 ? message.endsAt : Infinity
-        until = Math.min(until, changesAt)
+        if (hasLeftNetwork(message, eventCount, time)) continue
+        until = Math.min(until, findNextChangeTime(message, time))
         if (message.sentAt > time) continue
         const inFlight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
-        if (inFlight !== null) known.set(i, inFlight)
+        if (inFlight !== null) flightsBySerial.set(i, inFlight)
       }
     }
-    this.cache = known
-    return { flights: [...known.values()].sort((a, b) => a.at - b.at), until }
+    this.cache = flightsBySerial
+    return { flights: [...flightsBySerial.values()].sort((a, b) => a.at - b.at), until }
   }
+}
+
+/** A message leaves with the event that receives it or, if none does, at its estimated time. */
+const hasLeftNetwork = ({ arrived, endsAt }: ReplayMessage, eventCount: number, time: number): boolean =>
+  arrived < 0 ? endsAt <= time : arrived < eventCount
+
+/** Returns when a message next enters or leaves the network without a trace event, in µs, or `Infinity`. */
+function findNextChangeTime({ sentAt, arrived, endsAt }: ReplayMessage, time: number): number {
+  if (sentAt > time) return sentAt
+  return arrived < 0 ? endsAt : Infinity
 }
 
 /**
@@ -167,6 +182,7 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     seq: serial,
     copies: 0,
     legAt: Math.round(sentAt) as Micros,
+    // A message whose sending was not logged appears halfway, and one that never arrives ends halfway.
     legFrom: isUnsent ? MESSAGE_PROGRESS_AT_ARRIVAL / 2 : 0,
     arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
     lossPlace: 0,

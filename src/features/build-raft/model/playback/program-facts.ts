@@ -22,15 +22,23 @@ export function updatePeers(
       peer.vote = 'awaited'
       peer.matchIndex = logIndex(0)
     }
-    if (message?.from === peer.id && 'requestTerm' in message && message.requestTerm === currentTerm) {
-      if (message.kind === 'RequestVoteReply' && peer.vote !== 'granted')
-        peer.vote = message.voteGranted ? 'granted' : 'refused'
-      if (message.kind === 'AppendEntriesReply' && message.success)
-        peer.matchIndex = logIndex(Math.max(peer.matchIndex, message.lastNewEntryIndex))
-    }
+    recordReply(peer, message, currentTerm)
     peer.matchIndex = logIndex(Math.min(matchIndexes[i] ?? peer.matchIndex, log.length))
     peer.nextIndex = logIndex(Math.min(inspection.nextIndexes[i] ?? Infinity, log.length + 1))
   }
+}
+
+/** Notes the peer's vote or progress, if the message is its reply to a request from the current term. */
+function recordReply(
+  peer: Server['peers'][number],
+  message: HandlerStep['message'],
+  currentTerm: number,
+): void {
+  if (message?.from !== peer.id || !('requestTerm' in message) || message.requestTerm !== currentTerm) return
+  if (message.kind === 'RequestVoteReply' && peer.vote !== 'granted')
+    peer.vote = message.voteGranted ? 'granted' : 'refused'
+  if (message.kind === 'AppendEntriesReply' && message.success)
+    peer.matchIndex = logIndex(Math.max(peer.matchIndex, message.lastNewEntryIndex))
 }
 
 /** Returns the facts of a call, given the server before and after it. */
@@ -61,20 +69,23 @@ export function deriveProgramFacts(before: Server, after: Server, step: HandlerS
     },
     [...listDecisions(before, step), ...listPeerFacts(before, after)],
   )
-  return facts.map((fact) => {
-    if (fact.kind !== 'EntryAdded' || message?.kind !== 'ClientRequest') return fact
-    const { index, term, request } = entryAt(after.log, fact.index)
-    if (request?.serial !== message.serial) return fact
-    return {
-      kind: 'CommandAppended',
-      rule: '§5.3',
-      server: id,
-      client: message.from,
-      index,
-      term,
-      command: message.command,
-    }
-  })
+  return facts.map((fact) => attributeToClient(fact, after, step))
+}
+
+/** Turns an added entry into `CommandAppended` if it holds the client request that is being handled. */
+function attributeToClient(fact: ServerFact, { id, log }: Server, { message }: HandlerStep): ServerFact {
+  if (fact.kind !== 'EntryAdded' || message?.kind !== 'ClientRequest') return fact
+  const { index, term, request } = entryAt(log, fact.index)
+  if (request?.serial !== message.serial) return fact
+  return {
+    kind: 'CommandAppended',
+    rule: '§5.3',
+    server: id,
+    client: message.from,
+    index,
+    term,
+    command: message.command,
+  }
 }
 
 /** A reason is given for a reply only if the built-in Raft decides the same. */

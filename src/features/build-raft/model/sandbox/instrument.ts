@@ -23,48 +23,84 @@ export interface InstrumentedProgram {
  * @throws ProgramError if the program is not valid JavaScript.
  */
 export function instrumentProgram(source: string): InstrumentedProgram {
-  const before = new Map<number, string>()
-  const after = new Map<number, string>()
+  const probes = new ProbeWriter()
   const memberLines = new Map<string, number>()
+  fullAncestor(parseProgram(source), (node, _, ancestors) => {
+    const parent = ancestors.at(-2)
+    const parentType = parent?.type ?? 'Program'
+    const isMember = node.type === 'MethodDefinition' || node.type === 'PropertyDefinition'
+    if (isMember && node.key.type === 'Identifier') memberLines.set(node.key.name, startLine(node))
+    if (node.type === 'BlockStatement' && parentType.includes('Function')) probes.trackFunctionBody(node)
+    if (isOptionalOperand(node, parent)) probes.trackOperand(node)
+    probes.trackApiCall(node)
+    probes.trackStatement(node, parentType)
+  })
+  return { source: probes.insertInto(source), memberLines }
+}
+
+/** Collects the code to insert. Inner nodes must come first, because later insertions go around earlier ones. */
+class ProbeWriter {
+  /** The text that goes before and after nodes, by offset in the source. */
+  private readonly openings = new Map<number, string>()
+  private readonly closings = new Map<number, string>()
   /** The code that reports for itself whether it runs, apart from what lies inside other such code. */
-  const parts: AnyNode[] = []
-  const addPart = (node: AnyNode) => {
+  private readonly tracked: AnyNode[] = []
+
+  trackFunctionBody(node: AnyNode): void {
+    const line = startLine(node)
+    this.claimLines(node)
+    const afterBrace = node.start + 1
+    this.prepend(afterBrace, `${PROBE}.ran[${line}]=${line};`)
+  }
+
+  trackOperand(node: AnyNode): void {
+    this.surround(node, `(${PROBE}.ran[${startLine(node)}]=${this.claimLines(node)},`, ')')
+  }
+
+  /** Working out an argument can run other lines, which are not to blame for the call. Ignores other nodes. */
+  trackApiCall(node: AnyNode): void {
+    const argument = findLastApiArgument(node)
+    if (argument !== undefined) this.surround(argument, `${PROBE}.at(${startLine(node)},(`, '))')
+  }
+
+  /** Tracks a variable declaration, an expression statement or a control statement. Ignores other nodes. */
+  trackStatement(node: AnyNode, parentType: string): void {
+    const line = startLine(node)
+    const mark = () => `${PROBE}.ran[${PROBE}.line=${line}]=${this.claimLines(node)};`
+    // Braces would end a declaration's scope, or separate a loop from its label.
+    if (node.type === 'VariableDeclaration' && STATEMENT_LISTS.includes(parentType))
+      this.surround(node, mark(), ';')
+    else if (node.type === 'ExpressionStatement')
+      this.surround(node, `{${mark()}`, `;${PROBE}.after(${line})}`)
+    else if (CONTROL_STATEMENT.test(node.type) && parentType !== 'LabeledStatement')
+      this.surround(node, `{${mark()}`, '}')
+  }
+
+  insertInto(source: string): string {
+    const { openings, closings } = this
+    const offsets = [...new Set([0, ...openings.keys(), ...closings.keys()])].sort((a, b) => a - b)
+    return offsets
+      .map((at, i) => (closings.get(at) ?? '') + (openings.get(at) ?? '') + source.slice(at, offsets[i + 1]))
+      .join('')
+  }
+
+  /** Marks a node as tracked, and returns the last line that it reports. Tracked code inside it reports the rest. */
+  private claimLines(node: AnyNode): number {
+    const { tracked } = this
     let last = endLine(findCondition(node) ?? node)
-    while ((parts.at(-1)?.start ?? -1) >= node.start) last = Math.min(last, startLine(parts.pop()) - 1)
-    parts.push(node)
+    while ((tracked.at(-1)?.start ?? -1) >= node.start) last = Math.min(last, startLine(tracked.pop()) - 1)
+    tracked.push(node)
     return Math.max(startLine(node), last)
   }
-  // The walk visits inner nodes first, so later insertions go around earlier ones.
-  const surround = ({ start, end }: AnyNode, opening: string, closing: string) => {
-    before.set(start, opening + (before.get(start) ?? ''))
-    after.set(end, (after.get(end) ?? '') + closing)
+
+  private surround({ start, end }: AnyNode, opening: string, closing: string): void {
+    this.prepend(start, opening)
+    this.closings.set(end, (this.closings.get(end) ?? '') + closing)
   }
-  fullAncestor(parseProgram(source), (node, _, ancestors) => {
-    const line = startLine(node)
-    const parent = ancestors.at(-2)?.type ?? 'Program'
-    const isMember = node.type === 'MethodDefinition' || node.type === 'PropertyDefinition'
-    if (isMember && node.key.type === 'Identifier') memberLines.set(node.key.name, line)
-    if (node.type === 'BlockStatement' && parent.includes('Function')) {
-      addPart(node)
-      before.set(node.start + 1, `${PROBE}.ran[${line}]=${line};${before.get(node.start + 1) ?? ''}`)
-    }
-    if (isOptionalOperand(node, ancestors.at(-2)))
-      surround(node, `(${PROBE}.ran[${line}]=${addPart(node)},`, ')')
-    // Working out an argument can run other lines, which are not to blame for the call.
-    const argument = findLastApiArgument(node)
-    if (argument !== undefined) surround(argument, `${PROBE}.at(${line},(`, '))')
-    const mark = () => `${PROBE}.ran[${PROBE}.line=${line}]=${addPart(node)};`
-    // Braces would end a declaration's scope, or separate a loop from its label.
-    if (node.type === 'VariableDeclaration' && STATEMENT_LISTS.includes(parent)) surround(node, mark(), ';')
-    else if (node.type === 'ExpressionStatement') surround(node, `{${mark()}`, `;${PROBE}.after(${line})}`)
-    else if (CONTROL_STATEMENT.test(node.type) && parent !== 'LabeledStatement')
-      surround(node, `{${mark()}`, '}')
-  })
-  const offsets = [...new Set([0, ...before.keys(), ...after.keys()])].sort((a, b) => a - b)
-  const pieces = offsets.map(
-    (at, i) => (after.get(at) ?? '') + (before.get(at) ?? '') + source.slice(at, offsets[i + 1]),
-  )
-  return { source: pieces.join(''), memberLines }
+
+  private prepend(offset: number, text: string): void {
+    this.openings.set(offset, text + (this.openings.get(offset) ?? ''))
+  }
 }
 
 const STATEMENT_LISTS = ['Program', 'BlockStatement', 'SwitchCase']
