@@ -172,21 +172,30 @@ function measureLength(
   return length
 }
 
+/** The fraction of a row's height that a box in it fills, unless its text needs more. */
+const ROW_FILL = 0.78
+
 /** Returns a box within a server's row. */
 function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x' | 'width'>): Box {
   const row = rows[server - 1] as Box
-  const height = Math.max(0.78 * row.height, Math.min(row.height - 2, 1.5 * options.minFontSize))
+  const height = Math.max(ROW_FILL * row.height, Math.min(row.height - 2, 1.5 * options.minFontSize))
   return { ...span, y: centerOf(row).y - height / 2, height }
 }
 
 /** Returns the least height of an entry that has its term above its command. */
 const measureTwoLines = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
 
+/** A cell's width as a fraction of its column, and its usual greatest height as a fraction of its width. */
+const CELL_RATIO = { width: 0.93, height: 0.78 } as const
+
 function cellBox(layout: Layout, server: number, index: number): Box {
   const { options, log, pitch, scrolled } = layout
-  const box = boxInRow(layout, server, { x: log.x + (index - 1 - scrolled) * pitch, width: 0.93 * pitch })
+  const box = boxInRow(layout, server, {
+    x: log.x + (index - 1 - scrolled) * pitch,
+    width: CELL_RATIO.width * pitch,
+  })
   // An entry's text grows with its height, and must leave a margin.
-  const height = Math.min(box.height, Math.max(0.78 * box.width, measureTwoLines(options)))
+  const height = Math.min(box.height, Math.max(CELL_RATIO.height * box.width, measureTwoLines(options)))
   return boxAround(centerOf(box), { width: box.width, height })
 }
 

@@ -48,56 +48,69 @@ const MAX_LABELED_ENTRIES = 5
 
 /** Selects what bears on a decision. Until the answer is revealed, the result holds nothing of it. */
 export function buildBoard(decision: Decision, state: BoardState): Board {
-  const { kind, server, after, message } = decision
+  const { kind, message } = decision
   const { isPlain, isRevealed } = state
   const verdict = isRevealed ? findVerdict(decision) : null
   const isLeaderCommit = kind === 'commit' && message.kind === 'AppendEntriesReply'
   const incoming = listIncomingLogs(decision)
-  const others = isLeaderCommit ? listFollowerLogs(decision, message, isRevealed) : []
-  const own = buildOwnLog(decision, state)
-  const compared = [...incoming, own, ...others]
-  const logs = compared.map((log, row) => {
-    const index = row < incoming.length ? verdict?.senderIndex : verdict?.ownIndex
-    const mark = (entry: StaticEntry): StaticEntry =>
-      entry.index === index && entry.look !== 'expected' ? { ...entry, outline: 'highlighted' } : entry
-    return {
-      ...log,
-      entries: log.entries.map(mark),
-      notes: (log.notes ?? []).slice(0, isPlain ? 1 : undefined),
-    }
-  })
-  if (isRevealed && changesLog(decision))
-    logs.push({
-      name: own.name,
-      disc: { role: after.role, term: after.currentTerm },
-      entries: listEntries(after.log, after.commitIndex),
-      notes: [t('afterward')],
-    })
-  const hasLabels =
-    logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES) &&
-    (kind === 'append' || kind === 'reply')
-  const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
-  const values = { rpc: message.kind.replace(/Reply$/, ''), sender: formatNodeName(message.from) }
+  const followers = isLeaderCommit ? listFollowerLogs(decision, message, isRevealed) : []
+  const logs = [
+    ...incoming.map((log) => annotateLog(log, verdict?.senderIndex, isPlain)),
+    ...[buildOwnLog(decision, state), ...followers].map((log) =>
+      annotateLog(log, verdict?.ownIndex, isPlain),
+    ),
+    ...(isRevealed && changesLog(decision) ? [buildResultingLog(decision)] : []),
+  ]
   return {
-    title: isPlain
-      ? t('Message from {sender}', values)
-      : message.kind.endsWith('Reply')
-        ? t('{rpc} reply from {sender}', values)
-        : t('{rpc} from {sender}', values),
+    title: formatTitle(decision, isPlain),
     fields: isPlain ? [] : listFields(decision),
-    logs: !needsLogs ? [] : hasLabels ? logs : logs.map(withoutCommands),
+    logs: omitNeedlessDetail(decision, logs),
     ownRow: incoming.length,
-    note: isLeaderCommit
-      ? t('Followers’ rows show what they have confirmed.')
-      : kind === 'reply'
-        ? t('You are {server}, a {role} in term {term}.', {
-            server: formatNodeName(server.id),
-            role: ROLE_NAMES[server.role],
-            term: server.currentTerm,
-          })
-        : '',
+    note: formatNote(decision, isLeaderCommit),
     verdict,
   }
+}
+
+/** Highlights the entry on which the verdict rests. A plain board keeps only the row's first note. */
+function annotateLog(log: StaticLog, decisiveIndex: number | null | undefined, isPlain: boolean): StaticLog {
+  const { entries, notes = [] } = log
+  const mark = (entry: StaticEntry): StaticEntry =>
+    entry.index === decisiveIndex && entry.look !== 'expected' ? { ...entry, outline: 'highlighted' } : entry
+  return { ...log, entries: entries.map(mark), notes: isPlain ? notes.slice(0, 1) : notes }
+}
+
+const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
+  name: formatNodeName(server.id),
+  disc: { role: after.role, term: after.currentTerm },
+  entries: listEntries(after.log, after.commitIndex),
+  notes: [t('afterward')],
+})
+
+/** Leaves out logs that do not bear on the decision, and commands that do not bear on it or do not fit. */
+function omitNeedlessDetail({ kind, server, message }: Decision, logs: StaticLog[]): StaticLog[] {
+  const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
+  if (!needsLogs) return []
+  const needsCommands = kind === 'append' || kind === 'reply'
+  const hasRoom = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES)
+  return needsCommands && hasRoom ? logs : logs.map(withoutCommands)
+}
+
+function formatTitle({ message }: Decision, isPlain: boolean): string {
+  const values = { rpc: message.kind.replace(/Reply$/, ''), sender: formatNodeName(message.from) }
+  if (isPlain) return t('Message from {sender}', values)
+  return message.kind.endsWith('Reply')
+    ? t('{rpc} reply from {sender}', values)
+    : t('{rpc} from {sender}', values)
+}
+
+function formatNote({ kind, server }: Decision, isLeaderCommit: boolean): string {
+  if (isLeaderCommit) return t('Followers’ rows show what they have confirmed.')
+  if (kind !== 'reply') return ''
+  return t('You are {server}, a {role} in term {term}.', {
+    server: formatNodeName(server.id),
+    role: ROLE_NAMES[server.role],
+    term: server.currentTerm,
+  })
 }
 
 /** Returns the last log index on a decision's board. It is the same before and after the answer. */
@@ -256,43 +269,52 @@ function listCandidateEntries(
 
 /** The user's log, as the selected answer or the revealed one would leave it. */
 function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: BoardState): StaticLog {
-  const { kind, server, message, after } = decision
+  const { kind, server } = decision
   const answer = isRevealed ? decision.answer : chosen
-  const { id, log, votedFor, currentTerm, role } = server
+  const { id, votedFor, currentTerm, role } = server
   const vote =
     votedFor === null ? t('no vote yet') : t('voted for {server}', { server: formatNodeName(votedFor) })
   const part = kind === 'vote' ? t('voter') : ROLE_NAMES[role]
-  const row = {
+  return {
     name: formatNodeName(id),
     disc: { role, term: currentTerm },
     leaderTerm: role === 'leader' ? currentTerm : undefined,
     notes: [hasAudience ? part : t('you'), formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
+    entries:
+      kind === 'commit' ? previewCommit(decision, answer, isRevealed) : previewErasure(decision, answer),
   }
-  if (kind === 'commit') {
-    const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
-    // A follower can commit entries that arrive with the same request.
-    const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
-    const places = arriving
-      .filter(({ index }) => index > log.length)
-      .map(
-        ({ index, term }): StaticEntry => ({
-          index,
-          term,
-          look: index <= (answer ?? 0) ? 'committed' : 'expected',
-        }),
-      )
-    return { ...row, entries: [...entries, ...places] }
-  }
-  const firstErased =
-    kind === 'snapshot' && answer === SNAPSHOT_ANSWERS.discard
-      ? 0
-      : kind === 'append'
-        ? getFirstErasedIndex(answer ?? APPEND_ANSWERS.reject)
-        : null
+}
+
+/** Lists the user's entries, committed up to the index that `answer` gives. */
+function previewCommit(
+  { server, message, after }: Decision,
+  answer: DecisionAnswer | undefined,
+  isRevealed: boolean,
+): StaticEntry[] {
+  const { log } = server
+  const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
+  // A follower can commit entries that arrive with the same request.
+  const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
+  const places = arriving
+    .filter(({ index }) => index > log.length)
+    .map(
+      ({ index, term }): StaticEntry => ({
+        index,
+        term,
+        look: index <= (answer ?? 0) ? 'committed' : 'expected',
+      }),
+    )
+  return [...entries, ...places]
+}
+
+/** Lists the user's entries, with those struck out that `answer` erases. */
+function previewErasure({ kind, server }: Decision, answer: DecisionAnswer | undefined): StaticEntry[] {
+  const erasesAll = kind === 'snapshot' && answer === SNAPSHOT_ANSWERS.discard
+  const firstErased = kind === 'append' ? getFirstErasedIndex(answer ?? APPEND_ANSWERS.reject) : null
   const strike = (entry: StaticEntry): StaticEntry =>
-    firstErased !== null && entry.index >= firstErased ? { ...entry, look: 'erased' } : entry
+    erasesAll || (firstErased !== null && entry.index >= firstErased) ? { ...entry, look: 'erased' } : entry
   // What is committed plays no part in a vote, and the candidate's row could not show it.
-  return { ...row, entries: listEntries(log, kind === 'vote' ? 0 : server.commitIndex).map(strike) }
+  return listEntries(server.log, kind === 'vote' ? 0 : server.commitIndex).map(strike)
 }
 
 /** The leader's entries that each other voter has confirmed. Until it is handled, the reply is taken at its word. */

@@ -87,15 +87,13 @@ export function buildEventListSlice(
   const passesFilter = ({ fact }: FactRecord): boolean =>
     (filter.server === null || getFactServer(fact) === filter.server) &&
     (filter.importance === 'all' || describeFactCached(fact).importance === 'notable')
-  const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
+  const isPinned = from !== null
+  const end = isPinned ? Math.min(upTo, from + MAX_PINNED_FACTS) : upTo
   const past: EventListRow[] = []
   let first = end
-  const hasGap = isLoading && from === null
-  const until = hasGap ? first : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
-  while (
-    first > until &&
-    (from !== null || past.length < pastRows || (pastRows === PAST_ROWS && first % START_ALIGNMENT !== 0))
-  ) {
+  const hasGap = isLoading && !isPinned
+  const earliest = hasGap ? end : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
+  while (first > earliest && (isPinned || needsEarlierRow(past.length, pastRows, first))) {
     const record = facts[--first]
     if (record === undefined || !passesFilter(record) || (expandCurrent && record.event === currentEvent))
       continue
@@ -103,12 +101,16 @@ export function buildEventListSlice(
   }
   past.reverse()
   const hasEarlier = first > 0 || hasGap
-  if (end < upTo || (isLoading && !hasGap))
+  if (end < upTo || (isLoading && isPinned))
     return { rows: past, first, hasEarlier, hasGap, isTruncated: true }
   if (expandCurrent) past.push(...currentEventRows(frame))
   const rows = [...past, ...futureRows(facts, upTo, passesFilter)]
   return { rows, first, hasEarlier, hasGap, isTruncated: false }
 }
+
+/** A list of the usual length goes back beyond the rows that it wants, until its `first` fact is aligned. */
+const needsEarlierRow = (count: number, wanted: number, first: number): boolean =>
+  count < wanted || (wanted === PAST_ROWS && first % START_ALIGNMENT !== 0)
 
 function futureRows(
   facts: readonly FactRecord[],

@@ -5,6 +5,8 @@ import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 const MIN_SPAN_MS = 60_000
 /** How much of the bar a long run fills. */
 const MAX_FILL = 0.94
+/** The greatest factor by which an eased scale may fall short of what the run needs. */
+const MAX_SCALE_LAG = 1.5
 /** The smallest and, during playback, the largest change of scale in one update. */
 const SCALE_STEP = { min: 1.002, max: 1.04 } as const
 
@@ -22,7 +24,7 @@ export function fitSeekBarSpan(
   if (needed < spanMs / 2) return needed
   if (needed < spanMs * SCALE_STEP.min) return spanMs
   // During a long seek, the run outgrows any gentle change.
-  return goal.isEased ? Math.min(needed, Math.max(spanMs * SCALE_STEP.max, needed / 1.5)) : needed
+  return goal.isEased ? Math.min(needed, Math.max(spanMs * SCALE_STEP.max, needed / MAX_SCALE_LAG)) : needed
 }
 
 /** One button on the seek bar, for one episode or for several that are too close to tell apart. */
@@ -70,27 +72,29 @@ export function layOutEpisodeMarks(
     if (placed.left > width || width < minWidth) break
     const { episode } = placed
     const last = marks.at(-1)
-    const earliest = last === undefined ? 0 : last.left + minWidth
-    const left = Math.max(earliest, Math.min(placed.left, width - minWidth))
+    const minLeft = last === undefined ? 0 : last.left + minWidth
+    const left = Math.max(minLeft, Math.min(placed.left, width - minWidth))
     const right = Math.min(width, Math.max(placed.right, left + minWidth))
     // A mark of another kind is worth moving aside by up to its own width.
     const isAlike = last?.episode.kind === episode.kind
     const isCrowded = left - placed.left > (isAlike ? 0 : minWidth) || left + minWidth > width
     const isSteadyLoad = isAlike && last.count > 1 && placed.left <= last.right
     if (last !== undefined && (isCrowded || isSteadyLoad))
-      marks[marks.length - 1] = join(last, { ...placed, right: Math.min(width, placed.right) })
+      marks[marks.length - 1] = addToMark(last, { ...placed, right: Math.min(width, placed.right) })
     else {
       if (last !== undefined) marks[marks.length - 1] = { ...last, right: Math.min(last.right, left) }
       marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
     }
   }
-  return marks.map((mark, i) => {
-    const named = mark.left + NAMED_MARK_ASPECT_RATIO * minWidth
-    return { ...mark, right: Math.max(mark.right, Math.min(named, marks[i + 1]?.left ?? width)) }
-  })
+  return marks.map((mark, i) => widenForName(mark, minWidth, marks[i + 1]?.left ?? width))
 }
 
-const join = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark => ({
+function widenForName(mark: EpisodeMark, minWidth: number, maxRight: number): EpisodeMark {
+  const wantedRight = mark.left + NAMED_MARK_ASPECT_RATIO * minWidth
+  return { ...mark, right: Math.max(mark.right, Math.min(wantedRight, maxRight)) }
+}
+
+const addToMark = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark => ({
   ...mark,
   episode: IMPORTANCE[episode.kind] > IMPORTANCE[mark.episode.kind] ? episode : mark.episode,
   count: mark.count + 1,

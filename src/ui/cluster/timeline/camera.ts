@@ -4,6 +4,7 @@ import { clamp } from '../scene/geometry.ts'
 /** The timeline's scale when fully zoomed in, in simulated µs per CSS pixel. */
 const MIN_MICROS_PER_PIXEL = 10
 const MAX_MICROS_PER_PIXEL = 20_000
+const INITIAL_MICROS_PER_PIXEL = 1600
 const ZOOM_STEP = 1.5
 /** Where auto-scrolling keeps the playhead, as a fraction of the timeline's width. */
 const PLAYHEAD_ANCHOR = 0.8
@@ -13,6 +14,12 @@ const EDGE_MARGIN = 0.04
 const EASING_PER_MS = 0.992
 /** The longest scroll that is animated, in viewport widths. Longer scrolls jump. */
 const MAX_EASED_WIDTHS = 1.5
+/** Where the playhead lands when the view scrolls by a page, as a fraction of the width. */
+const PAGED_PLAYHEAD_ANCHOR = 0.25
+/** When the run outgrows a fitted view, the view is fitted to this multiple of the run's length. */
+const AUTO_FIT_GROWTH = 1.5
+/** A playhead that moves this many viewport widths in one frame has jumped. */
+const MIN_JUMP_WIDTHS = 1 / 8
 /** Space before time zero, so that the playhead is visible and draggable there. */
 const LEFT_PADDING_PX = 12
 
@@ -25,8 +32,8 @@ const limitZoom = (microsPerPixel: number) =>
  */
 export class TimelineCamera {
   /** The time at the left edge, in µs. */
-  start = -LEFT_PADDING_PX * 1600
-  microsPerPixel = 1600
+  start = -LEFT_PADDING_PX * INITIAL_MICROS_PER_PIXEL
+  microsPerPixel = INITIAL_MICROS_PER_PIXEL
   width = 1000
   /** Whether the view scrolls to follow the playhead. */
   following = true
@@ -67,6 +74,7 @@ export class TimelineCamera {
    * dragged.
    */
   pan(pixels: number, latest: number): void {
+    // At least a third of the view keeps showing the run.
     const maxStart = Math.max(this.earliest, latest - this.span / 3)
     const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.microsPerPixel))
     if (start === this.start) return
@@ -127,30 +135,30 @@ export class TimelineCamera {
    * @param elapsed The real time since the previous call, in ms.
    */
   advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
-    const moved = now - this.lastNow
     const before = this.lastNow
     this.lastNow = now
     if (this.isScrubbing) return
     // A step or seek resumes following.
-    if (!this.following && !playing && moved !== 0) this.follow(true)
+    if (!this.following && !playing && now !== before) this.follow(true)
     if (!this.following) return
-    const x = this.xOf(now) / this.width
-    if (
-      this.savedZoom !== null &&
-      this.start === this.earliest &&
-      this.microsPerPixel < MAX_MICROS_PER_PIXEL
-    ) {
-      if (x > 1 - EDGE_MARGIN) this.fit(1.5 * now)
-      return
-    }
-    if (reducedMotion) {
-      if (x > 1 - EDGE_MARGIN || this.xOf(now) < 0) this.start = this.startFor(now, 0.25)
-      return
-    }
-    if (!playing && (x > 1 - EDGE_MARGIN || this.xOf(now) < 0)) this.isEasing = true
-    if (!playing && !this.isEasing) return
-    // Track continuous playback exactly, but ease after a jump.
-    const isContinuous = playing && moved >= 0 && moved < this.span / 8
+
+    if (this.isAutoFitting) this.zoomOutToShow(now)
+    else if (reducedMotion) this.scrollByPage(now)
+    else this.scrollSmoothly(before, now, elapsed, playing)
+  }
+
+  private zoomOutToShow(now: number): void {
+    if (this.isPastRightMargin(now)) this.fit(AUTO_FIT_GROWTH * now)
+  }
+
+  private scrollByPage(now: number): void {
+    if (this.needsScrolling(now)) this.start = this.startFor(now, PAGED_PLAYHEAD_ANCHOR)
+  }
+
+  /** Tracks continuous playback exactly, but eases after a jump. */
+  private scrollSmoothly(before: number, now: number, elapsed: number, playing: boolean): void {
+    if (!playing && !this.isEasing && !this.needsScrolling(now)) return
+    const isContinuous = playing && now >= before && now - before < MIN_JUMP_WIDTHS * this.span
     const offset = this.start - this.startFor(isContinuous ? before : now, PLAYHEAD_ANCHOR)
     const remainingOffset =
       Math.abs(offset) > MAX_EASED_WIDTHS * this.span ? 0 : offset * EASING_PER_MS ** elapsed
@@ -165,6 +173,21 @@ export class TimelineCamera {
   subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener)
     return () => this.listeners.delete(listener)
+  }
+
+  /** Whether `startAutoFit` is in effect, the start of the run is in view, and the view can still zoom out. */
+  private get isAutoFitting(): boolean {
+    return (
+      this.savedZoom !== null && this.start === this.earliest && this.microsPerPixel < MAX_MICROS_PER_PIXEL
+    )
+  }
+
+  private isPastRightMargin(time: number): boolean {
+    return this.xOf(time) / this.width > 1 - EDGE_MARGIN
+  }
+
+  private needsScrolling(time: number): boolean {
+    return this.isPastRightMargin(time) || this.xOf(time) < 0
   }
 
   private get earliest(): number {

@@ -18,12 +18,15 @@ const MIN_LABELED_WIDTH_EM = 3.1
 const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
 /** The fraction of a column that may stick out of the area while it fades. */
 const MAX_OVERHANG = 0.25
+const MIN_CAPACITY = 2
 /** With at least this many columns, more of them are spent on the space around what matters. */
 const MANY_COLUMNS = 8
 
 /** In ems, the margin of the picture and the space after a name, which holds the crown. A narrow pane has less of both. */
 const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.6, afterName: 2.4 } } as const
 const MAX_NARROW_PANE_EM = 40
+/** What a picture that is enlarged to fill its width leaves free beyond each margin, in ems. */
+const SLACK_EM = { pane: 1, slide: 0.3 } as const
 /** The font size of a name, its usual width and its greatest, in ems. */
 const NAME_EM = { fontSize: 1.15, usual: 1.4, max: 6 } as const
 /** Without the ring, the names are discs, and are followed by their roles and terms. These are the widths in ems. */
@@ -79,10 +82,7 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
   const panes = divideWidth(inputs, planned ?? Infinity)
   const width = panes.right - panes.left
-  const fitting = (pitchEm: number) => Math.max(2, Math.floor(width / (pitchEm * fontSize)))
-  const wholeLength = isSlide(options) ? Math.max(initialLength, (planned ?? 0) - 1) : initialLength
-  const fittingLength = [wholeLength, initialLength].find((length) => length < fitting(PITCH_EM.terms)) ?? -1
-  const capacity = Math.max(fitting(PITCH_EM.commands), fittingLength + 1)
+  const capacity = chooseCapacity(inputs, width, planned)
   // Without a plan, empty columns at the end leave room for the next entries.
   const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
   const needed = planned === undefined ? longest + spare : longest
@@ -93,7 +93,7 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const pitch = width / visible
   const cellWidth = pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
   const maxOffset = Math.max(0, needed - capacity)
-  const offset = clamp(chooseOffset(inputs, { head: maxOffset, longest, visible }), 0, maxOffset)
+  const offset = clamp(chooseOffset(inputs, { maxOffset, longest, visible }), 0, maxOffset)
   return {
     ...panes,
     pitch,
@@ -107,11 +107,26 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   }
 }
 
+/**
+ * Returns the most columns to show in `width` pixels. That is as many as fit with their commands, or more if showing
+ * only terms lets the initial logs and one more entry, or a slide's planned logs, fit without scrolling.
+ */
+function chooseCapacity({ options, fontSize }: Inputs, width: number, plannedLength = 0): number {
+  const countFitting = (pitchEm: number) => Math.max(MIN_CAPACITY, Math.floor(width / (pitchEm * fontSize)))
+  const { initialLength = 0 } = options
+  const wholeLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
+  const unscrolledLength = [wholeLength, initialLength].find(
+    (length) => length < countFitting(PITCH_EM.terms),
+  )
+  const withCommands = countFitting(PITCH_EM.commands)
+  return unscrolledLength === undefined ? withCommands : Math.max(withCommands, unscrolledLength + 1)
+}
+
 /** Returns the width that the picture needs to show logs of a given length at their largest, in ems. */
 export function measurePlannedWidthEm(length: number): number {
   const { margin, afterName } = SPACING_EM.narrow
   const machine = MACHINE_GAP_EM.planned + MACHINE_WIDTH.plannedEm
-  return 2 * (margin + 1) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
+  return 2 * (margin + SLACK_EM.pane) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
 }
 
 /** Returns the width that a slide needs to show its logs whole, in ems. */
@@ -121,7 +136,7 @@ export function measureSlideWidthEm(options: LogsSceneOptions): number {
   const name = omits(options, 'ring') ? DISC_EM.name + DISC_EM.afterName : NAME_EM.usual + afterName
   const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.plannedEm
   const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.termsOnSlide
-  return 2 * (margin + 0.3) + name + length * pitch + machine
+  return 2 * (margin + SLACK_EM.slide) + name + length * pitch + machine
 }
 
 /** Whether the column of a log index is at least partly visible. */
@@ -204,15 +219,15 @@ function keepColumns(timing: SceneTiming, record: FactRecord): number {
 /** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
 function chooseOffset(
   { repairs, options, timing }: Inputs,
-  { head, longest, visible }: Record<'head' | 'longest' | 'visible', number>,
+  { maxOffset, longest, visible }: Record<'maxOffset' | 'longest' | 'visible', number>,
 ): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
-  const context = visible >= MANY_COLUMNS ? 3 : 2
-  let offset = head
+  const columnsUpToRepair = visible >= MANY_COLUMNS ? 3 : 2
+  let offset = maxOffset
   // A repair has no use for the empty columns at the end.
   for (const { focus, index } of repairs)
-    offset -= focus * (head - clamp(index - context, 0, longest - visible))
+    offset -= focus * (maxOffset - clamp(index - columnsUpToRepair, 0, longest - visible))
   const indexes = timing.subject.entries.map(({ index }) => index)
   // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.
   const isPartlyShown = indexes.some((index) => index > offset && index <= offset + visible)

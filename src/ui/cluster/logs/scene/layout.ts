@@ -87,19 +87,22 @@ export const LANE_FILL = 0.72
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
   const repairs = listRepairs(frame, timing, options.selected ?? null)
   const erasures = listErasures(timing)
-  const requests = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
+  const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
     ...gutters,
     scale: measureRowScale(timing, i + 1),
   }))
-  const count = sum(requests, ({ scale }) => scale)
-  const { fontSize, minFontSize } = chooseFontSizes(options, count)
-  const [gaps, maxRowEm] = isSlide(options)
-    ? [SLIDE.gap * count, SLIDE.maxRowEm]
-    : [measureGaps(count), ROW_EM.max]
+  const rowCount = sum(rowNeeds, ({ scale }) => scale)
+  const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
+  const [gapsInRows, maxRowEm] = isSlide(options)
+    ? [SLIDE.gap * rowCount, SLIDE.maxRowEm]
+    : [measureGaps(rowCount), ROW_EM.max]
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
-  const height = Math.min(options.height, measureHeightEm(lines, (count + gaps) * maxRowEm) * fontSize)
+  const height = Math.min(
+    options.height,
+    measureHeightEm(lines, (rowCount + gapsInRows) * maxRowEm) * fontSize,
+  )
   const top = (options.height - height) / 2
   const headingTop = top + lines.title * fontSize
   const rowsTop = headingTop + lines.heading * fontSize
@@ -118,7 +121,12 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     minFontSize,
     columns,
     markedLeader: findMarkedLeader(frame, options),
-    rows: stackRows(requests, { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }, rowHeights, gaps),
+    rows: stackRows(
+      rowNeeds,
+      { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) },
+      rowHeights,
+      gapsInRows,
+    ),
     titleY: lines.title > 0 ? (top + headingTop) / 2 : null,
     headingY: (headingTop + rowsTop) / 2,
     tallyY: lines.tally > 0 ? (tallyTop + top + height) / 2 : null,
@@ -200,29 +208,29 @@ function measureRowScale(timing: SceneTiming, server: number): number {
 
 /** Fills an area with rows. Gutters take their space from the gaps first, then from all rows alike, and at last shrink. */
 function stackRows(
-  requests: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
+  rowNeeds: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
   area: Band,
   rowHeights: { readonly min: number; readonly readable: number },
-  gaps: number,
+  gapsInRows: number,
 ): RowLayout[] {
-  const count = sum(requests, ({ scale }) => scale)
-  const gutters = sum(requests, ({ scale, above, below }) => scale * (above + below))
-  const preferred = Math.max(rowHeights.readable, area.height / (count + gaps))
-  const smallest = Math.min(rowHeights.min, area.height / count)
-  const rowHeight = clamp(area.height / (count + gutters), smallest, preferred)
-  const spare = Math.max(0, area.height - count * rowHeight)
-  const gutterUnit = gutters === 0 ? 0 : Math.min(rowHeight, spare / gutters)
+  const rowCount = sum(rowNeeds, ({ scale }) => scale)
+  const guttersInRows = sum(rowNeeds, ({ scale, above, below }) => scale * (above + below))
+  const preferred = Math.max(rowHeights.readable, area.height / (rowCount + gapsInRows))
+  const smallest = Math.min(rowHeights.min, area.height / rowCount)
+  const rowHeight = clamp(area.height / (rowCount + guttersInRows), smallest, preferred)
+  const spareHeight = Math.max(0, area.height - rowCount * rowHeight)
+  const gutterUnit = guttersInRows === 0 ? 0 : Math.min(rowHeight, spareHeight / guttersInRows)
   const padding = Math.min(
     rowHeight,
     clamp(ROW_PADDING.ratio * rowHeight, ROW_PADDING.minPx, ROW_PADDING.maxPx),
   )
-  const gap = padding + (spare - gutters * gutterUnit) / count
+  const gap = padding + (spareHeight - guttersInRows * gutterUnit) / rowCount
   let y = area.y
   const take = (height: number): Band => {
     y += height
     return { y: y - height, height }
   }
-  return requests.map(({ emphasis, scale, ...sides }) => {
+  return rowNeeds.map(({ emphasis, scale, ...sides }) => {
     const above = take(scale * (gap / 2 + sides.above * gutterUnit))
     const cells = take(scale * (rowHeight - padding))
     const below = take(scale * (gap / 2 + sides.below * gutterUnit))

@@ -45,15 +45,20 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
     .map((repair) => ({ repair, rank: repair.server === selected ? Infinity : measureWork(frame, repair) }))
     .sort((a, b) => b.rank - a.rank)
     .map(({ repair }) => repair)
-  let claimed = 0
+  return shareFocus(timing, ranked)
+}
+
+/** Gives each repair as much focus as its activity exceeds that of the ones before it, and drops those that are over. */
+function shareFocus(timing: SceneTiming, ranked: readonly FoundRepair[]): Repair[] {
+  let claimedFocus = 0
   return ranked.flatMap((repair, i) => {
     const isUnseen = ranked.slice(0, i).some((other) => wasHiddenBy(timing, repair, other))
     const activity = Math.max(
       isUnseen ? 0 : measureLastStep(timing, repair, REPAIR_LIFETIME_MS),
       ...repair.requests.map((flight) => easeInRequest(timing, flight)),
     )
-    const focus = Math.max(0, activity - claimed)
-    claimed += focus
+    const focus = Math.max(0, activity - claimedFocus)
+    claimedFocus += focus
     return activity === 0 && repair.requests.length === 0 ? [] : [{ ...repair, focus }]
   })
 }
@@ -197,7 +202,7 @@ function findRepair(
   const leader = requests[0]?.message.from ?? (last && leaderOf(last))
   if (leader === undefined || frame.servers[leader - 1] === undefined) return null
   const end = last === undefined ? null : timing.findReplyTime(last, server.id)
-  return { server: server.id, leader, steps, requests, end, index: findIndex(timing, steps, requests) }
+  return { server: server.id, leader, steps, requests, end, index: findReachedIndex(timing, steps, requests) }
 }
 
 const leaderOf = ({ fact }: FactRecord): number | undefined =>
@@ -256,30 +261,37 @@ function findTerm({ entries, tail, lastIndex }: ServerViewModel, index: number):
 function measureWork({ servers }: Frame, repair: FoundRepair): number {
   const [follower, leader] = [servers[repair.server - 1], servers[repair.leader - 1]]
   if (follower === undefined || leader === undefined) return 0
-  let common: number = Math.min(follower.lastIndex, leader.lastIndex)
-  while (termsDiffer(findTerm(follower, common), findTerm(leader, common))) common--
-  let erased = common < leader.lastIndex ? follower.lastIndex - common : 0
+  let lastMatchingIndex: number = Math.min(follower.lastIndex, leader.lastIndex)
+  while (termsDiffer(findTerm(follower, lastMatchingIndex), findTerm(leader, lastMatchingIndex)))
+    lastMatchingIndex--
+  let erasedCount = lastMatchingIndex < leader.lastIndex ? follower.lastIndex - lastMatchingIndex : 0
   for (const { fact } of listCurrentSteps(repair.steps, leader)) {
-    if (fact.kind === 'EntriesErased') erased += fact.last - fact.first + 1
-    if (fact.kind === 'EntriesAppended') common = Math.min(common, fact.first - 1)
-    if (fact.kind === 'SnapshotInstalled') common = Math.min(common, fact.removed?.at(-1)?.index ?? 0)
+    if (fact.kind === 'EntriesErased') erasedCount += fact.last - fact.first + 1
+    if (fact.kind === 'EntriesAppended') lastMatchingIndex = Math.min(lastMatchingIndex, fact.first - 1)
+    if (fact.kind === 'SnapshotInstalled')
+      lastMatchingIndex = Math.min(lastMatchingIndex, fact.removed?.at(-1)?.index ?? 0)
   }
-  return 2 * erased + leader.lastIndex - common
+  return 2 * erasedCount + leader.lastIndex - lastMatchingIndex
 }
 
 const listCurrentSteps = (steps: readonly FactRecord[], leader: ServerViewModel) =>
   steps.filter((step) => leaderOf(step) === leader.id)
 
-function findIndex(timing: SceneTiming, steps: readonly FactRecord[], requests: readonly InFlightMessage[]) {
+/** Starts at the index of the last step, and glides toward those of the requests. Returns `Infinity` if there is none. */
+function findReachedIndex(
+  timing: SceneTiming,
+  steps: readonly FactRecord[],
+  requests: readonly InFlightMessage[],
+) {
   let index: number | null = null
+  for (const { fact } of steps) {
+    if (fact.kind === 'AppendRefused' && fact.why.kind === 'TermDiffers') index = fact.why.index
+    if (fact.kind === 'AppendRefused' && fact.why.kind === 'LogTooShort') index = fact.why.prevLogIndex
+    if (fact.kind === 'EntriesAppended') index = fact.first - 1
+    if (fact.kind === 'ChunkReceived' || fact.kind === 'SnapshotInstalled') index = fact.lastIncludedIndex
+  }
   const moveTo = (target: number, fraction: number) => {
     index = lerp(index ?? target, target, fraction)
-  }
-  for (const { fact } of steps) {
-    if (fact.kind === 'AppendRefused' && fact.why.kind === 'TermDiffers') moveTo(fact.why.index, 1)
-    if (fact.kind === 'AppendRefused' && fact.why.kind === 'LogTooShort') moveTo(fact.why.prevLogIndex, 1)
-    if (fact.kind === 'EntriesAppended') moveTo(fact.first - 1, 1)
-    if (fact.kind === 'ChunkReceived' || fact.kind === 'SnapshotInstalled') moveTo(fact.lastIncludedIndex, 1)
   }
   for (const flight of requests.toReversed()) {
     const { message } = flight

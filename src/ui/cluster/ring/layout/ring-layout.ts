@@ -207,20 +207,38 @@ const getShortestLink = (servers: readonly Point[]): number =>
     ? Infinity
     : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
 
+/** The area above which a ring is roomy, in square ems. */
+const ROOMY_AREA = 1400
+
 /** Whether the ring is large enough, for its text, to show several exchanges at once. */
 export const isRoomy = ({ width, height, fontSize }: RingLayout): boolean =>
-  width * height > 1400 * fontSize ** 2
+  width * height > ROOMY_AREA * fontSize ** 2
 
 /** Returns the size of a client's box that holds only its name. */
 export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
+
+/** The margin around a client: at most, and as a fraction of the pane's height. */
+const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
+
+/** The sizes of a client's box with a status, in ems. */
+const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
+
+/** The room between a client and a server, and what a client with a status needs in addition. */
+const CLIENT_CLEARANCE = { radii: 0.4, statusEm: 2 } as const
 
 /**
  * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. A box has
  * room for a status unless a server is in the way.
  */
 function placeClients(servers: readonly Point[], radius: number, em: number, pane: Size): CenteredBox[] {
-  const margin = Math.min(12, 0.02 * pane.height)
-  const sizes = [...[10, 8].map((width) => ({ width: width * em, height: 3.3 * em })), getSmallClientSize(em)]
+  const margin = Math.min(CLIENT_MARGIN.maxPx, CLIENT_MARGIN.ratio * pane.height)
+  const sizes = [
+    ...[CLIENT_EM.wide, CLIENT_EM.narrow].map((width) => ({
+      width: width * em,
+      height: CLIENT_EM.height * em,
+    })),
+    getSmallClientSize(em),
+  ]
   const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
     ...size,
     x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),
@@ -230,7 +248,11 @@ function placeClients(servers: readonly Point[], radius: number, em: number, pan
     const box = boxAround(client, client)
     const clearance = (at: Point) =>
       Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
-    return servers.every((at) => clearance(at) > 0.4 * radius + (client.height > 2 * em ? 2 * em : 0))
+    return servers.every(
+      (at) =>
+        clearance(at) >
+        CLIENT_CLEARANCE.radii * radius + (client.height > 2 * em ? CLIENT_CLEARANCE.statusEm * em : 0),
+    )
   }
   const first = sizes.map((size) =>
     servers.length === 1 ? { ...size, ...placeOnLongAxis(pane, LONE_CLIENT_PLACE) } : inCorner(size, 0, 0),

@@ -50,6 +50,9 @@ export function listSpots(
 /** What it costs a tally to lie across a link of its server. This outweighs shortening it. */
 const TALLY_CROSSING_COST = 10
 
+/** What it costs to cover a reserved box, and to be one radius away from the label's home or from its node. */
+const RANKING_COST = { covering: 6, fromHome: 3, fromNode: 5 } as const
+
 function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPurpose): Spot[] {
   const homes = getStatusHomes(layout)
   const home = purpose === 'note' ? undefined : homes[node - 1]
@@ -61,19 +64,27 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
       box,
       gap,
       cost:
-        6 * sumCoveredShares(box, others) +
+        RANKING_COST.covering * sumCoveredShares(box, others) +
         TALLY_CROSSING_COST * countCrossings(ownLinks, box) +
         (home === undefined
           ? cost
-          : (3 * distanceBetween(centerOf(box), centerOf(home)) + 5 * gap) / layout.radius),
+          : (RANKING_COST.fromHome * distanceBetween(centerOf(box), centerOf(home)) +
+              RANKING_COST.fromNode * gap) /
+            layout.radius),
     }))
     .sort((a, b) => a.cost - b.cost)
 }
 
+/** A home's size, in ems. */
+const HOME_EM = { width: 6.4, height: 1.6 } as const
+
+/** What it costs a home to be one radius away from the place below its server, and to cover another home. */
+const HOME_COST = { fromBelow: 0.5, covering: 9 } as const
+
 /** Returns the box that each server's status normally takes: below it, unless messages pass there. */
 export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box[] => {
   const { servers, fontSize, radius } = layout
-  const size = { width: 6.4 * fontSize, height: 1.6 * fontSize }
+  const size = { width: HOME_EM.width * fontSize, height: HOME_EM.height * fontSize }
   const homes: Box[] = []
   for (const [i, at] of servers.entries()) {
     const below = { x: at.x + 1, y: at.y + 1.5 * radius }
@@ -81,7 +92,9 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
     let lowestCost = Infinity
     for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
       const total =
-        cost + (0.5 * distanceBetween(centerOf(box), below)) / radius + 9 * sumCoveredShares(box, homes)
+        cost +
+        (HOME_COST.fromBelow * distanceBetween(centerOf(box), below)) / radius +
+        HOME_COST.covering * sumCoveredShares(box, homes)
       if (total >= lowestCost) continue
       best = box
       lowestCost = total
@@ -91,12 +104,15 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
   return homes
 })
 
+/** The space that is reserved for the status chips, in ems. */
+const CHIP_CORNER_EM = { width: 11, height: 3 } as const
+
 /** The status chips appear in the top right corner. */
 export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
-  x: width - 11 * fontSize,
+  x: width - CHIP_CORNER_EM.width * fontSize,
   y: 0,
-  width: 11 * fontSize,
-  height: 3 * fontSize,
+  width: CHIP_CORNER_EM.width * fontSize,
+  height: CHIP_CORNER_EM.height * fontSize,
 })
 
 const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
@@ -197,13 +213,18 @@ export function countCrossings(segments: readonly { a: Point; b: Point }[], box:
   return count
 }
 
+/** What an overlap counts for: at least, and in addition if it is complete. */
+const OVERLAP_SHARE = { min: 0.3, byArea: 0.7 } as const
+
 /** Adds up how much a box and each of the others cover of the smaller one, from 0 to 1. Any overlap counts for some. */
 function sumCoveredShares(box: Box, others: readonly Box[]): number {
   let sum = 0
   for (const other of others) {
     if (!boxesOverlap(box, other)) continue
     const area = overlapArea({ ...box, ...centerOf(box) }, { ...other, ...centerOf(other) })
-    sum += 0.3 + (0.7 * area) / Math.min(box.width * box.height, other.width * other.height)
+    sum +=
+      OVERLAP_SHARE.min +
+      (OVERLAP_SHARE.byArea * area) / Math.min(box.width * box.height, other.width * other.height)
   }
   return sum
 }

@@ -31,6 +31,12 @@ export interface RingContents {
   readonly order?: readonly number[]
 }
 
+/** How much being far from the center of the ring counts, relative to being near the intended place. */
+const OUTWARD_WEIGHT = { client: 0.4, siteLabel: 1.6 } as const
+
+/** The distance between a client and the server that it is next to, in ems. */
+const CLIENT_GAP_EM = 7
+
 /** Lays out the servers, sites and clients in a pane. */
 export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   const { topology } = contents
@@ -49,9 +55,10 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
     const neighbor = place.kind === 'server' ? layout.servers[place.server - 1] : undefined
     const anchor = neighbor ?? site?.label ?? centroidOf(slots)
     // Leave room for messages between the client and its server, and stay out of the links inside the ring.
-    const gap = neighbor === undefined ? 0 : layout.radius + 7 * layout.fontSize
+    const gap = neighbor === undefined ? 0 : layout.radius + CLIENT_GAP_EM * layout.fontSize
     const cost = (at: Point) =>
-      Math.abs(distanceBetween(at, anchor) - gap) - 0.4 * distanceBetween(at, centroidOf(slots))
+      Math.abs(distanceBetween(at, anchor) - gap) -
+      OUTWARD_WEIGHT.client * distanceBetween(at, centroidOf(slots))
     return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, site?.outline)
   })
   const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
@@ -147,7 +154,8 @@ function layOutSites(
     const text =
       hasRoom && servers.length > 1 ? `${title} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : title
     // Prefer the outer corners, where a label covers no links.
-    const cost = (at: Point) => distanceBetween(at, centroidOf(own)) - 1.6 * distanceBetween(at, center)
+    const cost = (at: Point) =>
+      distanceBetween(at, centroidOf(own)) - OUTWARD_WEIGHT.siteLabel * distanceBetween(at, center)
     const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
     return { name, servers, isDisconnected: disconnected.includes(name), outline, label }
   })

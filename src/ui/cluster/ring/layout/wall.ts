@@ -14,6 +14,9 @@ const BULGES = { aroundOne: [0.1, 0.25, 0.4, 0.55, 0.7], aroundSeveral: [0.1, 0.
 const CLEARANCE_EM = 0.8
 const SEGMENTS = 16
 
+/** How far the wall extends past the outermost links, in server radii. */
+const OVERHANG_RADII = 0.5
+
 /**
  * Lays out the wall between two arcs that make up the ring, each listed clockwise. It bends no more than it must
  * to clear the servers, because messages pass on the links behind it. Returns `null` if it cannot clear them.
@@ -26,7 +29,7 @@ export function layOutWall(layout: RingLayout, a: readonly number[], b: readonly
   const [start, end] = [between(small.at(-1), large[0]), between(large.at(-1), small[0])]
   const bulges =
     small.length === large.length ? [0] : small.length === 1 ? BULGES.aroundOne : BULGES.aroundSeveral
-  const overhang = (0.5 * layout.radius) / distanceBetween(start, end)
+  const overhang = (OVERHANG_RADII * layout.radius) / distanceBetween(start, end)
   const room = layout.radius + CLEARANCE_EM * layout.fontSize
   for (const bulge of bulges) {
     const control = lerpPoint(lerpPoint(start, end, 0.5), between(large[0], large.at(-1)), 2 * bulge)
