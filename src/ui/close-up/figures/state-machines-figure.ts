@@ -119,6 +119,9 @@ export function buildStateMachinesFigure(options: FigureOptions): FigureScene {
   }
 }
 
+/** A state machine's least share of the width that it divides with the log. */
+const MACHINE_SHARE = 0.36
+
 function layOut(options: FigureOptions): Layout {
   const { moment, width, height, minFontSize } = options
   const { servers } = moment.frame
@@ -137,7 +140,7 @@ function layOut(options: FigureOptions): Layout {
   }))
   const logX = x + columns.disc * fontSize
   const room = width - 1.5 * margin - logX - columns.arrow * fontSize
-  const machineWidth = Math.max(columns.machine * fontSize, 0.36 * room)
+  const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * room)
   const log = { x: logX, width: room - machineWidth }
   const machine = { x: width - 1.5 * margin - machineWidth, width: machineWidth }
   const changes = listFacts(moment, CHANGES, findFirstMovingEvent(options))
@@ -383,6 +386,9 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
   ]
 }
 
+/** How far an entry swings out on its way: at least and at most, and per pixel that it moves up or down. */
+const SWING = { minColumns: 1.2, maxColumns: 1.8, perPixel: 0.2 } as const
+
 /** Builds the entries that are on their way from a leader's log to another. Those that cannot get there are left out. */
 function buildReplication(layout: Layout): FigureShape[] {
   const { options, pitch, fontSize } = layout
@@ -401,7 +407,10 @@ function buildReplication(layout: Layout): FigureShape[] {
       const from = cellBox(layout, message.from, entry.index)
       const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
       // It swings out, so that it does not seem to be stored in the logs that it passes.
-      const swing = Math.min(1.8 * pitch, 1.2 * pitch + 0.2 * Math.abs(end.y - start.y))
+      const swing = Math.min(
+        SWING.maxColumns * pitch,
+        SWING.minColumns * pitch + SWING.perPixel * Math.abs(end.y - start.y),
+      )
       const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
       const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
       const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {

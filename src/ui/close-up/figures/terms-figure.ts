@@ -168,6 +168,9 @@ export function buildTermsBar(options: FigureOptions, area: Box, fontSize: numbe
   }
 }
 
+/** The fraction of a server's row that its lane fills. */
+const LANE_FILL = 0.72
+
 /** Builds Figure 5. Where there is room, a lane for each server shows when it was in which term and role. */
 export function buildTermsFigure(options: FigureOptions): FigureScene {
   const { moment, width, height, minFontSize } = options
@@ -205,7 +208,7 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   }
   const lanes = servers.flatMap((server, i) => {
     const y = top + topEm * fontSize + (i + 0.5) * pitch
-    const lane = { ...bar, y: y - 0.36 * pitch, height: 0.72 * pitch }
+    const lane = { ...bar, y: y - (LANE_FILL / 2) * pitch, height: LANE_FILL * pitch }
     return [
       ...buildLane(options, phases, server.id, lane, small),
       serverShape(options, server, { x: margin + radius, y, radius }),

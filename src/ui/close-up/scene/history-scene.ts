@@ -16,6 +16,9 @@ const AXIS_EM = 1.8
 const MIN_BARS_EM = 8
 const MAX_LABEL_EM = 10
 
+/** The size of an operation's bar, in ems. */
+const BAR_EM = { minWidth: 0.3, height: 0.8 } as const
+
 /**
  * Builds one row for each of the latest commands: what was asked, for how long it was open, and the reply.
  * @param until The time at the right end of the axis, in µs.
@@ -55,9 +58,9 @@ export function buildHistoryScene(
     const from = xOf(operation.issuedAt)
     const bar = {
       x: from,
-      y: y - 0.4 * fontSize,
-      width: Math.max(0.3 * fontSize, xOf(end) - from),
-      height: 0.8 * fontSize,
+      y: y - (BAR_EM.height / 2) * fontSize,
+      width: Math.max(BAR_EM.minWidth * fontSize, xOf(end) - from),
+      height: BAR_EM.height * fontSize,
     }
     const isAnswered = operation.result !== null
     const label = (text: string, at: number, style: 'strong' | 'note') =>

@@ -54,13 +54,16 @@ const CELL_TEXT_RATIO = 0.85
 /** Whether a server wears a crown. */
 const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
 
+/** The space between two cells: at most, and as a fraction of a column. */
+const CELL_GAP = { maxEm: 0.35, ratio: 0.12 } as const
+
 /** Returns the box of a log index in a row. All indexes before the first column share a narrow box, as do all after the last. */
 export function indexBox(
   { x, pitch, first, last, fontSize }: LogGrid,
   { y, height }: Band,
   index: number,
 ): Box {
-  const gap = Math.min(0.35 * fontSize, 0.12 * pitch)
+  const gap = Math.min(CELL_GAP.maxEm * fontSize, CELL_GAP.ratio * pitch)
   const zeroWidth = INDEX_ZERO_WIDTH_EM * fontSize
   if (index < first) return { x: x - zeroWidth, y, width: zeroWidth - gap, height }
   if (index > last) return { x: x + (last + 1 - first) * pitch, y, width: MARGIN_EM * fontSize, height }
@@ -151,10 +154,13 @@ export const nameShape = (
   opacity: 1,
 })
 
+/** A disc's diameter: as a fraction of its row's height, and at least. */
+const DISC_SIZE = { ratio: 0.86, minEm: 1.7 } as const
+
 /** Builds a server's disc at `x`. A crashed server has a cross after it. */
 export function buildName(server: ServerViewModel, x: number, band: Band, fontSize: number): CloseUpScene {
   const name = nameShape(server, formatServerName(server.id), x, band, fontSize)
-  const width = clamp(0.86 * band.height, 1.7 * fontSize, DISC_WIDTH_EM * fontSize)
+  const width = clamp(DISC_SIZE.ratio * band.height, DISC_SIZE.minEm * fontSize, DISC_WIDTH_EM * fontSize)
   const box = { ...name.box, width }
   return {
     shapes: [{ ...name, box, disc: discOf(server), notes: server.state === 'down' ? ['✕'] : [] }],

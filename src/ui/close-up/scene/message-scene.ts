@@ -228,19 +228,22 @@ function buildRow(
   )
 }
 
+/** An arrow's length and head as fractions of the gap that it crosses, its largest head, and its inset from the card's edge. */
+const ARROW = { length: 0.7, head: 0.3, maxHeadEm: 0.35, insetEm: 0.8 } as const
+
 /** Builds the arrows into and out of the card. A lost message has no second one. */
 function buildArrows(
   card: Box,
   { gap, fontSize, isReply, isLost }: { gap: number; fontSize: number; isReply: boolean; isLost: boolean },
 ): Shape[] {
   const direction = isReply ? -1 : 1
-  const [length, head] = [0.7 * gap, Math.min(0.35 * fontSize, 0.3 * gap)]
+  const [length, head] = [ARROW.length * gap, Math.min(ARROW.maxHeadEm * fontSize, ARROW.head * gap)]
   const middles = [card.y - gap / 2, card.y + card.height + gap / 2]
   return (isReply ? middles.toReversed() : middles).slice(0, isLost ? 1 : 2).map((y) => {
     const tip = `m${-head} ${-direction * head}l${head} ${direction * head}l${head} ${-direction * head}`
     return pathShape(
       'arrow',
-      `M${card.x + 0.8 * fontSize} ${y - (direction * length) / 2}v${direction * length}${tip}`,
+      `M${card.x + ARROW.insetEm * fontSize} ${y - (direction * length) / 2}v${direction * length}${tip}`,
     )
   })
 }
