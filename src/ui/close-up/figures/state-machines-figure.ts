@@ -119,6 +119,9 @@ export function buildStateMachinesFigure(options: FigureOptions): FigureScene {
   }
 }
 
+/** A state machine's least share of the width that it divides with the log. */
+const MACHINE_SHARE = 0.36
+
 function layOut(options: FigureOptions): Layout {
   const { moment, width, height, minFontSize } = options
   const { servers } = moment.frame
@@ -137,7 +140,7 @@ function layOut(options: FigureOptions): Layout {
   }))
   const logX = x + columns.disc * fontSize
   const room = width - 1.5 * margin - logX - columns.arrow * fontSize
-  const machineWidth = Math.max(columns.machine * fontSize, 0.36 * room)
+  const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * room)
   const log = { x: logX, width: room - machineWidth }
   const machine = { x: width - 1.5 * margin - machineWidth, width: machineWidth }
   const changes = listFacts(moment, CHANGES, findFirstMovingEvent(options))
@@ -172,21 +175,30 @@ function measureLength(
   return length
 }
 
+/** The fraction of a row's height that a box in it fills, unless its text needs more. */
+const ROW_FILL = 0.78
+
 /** Returns a box within a server's row. */
 function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x' | 'width'>): Box {
   const row = rows[server - 1] as Box
-  const height = Math.max(0.78 * row.height, Math.min(row.height - 2, 1.5 * options.minFontSize))
+  const height = Math.max(ROW_FILL * row.height, Math.min(row.height - 2, 1.5 * options.minFontSize))
   return { ...span, y: centerOf(row).y - height / 2, height }
 }
 
 /** Returns the least height of an entry that has its term above its command. */
 const measureTwoLines = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
 
+/** A cell's width as a fraction of its column, and its usual greatest height as a fraction of its width. */
+const CELL_RATIO = { width: 0.93, height: 0.78 } as const
+
 function cellBox(layout: Layout, server: number, index: number): Box {
   const { options, log, pitch, scrolled } = layout
-  const box = boxInRow(layout, server, { x: log.x + (index - 1 - scrolled) * pitch, width: 0.93 * pitch })
+  const box = boxInRow(layout, server, {
+    x: log.x + (index - 1 - scrolled) * pitch,
+    width: CELL_RATIO.width * pitch,
+  })
   // An entry's text grows with its height, and must leave a margin.
-  const height = Math.min(box.height, Math.max(0.78 * box.width, measureTwoLines(options)))
+  const height = Math.min(box.height, Math.max(CELL_RATIO.height * box.width, measureTwoLines(options)))
   return boxAround(centerOf(box), { width: box.width, height })
 }
 
@@ -374,6 +386,9 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
   ]
 }
 
+/** How far an entry swings out on its way: at least and at most, and per pixel that it moves up or down. */
+const SWING = { minColumns: 1.2, maxColumns: 1.8, perPixel: 0.2 } as const
+
 /** Builds the entries that are on their way from a leader's log to another. Those that cannot get there are left out. */
 function buildReplication(layout: Layout): FigureShape[] {
   const { options, pitch, fontSize } = layout
@@ -392,7 +407,10 @@ function buildReplication(layout: Layout): FigureShape[] {
       const from = cellBox(layout, message.from, entry.index)
       const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
       // It swings out, so that it does not seem to be stored in the logs that it passes.
-      const swing = Math.min(1.8 * pitch, 1.2 * pitch + 0.2 * Math.abs(end.y - start.y))
+      const swing = Math.min(
+        SWING.maxColumns * pitch,
+        SWING.minColumns * pitch + SWING.perPixel * Math.abs(end.y - start.y),
+      )
       const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
       const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
       const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {
