@@ -1,16 +1,16 @@
-import { type ComponentType, createElement, useLayoutEffect, useState } from 'react'
+import { type ComponentType, createElement, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { reloadPageIfOnline } from '#services/ui-state/reload.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { usePendingWork } from '../hooks/use-pending-work.ts'
 import { blockKeyPresses } from './block-keys.ts'
 import { LoadFailure } from './LoadFailure.tsx'
 
-interface LazyComponentOptions {
+interface LazyComponentOptions<Props> {
   /**
    * Closes the component. Give it for one that takes over the keyboard: keys that are pressed while it loads are then
-   * ignored, and Escape calls this function.
+   * ignored, and Escape calls this function with the component's props.
    */
-  readonly onCancel?: () => void
+  readonly onCancel?: (props: Props) => void
   /**
    * What a failed download does: show a `toast`, show a `notice` in the component's place, or `throw` to the nearest
    * error boundary. The default is a toast or, with `onCancel`, to throw to the boundary that closes the component.
@@ -28,7 +28,7 @@ type Load<Props> = () => Promise<ComponentType<Props>>
  */
 export function lazyComponent<Props extends object>(
   load: Load<Props>,
-  { onCancel, onFailure = onCancel ? 'throw' : 'toast' }: LazyComponentOptions = {},
+  { onCancel, onFailure = onCancel ? 'throw' : 'toast' }: LazyComponentOptions<Props> = {},
 ): ComponentType<Props> & { readonly preload: () => Promise<void> } {
   const source: Source<Props> = { load, onCancel, onFailure, loaded: null }
   const preload = async () => {
@@ -52,8 +52,8 @@ export const lazyDialog = <Props extends object>(
 
 interface Source<Props> {
   readonly load: Load<Props>
-  readonly onCancel: (() => void) | undefined
-  readonly onFailure: LazyComponentOptions['onFailure']
+  readonly onCancel: LazyComponentOptions<Props>['onCancel']
+  readonly onFailure: LazyComponentOptions<Props>['onFailure']
   loaded: ComponentType<Props> | null
 }
 
@@ -67,6 +67,7 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
     source.loaded ? { kind: 'loaded', Component: source.loaded } : { kind: 'loading' },
   )
   usePendingWork(download.kind === 'loading')
+  const cancel = useEffectEvent(() => source.onCancel?.(props))
   useLayoutEffect(() => {
     if (download.kind !== 'loading') return
     source.load().then(
@@ -81,7 +82,7 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
         if (download.isRetry) reloadPageIfOnline()
       },
     )
-    return source.onCancel && blockKeyPresses(source.onCancel)
+    return source.onCancel && blockKeyPresses(cancel)
   }, [download, source])
   if (download.kind === 'loaded') return createElement(download.Component, props)
   if (download.kind === 'loading' || source.onFailure === 'toast') return null
