@@ -1,0 +1,28 @@
+import { t } from '#core/i18n/translate.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { MAX_PROGRAM_LENGTH } from '../model/sandbox/program-error.ts'
+import type { ProgramSession } from './program-session.ts'
+
+/** Replaces the code and runs it, unless it is the same. A toast says so if the old code can be restored. */
+export function replaceCode(session: ProgramSession, source: string): void {
+  if (source === session.state.getState().source) return
+  if (session.replace(source)) showToast(t('The code was replaced. The menu beside Run can restore it.'))
+}
+
+/** A UTF-16 code unit takes at most three bytes. */
+const MAX_FILE_BYTES = 3 * MAX_PROGRAM_LENGTH
+
+/** Replaces the code with a file's. Shows an error instead if the file is unreadable, too large or not a program. */
+export async function openProgramFile(session: ProgramSession, file: File): Promise<void> {
+  const text = file.size > MAX_FILE_BYTES ? '' : await file.text().catch(() => '')
+  // A homework result is JSON with a program inside.
+  if (!text.startsWith('{') && /\bextends\s+Server\b/.test(text))
+    replaceCode(session, text.replace(/\r\n?/g, '\n'))
+  else
+    showToast(
+      t(
+        /* id: notAProgram */ 'This file is too large, or is not a JavaScript program with “class Raft extends Server”.',
+      ),
+      'bad',
+    )
+}
