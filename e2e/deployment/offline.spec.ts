@@ -412,6 +412,12 @@ test.describe('without a service worker', () => {
     await expect(page.getByText(/^([1-9][\d,]*) of \1 runs$/)).toBeVisible()
   })
 
+  test('the presenter’s menus still open', async ({ page, site }) => {
+    await presentOffline(page, site, 'raft-in-90-minutes')
+    await page.getByRole('button', { name: 'Tools' }).press('Enter')
+    await expect(page.getByRole('menu', { name: 'Tools' })).toBeVisible()
+  })
+
   test('Teach says that plain HTTP cannot work offline', async ({ page, site }) => {
     await page.addInitScript(() => Object.defineProperty(window, 'isSecureContext', { value: false }))
     await page.goto(`${site.url}#/teach`)

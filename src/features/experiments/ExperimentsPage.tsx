@@ -1,4 +1,4 @@
-import { Download, Link, Presentation, X } from 'lucide-react'
+import { Link, Presentation, X } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -15,9 +15,7 @@ import {
   toggleBlankScreen,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { CommandMenuItem, DropdownMenu } from '#ui/components/DropdownMenu.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
@@ -28,16 +26,15 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
+import { addExperimentToLesson } from './add-to-lesson.ts'
 import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ExperimentList } from './ExperimentList.tsx'
-import { addExperimentToLesson, LessonMenuItems } from './LessonMenuItems.tsx'
+import { EXPORT_FORMATS, ExportMenu } from './ExportMenu.tsx'
 import { exportExperiment } from './results/export.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { encodeExperimentSource, useRoutedExperiment } from './state/persistence.ts'
 import { experimentStore, useExperimentState } from './state/store.ts'
 import './experiments.css'
-
-const EXPORT_FORMATS = ['svg', 'png', 'csv', 'file'] as const
 
 const BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'experiment.share', run: () => void copyExperimentLink() },
@@ -105,19 +102,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
 function ExperimentsHeader() {
   return (
     <SiteHeader>
-      <DropdownMenu
-        trigger={
-          <Button aria-label={t('Export')}>
-            <Download className="narrow-only" aria-hidden="true" />{' '}
-            <span className="wide-only">{t('Export')}</span>
-          </Button>
-        }
-      >
-        {EXPORT_FORMATS.map((format) => (
-          <CommandMenuItem key={format} command={`experiment.${format}`} />
-        ))}
-        <LessonMenuItems />
-      </DropdownMenu>
+      <ExportMenu />
       <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
         <Presentation className="narrow-only" aria-hidden="true" />{' '}
         <span className="wide-only">{t('Present')}</span>

@@ -6,7 +6,8 @@ import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { CommandMenuItem, DropdownMenu } from '#ui/components/DropdownMenu.tsx'
+import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
@@ -92,25 +93,28 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
       <CommandButton {...quiet} command="presentation.next" className="presentation-next" label={nextLabel}>
         <ChevronRight />
       </CommandButton>
-      <DropdownMenu
-        side="top"
-        trigger={
-          <Button variant="quiet">
-            {t('Tools')}
-            <ChevronUp aria-hidden="true" />
-          </Button>
-        }
-      >
-        {hasCluster && <CommandMenuItem command="debugger.algorithm" showsShortcut />}
-        {hasCluster && <CommandMenuItem command="whatIf.start" label={t('What if…')} />}
-        {hasCluster && <CommandMenuItem command="dialog.ask" showsShortcut />}
-        <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} showsShortcut />
-        <CommandMenuItem command="presentation.speakerWindow" />
-        <CommandMenuItem command="presentation.blank" label={t('Blank the screen')} showsShortcut />
-      </DropdownMenu>
+      <ToolsMenu hasCluster={hasCluster} />
       <CommandButton {...quiet} command="presentation.toggle" label={t('Leave present mode')}>
         <X />
       </CommandButton>
     </div>
   )
+}
+
+function ToolsMenu({ hasCluster }: Pick<Props, 'hasCluster'>) {
+  const trigger = (
+    <Button variant="quiet">
+      {t('Tools')}
+      <ChevronUp aria-hidden="true" />
+    </Button>
+  )
+  const items: MenuItems = [
+    hasCluster && { kind: 'command', command: 'debugger.algorithm', showsShortcut: true },
+    hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },
+    hasCluster && { kind: 'command', command: 'dialog.ask', showsShortcut: true },
+    { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code'), showsShortcut: true },
+    { kind: 'command', command: 'presentation.speakerWindow' },
+    { kind: 'command', command: 'presentation.blank', label: t('Blank the screen'), showsShortcut: true },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

@@ -6,7 +6,7 @@ import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { EventCaption } from '../cluster/caption/EventCaption.tsx'
 import { Button } from '../components/Button.tsx'
-import { Menu } from '../components/DropdownMenu.tsx'
+import type { MenuItem } from '../components/menu/menu-item.ts'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
@@ -61,24 +61,18 @@ export function DebuggerButton() {
   )
 }
 
-/** The menu item that opens and closes the debugger pane. */
-export function DebuggerMenuItem() {
+/** Returns the menu item that opens and closes the debugger pane. */
+export function useDebuggerMenuItem(): MenuItem {
   const run = useRun()
   const isOpen = useDebuggerTab() !== null
   const disabledReason = useRunState(() => whyCannotShowDebugger(run))
-  return (
-    <Menu.CheckboxItem
-      className="menu-item"
-      checked={isOpen}
-      disabled={disabledReason !== null}
-      title={disabledReason ?? undefined}
-      closeOnClick
-      onCheckedChange={() => setDebuggerTab(run, isOpen ? null : 'algorithm')}
-    >
-      {DEBUGGER_LABEL}
-      <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
-    </Menu.CheckboxItem>
-  )
+  return {
+    kind: 'checkbox',
+    label: DEBUGGER_LABEL,
+    checked: isOpen,
+    disabledReason,
+    onSelect: () => setDebuggerTab(run, isOpen ? null : 'algorithm'),
+  }
 }
 
 /** The caption of the latest event, with a "Why?" button that opens the debugger pane. */

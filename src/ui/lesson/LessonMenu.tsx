@@ -3,8 +3,9 @@ import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
-import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
-import { DebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
+import { DropdownMenu } from '../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../components/menu/menu-item.ts'
+import { useDebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
 import type { LessonPermissions } from './lesson-mode.ts'
@@ -27,6 +28,7 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
   const isSmallScreen = useIsSmallScreen()
   const lessonId = useLessonState((state) => state.lesson.savedId ?? state.lesson.id)
   const isOwn = useLessonState((state) => state.lesson.savedId !== undefined)
+  const debuggerItem = useDebuggerMenuItem()
   if (!hasCluster && !canPresent && !(isSmallScreen && open)) return null
   const trigger = (
     <button type="button" className="button quiet lesson-menu" aria-label={t('More')}>
@@ -34,31 +36,23 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
       {isSmallScreen ? <Ellipsis aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
     </button>
   )
-  return (
-    <DropdownMenu trigger={trigger}>
-      {isSmallScreen && open && (
-        <Menu.Item className="menu-item" onClick={open.onSelect}>
-          {open.label}
-        </Menu.Item>
-      )}
-      {hasCluster && (
-        <>
-          <DebuggerMenuItem />
-          <CommandMenuItem command="dialog.ask" />
-          <CommandMenuItem command="whatIf.start" label={t('What if…')} />
-          {canPresent && <Menu.Separator className="menu-separator" />}
-        </>
-      )}
-      {canCopy && <CommandMenuItem command="dialog.shareLesson" label={t('Share…')} />}
-      {canPresent && <CommandMenuItem command="dialog.qrCode" label={t('Show a QR code')} />}
-      {hasCluster && canCopy && <CommandMenuItem command="dialog.export" />}
-      {canCopy && lessonId !== '' && (isSmallScreen || !isOwn) && (
-        <Menu.Item className="menu-item" onClick={() => navigate(lessonEditorUrlFragment(lessonId))}>
-          {isOwn ? t('Edit') : t('Edit a copy')}
-        </Menu.Item>
-      )}
-    </DropdownMenu>
-  )
+  const offersEditing = canCopy && lessonId !== '' && (isSmallScreen || !isOwn)
+  const items: MenuItems = [
+    isSmallScreen && open !== null && { kind: 'action', ...open },
+    hasCluster && debuggerItem,
+    hasCluster && { kind: 'command', command: 'dialog.ask' },
+    hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },
+    hasCluster && canPresent && { kind: 'separator' },
+    canCopy && { kind: 'command', command: 'dialog.shareLesson', label: t('Share…') },
+    canPresent && { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code') },
+    hasCluster && canCopy && { kind: 'command', command: 'dialog.export' },
+    offersEditing && {
+      kind: 'action',
+      label: isOwn ? t('Edit') : t('Edit a copy'),
+      onSelect: () => navigate(lessonEditorUrlFragment(lessonId)),
+    },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} />
 }
 
 /** Opens a lesson that is saved in this browser in the editor. A small screen has this in the menu instead. */

@@ -5,7 +5,8 @@ import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { requestLanguageSwitch } from '#services/ui-state/language-switch.ts'
 import { preferencesStore, toggleTheme } from '#services/ui-state/preferences.ts'
 import { Button } from '../components/Button.tsx'
-import { DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
+import { DropdownMenu } from '../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../components/menu/menu-item.ts'
 
 /**
  * A menu of the theme and the languages. Its icons and each language's own name need no English. Choosing a language
@@ -15,34 +16,26 @@ export function AppearanceMenu() {
   const { locale: current } = activeCatalog()
   const isDark = useStore(preferencesStore, ({ dark }) => dark)
   const label = t('Language and theme')
-  return (
-    <DropdownMenu
-      trigger={
-        <Button variant="quiet" className="header-appearance" aria-label={label} title={label}>
-          {isDark ? <Moon aria-hidden="true" /> : <Sun aria-hidden="true" />}
-          <Languages aria-hidden="true" />
-          <span>{label}</span>
-        </Button>
-      }
-    >
-      <Menu.RadioGroup value={current} onValueChange={requestLanguageSwitch}>
-        {LANGUAGES.map(({ locale, name }) => (
-          <Menu.RadioItem key={locale} className="menu-item" value={locale} closeOnClick>
-            <span lang={locale}>{name}</span>
-            <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-            {locale === current && locale !== DEFAULT_LANGUAGE.locale && (
-              <small>
-                {t('Not yet reviewed by native speakers. The README explains how to send a correction.')}
-              </small>
-            )}
-          </Menu.RadioItem>
-        ))}
-      </Menu.RadioGroup>
-      <Menu.Separator className="menu-separator" />
-      <Menu.CheckboxItem className="menu-item" checked={isDark} onCheckedChange={toggleTheme} closeOnClick>
-        {t('Dark theme')}
-        <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
-      </Menu.CheckboxItem>
-    </DropdownMenu>
+  const trigger = (
+    <Button variant="quiet" className="header-appearance" aria-label={label} title={label}>
+      {isDark ? <Moon aria-hidden="true" /> : <Sun aria-hidden="true" />}
+      <Languages aria-hidden="true" />
+      <span>{label}</span>
+    </Button>
   )
+  const languages = LANGUAGES.map(({ locale, name }) => ({
+    label: <span lang={locale}>{name}</span>,
+    detail:
+      locale === current && locale !== DEFAULT_LANGUAGE.locale
+        ? t('Not yet reviewed by native speakers. The README explains how to send a correction.')
+        : null,
+    checked: locale === current,
+    onSelect: () => requestLanguageSwitch(locale),
+  }))
+  const items: MenuItems = [
+    { kind: 'radioGroup', options: languages },
+    { kind: 'separator' },
+    { kind: 'checkbox', label: t('Dark theme'), checked: isDark, onSelect: toggleTheme },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} />
 }

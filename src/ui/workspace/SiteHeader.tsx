@@ -5,7 +5,8 @@ import { currentRoute } from '#services/routing/navigation.ts'
 import { getSiteSection, SITE_SECTIONS, type SiteSection } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { CommandMenuItem, DropdownMenu, Menu } from '../components/DropdownMenu.tsx'
+import { DropdownMenu } from '../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../components/menu/menu-item.ts'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { IS_APPLE_DEVICE, useIsSmallScreen, useMediaQuery } from '../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../hooks/debugger-context.ts'
@@ -37,12 +38,16 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
   const linkTo = (section: SiteSection) => ({
     href: section.fragment,
     'aria-current': section === getSiteSection(currentRoute()) ? ('page' as const) : undefined,
-    children: section.label,
     onClick(event: MouseEvent) {
       setMenuOpen(false)
       if (!tryLeaveComparison()) event.preventDefault()
     },
   })
+  const toolLinks: MenuItems = SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => ({
+    kind: 'link',
+    label: section.label,
+    ...linkTo(section),
+  }))
   return (
     <header className={`header${kind}`}>
       <div className="header-site">
@@ -65,22 +70,11 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
             data-open={isMenuOpen || undefined}
           >
             {SITE_SECTIONS.filter(({ isTool }) => isSmallScreen || !isTool).map((section) => (
-              <a key={section.fragment} {...linkTo(section)} />
+              <a key={section.fragment} {...linkTo(section)}>
+                {section.label}
+              </a>
             ))}
-            {isSmallScreen ? (
-              <AppearanceMenu />
-            ) : (
-              <ToolsMenu>
-                {SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => (
-                  <Menu.LinkItem
-                    key={section.fragment}
-                    className="menu-item"
-                    closeOnClick
-                    {...linkTo(section)}
-                  />
-                ))}
-              </ToolsMenu>
-            )}
+            {isSmallScreen ? <AppearanceMenu /> : <ToolsMenu links={toolLinks} />}
             {isSmallScreen && (
               <div onClickCapture={() => setMenuOpen(false)}>
                 {isCrowded && secondaryAction}
@@ -118,21 +112,20 @@ const Logo = () => (
   </span>
 )
 
-/** Lists the links in `children`, then Search and Help. */
-function ToolsMenu({ children }: { children: ReactNode }) {
+/** Lists the links to the tools, then Search and Help. */
+function ToolsMenu({ links }: { readonly links: MenuItems }) {
   const trigger = (
     <button type="button" className="header-tools" aria-current={getSiteSection(currentRoute())?.isTool}>
       {t('Tools')} <ChevronDown aria-hidden="true" />
     </button>
   )
-  return (
-    <DropdownMenu trigger={trigger}>
-      {children}
-      <Menu.Separator className="menu-separator" />
-      <CommandMenuItem command="dialog.palette" label={t('Search')} hotkey={SEARCH_HOTKEY} />
-      <CommandMenuItem command="dialog.help" />
-    </DropdownMenu>
-  )
+  const items: MenuItems = [
+    ...links,
+    { kind: 'separator' },
+    { kind: 'command', command: 'dialog.palette', label: t('Search'), hotkey: SEARCH_HOTKEY },
+    { kind: 'command', command: 'dialog.help' },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} />
 }
 
 const DebuggerToggle = () => (

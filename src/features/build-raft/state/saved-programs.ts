@@ -58,8 +58,15 @@ export function saveProgramStage(id: string, which: 'stage' | 'passed', stage: n
 
 const MAX_EARLIER_VERSIONS = 10
 
-/** Lists the versions of a program that were replaced as a whole, newest first. `savedAt` is in ms since the epoch. */
-export function listEarlierPrograms(id: string): { readonly source: string; readonly savedAt: number }[] {
+/** A version of a program that was replaced as a whole. */
+export interface EarlierProgram {
+  readonly source: string
+  /** In ms since the epoch. */
+  readonly savedAt: number
+}
+
+/** Lists the earlier versions of a program, newest first. */
+export function listEarlierPrograms(id: string): EarlierProgram[] {
   try {
     const versions: unknown = JSON.parse(safeLocalStorage.get(keyOf(id, 'earlier')) ?? '[]')
     return Array.isArray(versions)

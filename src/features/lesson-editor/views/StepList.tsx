@@ -5,9 +5,10 @@ import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { Button, KeyHint } from '#ui/components/Button.tsx'
+import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
+import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import {
   type Draft,
   getSelected,
@@ -100,27 +101,24 @@ export function StepList() {
         <CommandButton command="dialog.includeSteps">
           <Plus aria-hidden="true" /> {t('From the course…')}
         </CommandButton>
-        <DropdownMenu
-          side="top"
-          trigger={
-            <Button>
-              <Plus aria-hidden="true" /> {t('New cluster')} <ChevronDown aria-hidden="true" />
-            </Button>
-          }
-        >
-          {CLUSTER_SIZES.map((count) => (
-            <Menu.Item
-              key={count}
-              className="menu-item"
-              onClick={() => session.edit((draft) => insertSteps(draft, [createClusterStep(count)]))}
-            >
-              {t('{count, plural, one {# server} other {# servers}}', { count })}
-            </Menu.Item>
-          ))}
-        </DropdownMenu>
+        <NewClusterMenu session={session} />
       </div>
     </nav>
   )
+}
+
+function NewClusterMenu({ session }: { readonly session: EditorSession }) {
+  const trigger = (
+    <Button>
+      <Plus aria-hidden="true" /> {t('New cluster')} <ChevronDown aria-hidden="true" />
+    </Button>
+  )
+  const items: MenuItems = CLUSTER_SIZES.map((count) => ({
+    kind: 'action',
+    label: t('{count, plural, one {# server} other {# servers}}', { count }),
+    onSelect: () => session.edit((draft) => insertSteps(draft, [createClusterStep(count)])),
+  }))
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
 
 /** Acts on the selected steps or changes the selection, as in other slide editors. Returns whether the key does either. */
@@ -257,18 +255,12 @@ function StepMenu({ session }: { readonly session: EditorSession }) {
       <Ellipsis aria-hidden="true" />
     </Button>
   )
-  return (
-    <DropdownMenu trigger={trigger}>
-      {STEP_ACTIONS.map(({ label, hint, apply }) => (
-        <Menu.Item
-          key={label}
-          className="menu-item"
-          disabled={draft === null || apply(draft) === draft}
-          onClick={() => session.edit(apply)}
-        >
-          {label} <KeyHint>{hint}</KeyHint>
-        </Menu.Item>
-      ))}
-    </DropdownMenu>
-  )
+  const items: MenuItems = STEP_ACTIONS.map(({ label, hint, apply }) => ({
+    kind: 'action',
+    label,
+    hotkey: hint,
+    disabled: draft === null || apply(draft) === draft,
+    onSelect: () => session.edit(apply),
+  }))
+  return <DropdownMenu trigger={trigger} items={items} />
 }

@@ -4,7 +4,8 @@ import type { GoalQuestion } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { DropdownMenu, Menu } from '#ui/components/DropdownMenu.tsx'
+import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { HarmButton } from '#ui/lesson/DecisionFeedback.tsx'
@@ -36,15 +37,9 @@ function GoalMoves({ goal }: { readonly goal: GoalQuestion }) {
       <ChevronUp aria-hidden="true" />
     </Button>
   )
-  return (
-    <DropdownMenu side="top" trigger={trigger}>
-      {goal.buttons
-        .map((act) => createGoalButton(run, frame, act))
-        .map(({ label, disabledReason, onSelect }) => (
-          <Menu.Item key={label} className="menu-item" disabled={disabledReason !== null} onClick={onSelect}>
-            {label}
-          </Menu.Item>
-        ))}
-    </DropdownMenu>
-  )
+  const items: MenuItems = goal.buttons.map((act) => {
+    const { label, disabledReason, onSelect } = createGoalButton(run, frame, act)
+    return { kind: 'action', label, disabled: disabledReason !== null, onSelect }
+  })
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

@@ -17,7 +17,8 @@ import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { findRepairToReplay } from '#services/actions/suggestions.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
-import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../../components/menu/menu-item.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
 /** How long after a repair its replay is offered, in milliseconds of viewing time. Its mark on the seek bar stays. */
@@ -219,22 +220,24 @@ function MoreMenu() {
       <ChevronDown aria-hidden="true" />
     </Button>
   )
-  return (
-    <DropdownMenu trigger={trigger} side="top">
-      <CommandMenuItem command="tool.command" label={t('Type a command…')} showsShortcut />
-      <CommandMenuItem command="tool.crash" label={t('Crash or restart servers…')} showsShortcut />
-      <CommandMenuItem command="tool.timeout" label={t('Time out a server…')} showsShortcut />
-      <CommandMenuItem command="tool.partition" label={t('Draw a partition…')} showsShortcut />
-      {!hasProgram && (
-        <CommandMenuItem command="tool.members" label={t('Change the members…')} showsShortcut />
-      )}
-      {/* Present mode has no other button for the settings. */}
-      {presenting && !hasProgram && <CommandMenuItem command="dialog.settings" label={t('Settings…')} />}
-      <Menu.Separator className="menu-separator" />
-      <CommandMenuItem command="cluster.crashLeaderAndDrop" />
-      {/* Their button may be showing a sequel. */}
-      <CommandMenuItem command="cluster.split" />
-      <CommandMenuItem command="cluster.heal" showsShortcut />
-    </DropdownMenu>
-  )
+  const items: MenuItems = [
+    { kind: 'command', command: 'tool.command', label: t('Type a command…'), showsShortcut: true },
+    { kind: 'command', command: 'tool.crash', label: t('Crash or restart servers…'), showsShortcut: true },
+    { kind: 'command', command: 'tool.timeout', label: t('Time out a server…'), showsShortcut: true },
+    { kind: 'command', command: 'tool.partition', label: t('Draw a partition…'), showsShortcut: true },
+    !hasProgram && {
+      kind: 'command',
+      command: 'tool.members',
+      label: t('Change the members…'),
+      showsShortcut: true,
+    },
+    // Present mode has no other button for the settings.
+    presenting && !hasProgram && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
+    { kind: 'separator' },
+    { kind: 'command', command: 'cluster.crashLeaderAndDrop' },
+    // Their button may be showing a sequel.
+    { kind: 'command', command: 'cluster.split' },
+    { kind: 'command', command: 'cluster.heal', showsShortcut: true },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

@@ -1,8 +1,9 @@
-import { ChevronDown, ChevronRight } from 'lucide-react'
+import { ChevronDown } from 'lucide-react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '../../components/Button.tsx'
-import { DropdownMenu, Menu, suppressShortcuts } from '../../components/DropdownMenu.tsx'
+import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
+import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { SelectionToolbar } from './SelectionToolbar.tsx'
@@ -42,78 +43,44 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
             {label}
           </Button>
         ))}
-      <DropdownMenu key={id} trigger={more} side="top">
-        {rest.filter((action) => !losesStorage(action)).map(renderActionItem)}
-        {rest.some(losesStorage) && (
-          <>
-            <Menu.Separator className="menu-separator" />
-            <Menu.Group>
-              <Menu.GroupLabel className="menu-label">{t('Outside Raft’s assumptions')}</Menu.GroupLabel>
-              {rest.filter(losesStorage).map(renderActionItem)}
-            </Menu.Group>
-          </>
-        )}
-      </DropdownMenu>
+      <DropdownMenu key={id} trigger={more} items={toMenuItems(rest)} side="top" />
     </SelectionToolbar>
   )
 }
 
-const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
-
-const renderActionItem = (action: ServerAction) => <ActionItem key={action.kind} action={action} />
-
-function ActionItem({ action: { kind, label, disabledReason, onSelect } }: { action: ServerAction }) {
-  if (typeof onSelect === 'function')
-    return (
-      <Menu.Item className="menu-item" disabled={disabledReason !== null} onClick={onSelect}>
-        {label}
-        {disabledReason !== null && <small>{disabledReason}</small>}
-      </Menu.Item>
-    )
-  return (
-    <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="menu-item" disabled={disabledReason !== null}>
-        {label}
-        {disabledReason === null ? <ChevronRight aria-hidden="true" /> : <small>{disabledReason}</small>}
-      </Menu.SubmenuTrigger>
-      <Menu.Portal>
-        <Menu.Positioner className="menu-positioner" sideOffset={2} alignOffset={-5}>
-          <Menu.Popup className="menu" onKeyDown={suppressShortcuts}>
-            {kind === 'links' ? <CheckboxItems choices={onSelect} /> : <RadioItems choices={onSelect} />}
-          </Menu.Popup>
-        </Menu.Positioner>
-      </Menu.Portal>
-    </Menu.SubmenuRoot>
-  )
+/** Lists the actions that lose storage last, under a warning. */
+function toMenuItems(actions: readonly ServerAction[]): MenuItems {
+  const ordinary = actions.filter((action) => !losesStorage(action)).map(toMenuItem)
+  const storageLosses = actions.filter(losesStorage).map(toMenuItem)
+  if (storageLosses.length === 0) return ordinary
+  return [
+    ...ordinary,
+    { kind: 'separator' },
+    {
+      kind: 'group',
+      key: 'storage losses',
+      label: t('Outside Raft’s assumptions'),
+      isWarning: true,
+      items: storageLosses,
+    },
+  ]
 }
 
-/** Renders an action's options as menu checkboxes. The menu stays open after a click. */
-const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
-  choices.map(({ label, checked, onSelect }) => (
-    <Menu.CheckboxItem
-      key={label}
-      className="menu-item"
-      checked={checked === true}
-      onCheckedChange={onSelect}
-    >
-      {label}
-      <Menu.CheckboxItemIndicator className="menu-indicator">✓</Menu.CheckboxItemIndicator>
-    </Menu.CheckboxItem>
-  ))
+const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
 
-const RadioItems = ({ choices }: { choices: readonly ServerActionChoice[] }) => (
-  <Menu.RadioGroup value={choices.find(({ checked }) => checked)?.label}>
-    {choices.map(({ label, checked, onSelect }) =>
-      checked === null ? (
-        <Menu.Item key={label} className="menu-item" onClick={onSelect}>
-          {label}
-        </Menu.Item>
-      ) : (
-        <Menu.RadioItem key={label} className="menu-item" value={label} closeOnClick onClick={onSelect}>
-          {label}
-          <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-        </Menu.RadioItem>
-      ),
-    )}
-  </Menu.RadioGroup>
-)
+function toMenuItem({ kind, label, disabledReason, onSelect }: ServerAction): MenuItem {
+  const row = { key: kind, label, detail: disabledReason, disabled: disabledReason !== null }
+  return typeof onSelect === 'function'
+    ? { kind: 'action', ...row, onSelect }
+    : { kind: 'submenu', ...row, items: toSubmenuItems(kind, onSelect) }
+}
+
+/** Any number of links can be cut. Other choices are either plain actions or the values of one setting. */
+function toSubmenuItems(actionKind: string, choices: readonly ServerActionChoice[]): MenuItems {
+  if (choices.every(({ checked }) => checked === null))
+    return choices.map(({ label, onSelect }) => ({ kind: 'action', label, onSelect }))
+  const options = choices.map((choice) => ({ ...choice, checked: choice.checked === true }))
+  return actionKind === 'links'
+    ? options.map((option) => ({ kind: 'checkbox', ...option, keepsMenuOpen: true }))
+    : [{ kind: 'radioGroup', options }]
+}

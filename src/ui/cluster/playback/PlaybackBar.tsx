@@ -6,8 +6,9 @@ import { canEditRun } from '#services/actions/edit.ts'
 import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
-import { CommandMenuItem, DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
 import { formatPlaybackSpeed } from '../../components/format.ts'
+import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../../components/menu/menu-item.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -105,19 +106,13 @@ function SpeedMenu() {
       <ChevronDown aria-hidden="true" />
     </Button>
   )
-  return (
-    <DropdownMenu trigger={trigger} side="top">
-      <Menu.RadioGroup value={autoRate} onValueChange={(rate) => setPlaybackSpeed(run, rate)}>
-        {AUTO_RATES.map((rate) => (
-          <Menu.RadioItem key={rate} className="menu-item" value={rate} closeOnClick>
-            {formatPlaybackSpeed(rate)}
-            <Menu.RadioItemIndicator className="menu-indicator">✓</Menu.RadioItemIndicator>
-            {rate === 1 && <small>{t('Waits at key events')}</small>}
-          </Menu.RadioItem>
-        ))}
-      </Menu.RadioGroup>
-    </DropdownMenu>
-  )
+  const options = AUTO_RATES.map((rate) => ({
+    label: formatPlaybackSpeed(rate),
+    detail: rate === 1 ? t('Waits at key events') : null,
+    checked: rate === autoRate,
+    onSelect: () => setPlaybackSpeed(run, rate),
+  }))
+  return <DropdownMenu trigger={trigger} items={[{ kind: 'radioGroup', options }]} side="top" />
 }
 
 function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
@@ -132,28 +127,25 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
       <ChevronDown aria-hidden="true" />
     </Button>
   )
-  return (
-    <DropdownMenu trigger={trigger} side="top">
-      <CommandMenuItem command="time.start" />
-      <CommandMenuItem command="time.end" />
-      <CommandMenuItem command="time.goTo" />
-      <Menu.Separator className="menu-separator" />
-      <CommandMenuItem command="time.previousElection" />
-      <CommandMenuItem command="time.nextElection" />
-      <CommandMenuItem command="time.previousCommit" />
-      <CommandMenuItem command="time.nextCommit" />
-      <CommandMenuItem
-        command="time.previousIntervention"
-        {...(run.isRecorded && { label: t('Previous crash') })}
-      />
-      <CommandMenuItem command="time.nextIntervention" {...(run.isRecorded && { label: t('Next crash') })} />
-      {isNarrow && canEditRun(run) && (
-        <>
-          <Menu.Separator className="menu-separator" />
-          <CommandMenuItem command="page.undo" />
-          <CommandMenuItem command="page.redo" />
-        </>
-      )}
-    </DropdownMenu>
-  )
+  const hasUndo = isNarrow && canEditRun(run)
+  const items: MenuItems = [
+    { kind: 'command', command: 'time.start' },
+    { kind: 'command', command: 'time.end' },
+    { kind: 'command', command: 'time.goTo' },
+    { kind: 'separator' },
+    { kind: 'command', command: 'time.previousElection' },
+    { kind: 'command', command: 'time.nextElection' },
+    { kind: 'command', command: 'time.previousCommit' },
+    { kind: 'command', command: 'time.nextCommit' },
+    {
+      kind: 'command',
+      command: 'time.previousIntervention',
+      ...(run.isRecorded && { label: t('Previous crash') }),
+    },
+    { kind: 'command', command: 'time.nextIntervention', ...(run.isRecorded && { label: t('Next crash') }) },
+    hasUndo && { kind: 'separator' },
+    hasUndo && { kind: 'command', command: 'page.undo' },
+    hasUndo && { kind: 'command', command: 'page.redo' },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

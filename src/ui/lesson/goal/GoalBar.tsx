@@ -19,7 +19,8 @@ import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
 import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
 import { isMessageSelected } from '../../cluster/selectors/messages.ts'
 import { Button } from '../../components/Button.tsx'
-import { DropdownMenu, Menu } from '../../components/DropdownMenu.tsx'
+import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '../../components/menu/menu-item.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { mayNeedReset } from './attempt-moves.ts'
@@ -251,27 +252,20 @@ const renderMenuButton = (label: string, isDisabled = false) => (
 /** The keyboard's way to a server's links. */
 function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewModel }) {
   const run = useRun()
-  return (
-    <DropdownMenu trigger={renderMenuButton(t('Links'))} side="top">
-      {frame.servers
-        .filter((other) => other.id !== id)
-        .map((other) => {
-          const isCut = getLinkCut(frame.cuts, [id, other.id]) !== 'none'
-          const names = { a: formatNodeName(id), b: formatNodeName(other.id) }
-          return (
-            <Menu.Item
-              key={other.id}
-              className="menu-item"
-              onClick={() => setLinkCut(run, [id, other.id], isCut ? 'none' : 'both')}
-            >
-              {isCut
-                ? t('Restore the link between {a} and {b}', names)
-                : t('Cut the link between {a} and {b}', names)}
-            </Menu.Item>
-          )
-        })}
-    </DropdownMenu>
-  )
+  const items: MenuItems = frame.servers
+    .filter((other) => other.id !== id)
+    .map((other) => {
+      const isCut = getLinkCut(frame.cuts, [id, other.id]) !== 'none'
+      const names = { a: formatNodeName(id), b: formatNodeName(other.id) }
+      return {
+        kind: 'action',
+        label: isCut
+          ? t('Restore the link between {a} and {b}', names)
+          : t('Cut the link between {a} and {b}', names),
+        onSelect: () => setLinkCut(run, [id, other.id], isCut ? 'none' : 'both'),
+      }
+    })
+  return <DropdownMenu trigger={renderMenuButton(t('Links'))} items={items} side="top" />
 }
 
 /** The keyboard's way to the messages in flight. */
@@ -279,19 +273,13 @@ function MessageMenu({ flights }: { flights: readonly InFlightMessage[] }) {
   const run = useRun()
   const trigger = renderMenuButton(t('Messages'), flights.length === 0)
   if (flights.length === 0) return trigger
-  return (
-    <DropdownMenu trigger={trigger} side="top">
-      {flights.map((flight) => (
-        <Menu.Item
-          key={flight.serial}
-          className="menu-item"
-          onClick={() => setSelection(run, { kind: 'message', message: flight.name })}
-        >
-          {formatFlight(flight)}
-        </Menu.Item>
-      ))}
-    </DropdownMenu>
-  )
+  const items: MenuItems = flights.map((flight) => ({
+    kind: 'action',
+    key: String(flight.serial),
+    label: formatFlight(flight),
+    onSelect: () => setSelection(run, { kind: 'message', message: flight.name }),
+  }))
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
 
 const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
