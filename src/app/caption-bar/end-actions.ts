@@ -4,7 +4,7 @@ import { getOpenScenarioId, openScenario } from '#services/persistence/open-scen
 import { navigate } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import type { LessonEndAction } from '#ui/lesson/StepNavigation.tsx'
+import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { useLibraryPosition } from './use-library-position.ts'
 

@@ -19,7 +19,7 @@ import {
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
 import { lazyPage } from '#ui/lazy/lazy-component.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
-import type { HomeLink } from '#ui/lesson/PlayerFrame.tsx'
+import type { HomeLink } from '#ui/lesson/layout/PlayerFrame.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 import { useSavedRevision } from './use-saved-revision.ts'

@@ -6,15 +6,15 @@ import type { RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useNotice } from '#ui/hooks/use-notice.ts'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
-import { AssignmentEditor } from './AssignmentEditor.tsx'
 import {
   type Assignment,
   type AssignmentLinkProblem,
   decodeAssignmentLink,
   hasAssignedItem,
 } from './data/assignment.ts'
-import { AssignmentChooser, GradingPage } from './GradingPage.tsx'
-import { StudentAssignment } from './StudentAssignment.tsx'
+import { AssignmentEditor } from './editor/AssignmentEditor.tsx'
+import { AssignmentChooser, GradingPage } from './grading/GradingPage.tsx'
+import { StudentAssignment } from './student/StudentAssignment.tsx'
 import './homework.css'
 
 const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {

@@ -9,12 +9,12 @@ import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts
 import { gradeFile, gradeSubmission } from './data/grading.ts'
 import { parseResultFile, type Submission, serializeResultFile } from './data/result-file.ts'
 import { HomeworkRoute } from './HomeworkRoute.tsx'
-import { loadDraft, loadSubmission } from './storage.ts'
+import { loadDraft, loadSubmission } from './state/storage.ts'
 
 vi.mock('#ui/workspace/PageLayout.tsx', () => ({
   PageLayout: ({ children }: { children: ReactNode }) => children,
 }))
-vi.mock('./AssignedItems.tsx', () => ({}))
+vi.mock('./student/AssignedItems.tsx', () => ({}))
 vi.mock('#services/persistence/files.ts')
 
 afterEach(() => localStorage.clear())

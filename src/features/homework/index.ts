@@ -7,9 +7,9 @@ export {
   removeSavedAssignment,
   type SavedAssignment,
   saveAssignment,
-} from './saved-assignments.ts'
+} from './state/saved-assignments.ts'
 
 /** Offers a saved assignment as a link and as a web page. */
 export const ShareAssignmentDialog = lazyDialog(() =>
-  import('./ShareAssignmentDialog.tsx').then((module) => module.ShareAssignmentDialog),
+  import('./sharing/ShareAssignmentDialog.tsx').then((module) => module.ShareAssignmentDialog),
 )

@@ -17,7 +17,7 @@ async function loadHomework() {
     ...(await import('#content/lessons/course/course.ts')),
     ...(await import('#services/lessons/grading.ts')),
     ...(await import('#services/lessons/option-order.ts')),
-    ...(await import('./report-text.ts')),
+    ...(await import('./data/report-text.ts')),
   }
 }
 

@@ -9,9 +9,9 @@ import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from '.
 import { buildClassReport } from './data/class-report.ts'
 import { type GradedFile, gradeFile, readResultFile } from './data/grading.ts'
 import { createProgramChecker, type SubmittedProgram } from './data/program.ts'
+import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from './data/report-text.ts'
 import { serializeResultFile } from './data/result-file.ts'
-import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from './report-text.ts'
-import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './storage.ts'
+import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './state/storage.ts'
 
 vi.mock('../build-raft/state/program-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
 

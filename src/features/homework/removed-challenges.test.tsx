@@ -6,10 +6,10 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { gradeFile } from './data/grading.ts'
+import { describeIrregularities } from './data/report-text.ts'
 import { serializeResultFile } from './data/result-file.ts'
-import { describeIrregularities } from './report-text.ts'
-import { getAnswerKey, loadDraft, loadSubmission } from './storage.ts'
-import { UpdateNotice } from './UpdateNotice.tsx'
+import { UpdateNotice } from './sharing/UpdateNotice.tsx'
+import { getAnswerKey, loadDraft, loadSubmission } from './state/storage.ts'
 
 // Version 0.1 made these links and result files. It still had the challenge `race-ahead`.
 const ONE_OF_TWO = {

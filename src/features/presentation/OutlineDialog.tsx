@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { LessonOutline } from '#ui/lesson/LessonOutline.tsx'
+import { LessonOutline } from '#ui/lesson/navigation/LessonOutline.tsx'
 
 /** The outline of the presentation, in the audience window or the speaker window. It closes after a jump. */
 export function OutlineDialog() {

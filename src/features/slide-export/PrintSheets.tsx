@@ -1,6 +1,6 @@
 import { type CSSProperties, useRef } from 'react'
 import { useElementSize } from '#ui/hooks/browser.ts'
-import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { makeAnchorsPublic } from './anchors.ts'
 import type { Deck, DeckSlide } from './deck.ts'
 

@@ -3,11 +3,11 @@ import { t } from '#core/i18n/translate.ts'
 import { Button } from '../components/Button.tsx'
 import { useElementSize, usePageTitle } from '../hooks/browser.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
-import { PlayerFrame } from '../lesson/PlayerFrame.tsx'
+import { PlayerFrame } from '../lesson/layout/PlayerFrame.tsx'
 import { type ExerciseSeries, getEndAction, SeriesButtons } from './series.tsx'
-import '../lesson/step-panel.css'
-import '../lesson/lesson-layout.css'
-import '../lesson/step-content.css'
+import '../lesson/step/step-panel.css'
+import '../lesson/layout/lesson-layout.css'
+import '../lesson/question/step-content.css'
 
 interface Props {
   readonly series: ExerciseSeries

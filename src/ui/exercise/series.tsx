@@ -4,8 +4,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { EXERCISES_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
-import type { HomeLink } from '../lesson/PlayerFrame.tsx'
-import type { LessonEndAction } from '../lesson/StepNavigation.tsx'
+import type { HomeLink } from '../lesson/layout/PlayerFrame.tsx'
+import type { LessonEndAction } from '../lesson/navigation/StepNavigation.tsx'
 import './exercise.css'
 
 /** Where an exercise stands in its series, such as the list under Learn or an assignment. */

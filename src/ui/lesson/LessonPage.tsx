@@ -39,11 +39,11 @@ import { useNotice } from '../hooks/use-notice.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '../lazy/lazy-component.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
-import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './ExperimentStep.tsx'
-import { LessonLayout } from './LessonLayout.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
-import { ShuffleSeedContext, useLessonAnswers } from './lesson-answers.ts'
+import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './layout/ExperimentStep.tsx'
+import { LessonLayout } from './layout/LessonLayout.tsx'
+import { type HomeLink, PlayerFrame } from './layout/PlayerFrame.tsx'
 import {
   getPermissions,
   isExercise,
@@ -51,10 +51,14 @@ import {
   type LessonPermissions,
   STEP_LOCKED_MESSAGE,
 } from './lesson-mode.ts'
-import { type HomeLink, PlayerFrame } from './PlayerFrame.tsx'
-import { StepContent } from './StepContent.tsx'
-import { type LessonEndAction, StepNavigation, type StepNavigationProps } from './StepNavigation.tsx'
-import { StepPanel } from './StepPanel.tsx'
+import {
+  type LessonEndAction,
+  StepNavigation,
+  type StepNavigationProps,
+} from './navigation/StepNavigation.tsx'
+import { ShuffleSeedContext, useLessonAnswers } from './question/lesson-answers.ts'
+import { StepContent } from './step/StepContent.tsx'
+import { StepPanel } from './step/StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 import { useEnforcedPermissions } from './use-permissions.ts'

@@ -8,7 +8,7 @@ import { courseProgressStore } from '#services/persistence/progress.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
-import { MarkupText } from './MarkupText.tsx'
+import { MarkupText } from './text/MarkupText.tsx'
 import './lesson-summary.css'
 
 interface Props {

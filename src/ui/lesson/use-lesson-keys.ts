@@ -10,10 +10,10 @@ import {
   isKeyEventInsideElement,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
-import { experimentControlOwnsKey } from './ExperimentStep.tsx'
+import { experimentControlOwnsKey } from './layout/ExperimentStep.tsx'
 import { type LessonPermissions, STEP_LOCKED_MESSAGE } from './lesson-mode.ts'
-import { ANSWER_REQUIRED_MESSAGE } from './StepNavigation.tsx'
-import { STEP_BINDINGS } from './step-keys.ts'
+import { ANSWER_REQUIRED_MESSAGE } from './navigation/StepNavigation.tsx'
+import { STEP_BINDINGS } from './navigation/step-keys.ts'
 
 /**
  * Installs the commands of a lesson's page: those that suit the current step, as far as the permissions go.

@@ -13,9 +13,9 @@ export const preloadSlideParts = (): Promise<unknown> =>
     import('../cluster/ring/drawing/StepMarks.tsx'),
     import('../components/menu/MenuPopup.tsx'),
     import('../debugger/DebuggerTabs.tsx'),
-    import('../lesson/DecisionFeedback.tsx'),
+    import('../lesson/question/DecisionFeedback.tsx'),
     import('../lesson/goal/GoalBar.tsx'),
     import('../lesson/goal/GoalTask.tsx'),
-    import('../lesson/MajorityPicker.tsx'),
-    import('../lesson/StepRules.tsx'),
+    import('../lesson/question/MajorityPicker.tsx'),
+    import('../lesson/step/StepRules.tsx'),
   ])

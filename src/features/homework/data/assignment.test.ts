@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { changeDraft } from '../draft.ts'
+import { changeDraft } from '../editor/draft.ts'
 import { assignOwnLesson, hasLostPoints } from './assigned-lesson.ts'
 import {
   type Assignment,

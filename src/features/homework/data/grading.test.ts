@@ -6,7 +6,6 @@ import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { describeIrregularities } from '../report-text.ts'
 import {
   type AssignmentDefinition,
   decodeAssignmentLink,
@@ -15,6 +14,7 @@ import {
 } from './assignment.ts'
 import { buildClassReport } from './class-report.ts'
 import { type GradedFile, gradeFile, gradeSubmission } from './grading.ts'
+import { describeIrregularities } from './report-text.ts'
 import { listQuestionIds, MAX_RESULT_FILE_BYTES, serializeResultFile } from './result-file.ts'
 import { buildPerfectSubmission } from './testing/submissions.ts'
 import { getAssignmentVariant } from './variant.ts'

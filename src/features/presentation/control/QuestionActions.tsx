@@ -8,9 +8,9 @@ import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '#ui/hooks/use-lesson-state.ts'
-import { HarmButton } from '#ui/lesson/DecisionFeedback.tsx'
 import { createGoalButton } from '#ui/lesson/goal/goal-actions.ts'
-import { MajorityFollowUps } from '#ui/lesson/MajorityPicker.tsx'
+import { HarmButton } from '#ui/lesson/question/DecisionFeedback.tsx'
+import { MajorityFollowUps } from '#ui/lesson/question/MajorityPicker.tsx'
 
 /**
  * The presenter's buttons for the current question: a goal's own moves, or what follows up on an answer. Most

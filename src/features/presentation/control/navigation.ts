@@ -31,7 +31,7 @@ import { activeComparison } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand } from '#ui/extensions/command-table.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
-import { getNextLabel } from '#ui/lesson/StepNavigation.tsx'
+import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 
 /**

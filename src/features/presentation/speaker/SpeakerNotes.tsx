@@ -12,7 +12,7 @@ import { formatServerName } from '#ui/components/format.ts'
 import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
-import { MarkupText } from '#ui/lesson/MarkupText.tsx'
+import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 
 /** Shows the presenter's private notes and the answer to the current question. */
 export function SpeakerNotes({ isSuspended }: { readonly isSuspended: boolean }) {

@@ -1,0 +1,167 @@
+import { revealInvisibleChars } from '#core/base/visible.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { formatCsv } from '#services/persistence/csv.ts'
+import type { ClassReport, StudentResult } from './class-report.ts'
+import type { GradedFile, ItemGrade, RejectedFile } from './grading.ts'
+
+/** Why a file cannot be graded, in words for the teacher. */
+export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
+  damaged: t(/* id: resultFileDamaged */ 'This result file is damaged. Ask the student to save it again.'),
+  tooLarge: t('This file is too large to be a result file.'),
+  unreadable: t('This file could not be read. If it is a folder, add the files inside it.'),
+  scenario: t('This is a scenario, not a result file.'),
+  notResult: t('This is not a result file.'),
+  otherAssignment: t('This file is for a different assignment.'),
+  otherVersion: t('This file was saved by a newer version of Whitewater. Reload this page and try again.'),
+}
+
+/** Lists every file that does not count, with a name that is safe to display and the reason. */
+export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
+  [
+    ...rejected.map(({ fileName, problem }) => ({ fileName, reason: RESULT_FILE_PROBLEM_TEXT[problem] })),
+    ...duplicates.map(({ file, counted }) => ({
+      fileName: file.fileName,
+      reason: t(/* id: resultFileDuplicate */ 'This file is identical to {fileName}.', {
+        fileName: revealInvisibleChars(counted.fileName),
+      }),
+    })),
+  ].map(({ fileName, reason }, key) => ({ key, fileName: revealInvisibleChars(fileName), reason }))
+
+/** Returns what the teacher should know about a student's files, or an empty string. */
+export function describeIrregularities({
+  files,
+  grade,
+  conflicts,
+  similarNames,
+  hasUncheckedCode,
+}: StudentResult): string {
+  const notes = files.flatMap((file) =>
+    file.outdatedCount === undefined ? describeStatedScore(file) : describeOutdatedFile(file),
+  )
+  if (files.length > 1) notes.unshift(t('Combined from {count} files.', { count: files.length }))
+  if (hasUncheckedCode)
+    notes.push(
+      t(
+        /* id: codeNotChecked */ 'The check of the code could not run. Check your connection, and add the file again.',
+      ),
+    )
+  if (files.every(({ outdatedCount }) => outdatedCount !== undefined))
+    notes.push(...describeGaps(grade.items))
+  notes.push(...describeConflicts(conflicts))
+  if (similarNames.length > 0)
+    notes.push(
+      t(
+        'This may be the same student as {names}. Each name has its own questions and is graded separately.',
+        {
+          names: formatList(similarNames, 'disjunction'),
+        },
+      ),
+    )
+  return joinSentences(...notes)
+}
+
+/** Names the items in which an update may have cost points: a question can be new, and a solution can stop working. */
+function describeGaps(items: readonly ItemGrade[]): string[] {
+  const titles = items
+    .filter(({ kind, score, answered, total }) =>
+      kind === 'challenge' ? score < answered : kind === 'lesson' && answered < total,
+    )
+    .map(({ title }) => t('“{title}”', { title }))
+  if (titles.length === 0) return []
+  return [
+    t(
+      /* id: outdatedFileGaps */ 'The work was saved for another version of the questions, which may be why it is incomplete in {titles}.',
+      { titles: formatList(titles) },
+    ),
+  ]
+}
+
+/** Returns a sentence about the questions that lost their point in a merge, or nothing if there are none. */
+export const describeConflicts = (count: number): string[] =>
+  count === 0
+    ? []
+    : [
+        t(
+          '{count, plural, one {# question was answered correctly in one attempt but missed in another, so it earns no point.} other {# questions were answered correctly in one attempt but missed in another, so they earn no points.}}',
+          { count },
+        ),
+      ]
+
+/** Says what could not be graded in a file that was saved for another version of the questions, if anything. */
+export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[] {
+  if (outdatedCount === 0) return []
+  return [
+    t(
+      /* id: answersOutdated */ '{count, plural, one {# answer is to a question that has changed or no longer counts, so it is} other {# answers are to questions that have changed or no longer count, so they are}} not graded.',
+      { count: outdatedCount },
+    ),
+  ]
+}
+
+function describeStatedScore({ statedScore, grade, submission, check }: GradedFile): string[] {
+  // Honest code can pass more stages than it was run on, or fewer on a slower computer.
+  const unconfirmedStages = (check?.statedStage ?? 0) - (submission.program?.passedStage ?? 0)
+  if (check?.verdict && unconfirmedStages > 0)
+    return [
+      t(
+        /* id: stageMismatch */ 'The file claims that its code passes stage {stage}, but it did not pass here.',
+        { stage: check.statedStage },
+      ),
+    ]
+  const expected = grade.score + unconfirmedStages
+  if (statedScore === expected || statedScore === expected + (submission.ungradedCount ?? 0)) return []
+  return [
+    statedScore === null
+      ? t('The file contains no score, so it may have been edited.')
+      : t(
+          /* id: scoreMismatch */ 'The file claims a score of {statedScore}, which does not match its answers, so it may have been edited.',
+          { statedScore },
+        ),
+  ]
+}
+
+/** Returns the text that replaces a student's total score, or that of an item, if it is unknown. Otherwise `null`. */
+export const describeUnknownScore = ({ hasUncheckedCode }: StudentResult, item?: ItemGrade): string | null =>
+  hasUncheckedCode && (item === undefined || item.kind === 'program') ? t('Not graded') : null
+
+/** Says how the check of the code that counts ended. */
+export function describeProgramCheck({ files, submission }: StudentResult): string {
+  const verdict = files.find((file) => file.submission.program === submission.program)?.check?.verdict
+  if (!verdict) return t('Not graded')
+  if (verdict.passed) return t('All assigned stages passed.')
+  const { line, sentence } = verdict.finding
+  return t(/* id: codeFinding */ 'Stage {stage}, line {line}: {finding}', {
+    stage: verdict.stage,
+    line,
+    finding: revealInvisibleChars(sentence),
+  })
+}
+
+/** Formats the class's scores as CSV, with one row per student and one column per item. */
+export function formatGradesAsCsv(report: ClassReport): string {
+  const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
+  return formatCsv([
+    [
+      t('Student'),
+      t('Score'),
+      t('Out of'),
+      tInContext('questions', 'Answered'),
+      ...titles,
+      t('Notes'),
+      t('File'),
+    ],
+    ...report.students.map((result) => {
+      const { score, total, answered, items } = result.grade
+      return [
+        result.submission.student,
+        describeUnknownScore(result) ?? score,
+        total,
+        answered,
+        ...items.map((item) => describeUnknownScore(result, item) ?? item.score),
+        describeIrregularities(result),
+        result.files.map(({ fileName }) => revealInvisibleChars(fileName)).join('; '),
+      ]
+    }),
+  ])
+}

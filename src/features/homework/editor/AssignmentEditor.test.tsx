@@ -1,0 +1,110 @@
+// @vitest-environment jsdom
+// @module-tag slow
+
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
+import 'fake-indexeddb/auto'
+import { cleanup, render, screen, waitFor } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
+import type { ReactNode } from 'react'
+import { afterEach, assert, expect, test, vi } from 'vitest'
+import { addLesson, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { gradingUrlFragment } from '#services/routing/routes.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { decodeAssignmentLink } from '../data/assignment.ts'
+import { AssignmentChooser } from '../grading/GradingPage.tsx'
+import { listSavedAssignments, removeSavedAssignment, saveAssignment } from '../state/saved-assignments.ts'
+import { EMPTY_DRAFT, loadDraft, saveDraft } from '../state/storage.ts'
+import { AssignmentEditor } from './AssignmentEditor.tsx'
+
+vi.mock('#ui/workspace/PageLayout.tsx', () => ({
+  PageLayout: ({ children }: { children: ReactNode }) => children,
+}))
+vi.mock('#services/sharing/share.ts', () => ({ copyTextToClipboard: async () => true }))
+
+afterEach(() => {
+  cleanup()
+  localStorage.clear()
+})
+
+const QUIZ = '---\ntitle: Quiz\n---\n## A\n> answer: 3\n\nHow many?\n\n## B\n> ask: winners\n\nWho can win?\n'
+const EARLIER = { ...EMPTY_DRAFT, title: 'Week 1', challenges: ['elect-s4'] }
+
+/** Saves a lesson, and opens the editor for it as a new page does, which has loaded no lessons yet. */
+async function assign(text: string): Promise<void> {
+  const id = addLesson(text)
+  await waitFor(() => expect(savedLessonStore.getState().unsaved).toEqual([]))
+  savedLessonStore.setState({ all: null })
+  render(<AssignmentEditor lessonId={id} />)
+  await screen.findByText('Copy link')
+}
+
+async function copyLink() {
+  await userEvent.click(screen.getByText('Copy link'))
+  await waitFor(() => expect(listSavedAssignments()).toHaveLength(1))
+  const [saved] = listSavedAssignments()
+  const assignment = await decodeAssignmentLink(saved?.link ?? '')
+  assert(saved !== undefined && typeof assignment !== 'string')
+  return { saved, assignment }
+}
+
+const status = () => document.querySelector('[role=status]')?.textContent
+
+test('one click gives a link for just the lesson, and the earlier draft is kept', async () => {
+  saveDraft(EARLIER)
+  await assign(QUIZ)
+  const { saved, assignment } = await copyLink()
+  expect(assignment).toMatchObject({ title: 'Quiz', lessons: [{ title: 'Quiz' }], challenges: [] })
+  expect(saved).toMatchObject({ id: assignment.id, title: 'Quiz', summary: '1 item · 2 points' })
+  expect(loadDraft()).toEqual(EARLIER)
+
+  await userEvent.click(screen.getByText('Add the lesson to that draft instead'))
+  expect(loadDraft()).toMatchObject({ title: 'Week 1', challenges: ['elect-s4'], ownLessons: [QUIZ] })
+  expect(status()).toBe('Total points: 3')
+})
+
+test('a lesson takes as many minutes as its editor says', async () => {
+  await assign(QUIZ)
+  const parsed = parseLessonFile(QUIZ)
+  assert(parsed.ok)
+  expect(screen.getByLabelText(/^Quiz/).closest('label')?.textContent).toContain(
+    `${estimatePresentationMinutes(parsed.lesson)} min`,
+  )
+})
+
+test('the teacher leaves a question out, and makes finishing count', async () => {
+  await assign(QUIZ)
+  await userEvent.click(screen.getByLabelText(/How many\?/))
+  expect(status()).toBe('Total points: 1')
+  await userEvent.click(screen.getByLabelText(/Finish the lesson/))
+  const { assignment } = await copyLink()
+  expect(assignment.lessons[0]?.countedIds).toEqual([expect.stringMatching(/^q/), 'finish-own-1'])
+})
+
+test('a copied assignment is offered for grading, and can be removed and restored', async () => {
+  await assign(QUIZ)
+  const { saved } = await copyLink()
+  removeSavedAssignment(saved)
+  expect(listSavedAssignments()).toEqual([])
+  saveAssignment(saved)
+  localStorage.setItem('whitewater.assignment.damaged', '{"title":1}')
+  cleanup()
+  render(<AssignmentChooser />)
+  expect(screen.getByRole('link', { name: /Quiz/ }).getAttribute('href')).toBe(gradingUrlFragment(saved.link))
+})
+
+test.for([
+  [sourceText('draftLessonUnreadable', { title: 'Quiz' }), `${QUIZ}\n## C\n> nonsense: 1\n`],
+  [sourceText('assignmentTooLongForLink'), QUIZ + `\n## C\n${'word '.repeat(200)}\n`.repeat(70)],
+])('there is no link, and the page says “%s”', async ([problem, text = '']) => {
+  await assign(text)
+  await screen.findByText(problem ?? '', { selector: 'p' })
+  expect(screen.getByText('Copy link').getAttribute('aria-disabled')).toBe('true')
+})
+
+test('a lesson that this browser does not have is reported', async () => {
+  render(<AssignmentEditor lessonId="my-gone" />)
+  await screen.findByText('Copy link')
+  expect(uiStore.getState().toast).toMatchObject({ tone: 'bad' })
+})

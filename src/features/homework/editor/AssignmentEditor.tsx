@@ -1,0 +1,85 @@
+import { useEffect, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { loadLessonText } from '#services/lessons/lesson-links.ts'
+import { loadSavedLessons } from '#services/lessons/saved-lessons.ts'
+import { replaceUrlFragment } from '#services/routing/navigation.ts'
+import { HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
+import type { AssignmentDefinition } from '../data/assignment.ts'
+import { EMPTY_DRAFT, loadDraft, saveDraft } from '../state/storage.ts'
+import { AssignmentFields } from './AssignmentFields.tsx'
+import { AssignmentPanel } from './AssignmentPanel.tsx'
+import { addOwnLesson, changeDraft, countItems } from './draft.ts'
+
+/**
+ * The page on which a teacher picks an assignment's items and gets its link.
+ * @param props.lessonId A saved lesson with which to start a new assignment, instead of continuing the draft.
+ */
+export function AssignmentEditor({ lessonId }: { lessonId: string | null }) {
+  const [loaded, setLoaded] = useState<{ lessonText: string | null }>()
+  useEffect(() => {
+    void (lessonId === null ? loadSavedLessons() : loadLessonText(lessonId)).then((found) => {
+      if (typeof found === 'string') showToast(found, 'bad')
+      setLoaded({ lessonText: typeof found === 'object' ? found.text : null })
+    })
+  }, [lessonId])
+  return loaded === undefined ? <div aria-busy="true" /> : <DraftEditor {...loaded} />
+}
+
+function DraftEditor({ lessonText }: { lessonText: string | null }) {
+  // The earlier draft stays in storage until the new one is edited.
+  const [earlier] = useState(loadDraft)
+  const [draft, replace] = useSavedDraft(() =>
+    lessonText === null ? earlier : addOwnLesson(EMPTY_DRAFT, lessonText),
+  )
+  const [combined] = useState(() => (lessonText === null ? null : addOwnLesson(earlier, lessonText)))
+  const [offersDraft, setOffersDraft] = useState(combined !== null && countItems(combined) > 1)
+  const edit = (change: Partial<AssignmentDefinition>) => replace(changeDraft(draft, change))
+  const clear = () => {
+    replace(EMPTY_DRAFT)
+    showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => replace(draft) })
+  }
+  return (
+    <PageLayout title={t('Assign homework')}>
+      <p className="page-about">
+        {t(
+          'Choose lessons and exercises, then send the link to your students. Each student hands in a result file. The exercises that apply a rule differ from student to student. Nothing is uploaded.',
+        )}
+      </p>
+      {offersDraft && combined !== null && (
+        <p className="notice homework-notice homework-row" role="note">
+          {t('This is a new assignment. Editing it replaces your earlier draft.')}
+          <Button
+            onClick={() => {
+              replace(combined)
+              setOffersDraft(false)
+            }}
+          >
+            {t('Add the lesson to that draft instead')}
+          </Button>
+        </p>
+      )}
+      <div className="homework homework-editor">
+        <AssignmentFields draft={draft} initialDraft={combined ?? earlier} onChange={edit} />
+        <AssignmentPanel draft={draft} takesFocus={lessonText !== null} onChange={edit} onClear={clear} />
+      </div>
+    </PageLayout>
+  )
+}
+
+/** Like `useState`, but saves each new draft, so that a reload continues it. Warns once if saving starts to fail. */
+function useSavedDraft(getInitial: () => AssignmentDefinition) {
+  const [draft, setDraft] = useState(getInitial)
+  const wasSaved = useRef(true)
+  const replace = (next: AssignmentDefinition) => {
+    const isSaved = saveDraft(next)
+    if (!isSaved && wasSaved.current)
+      showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')
+    wasSaved.current = isSaved
+    setDraft(next)
+    replaceUrlFragment(HOMEWORK_URL_FRAGMENT)
+  }
+  return [draft, replace] as const
+}

@@ -1,0 +1,190 @@
+import { useEffect, useMemo, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
+import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
+import { assignmentUrlFragment } from '#services/routing/routes.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { LinkField } from '#ui/sharing/LinkField.tsx'
+import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
+import type { AssignedLesson } from '../data/assigned-lesson.ts'
+import {
+  type Assignment,
+  type AssignmentDefinition,
+  encodeAssignmentLink,
+  isLinkTooLong,
+  resolveAssignment,
+} from '../data/assignment.ts'
+import { createAssignmentPage, describeLinkLimit } from '../sharing/assignment-page.ts'
+import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
+import { countItems } from './draft.ts'
+import {
+  copyAssignmentLink,
+  countPoints,
+  openGradingPage,
+  previewAssignment,
+  rememberAssignment,
+} from './draft-actions.ts'
+
+interface Props {
+  readonly draft: AssignmentDefinition
+  /** Whether to start at "Copy link", which on a phone is far down the page. */
+  readonly takesFocus: boolean
+  readonly onChange: (change: Partial<AssignmentDefinition>) => void
+  readonly onClear: () => void
+}
+
+/** Offers a draft as a link and as a web page, and lets the teacher choose what counts in its lessons. */
+export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props) {
+  const assignment = useMemo(() => resolveAssignment(draft), [draft])
+  const encoded = useEncodedDraft(draft)
+  useLinkReach()
+  const { lessons } = assignment
+  const points = countPoints(assignment)
+  const problem = describeProblem(draft, assignment, encoded?.exceeds === 'webPage')
+  const limit = problem === null ? describeLinkLimit(assignment, encoded?.exceeds === 'link') : null
+  const linkProblem = encoded?.exceeds === 'link' ? (problem ?? limit) : problem
+  const url =
+    linkProblem === null && encoded?.draft === draft
+      ? buildPublicUrl(assignmentUrlFragment(encoded.link))
+      : ''
+  const setCounted = (changed: AssignedLesson, ids: readonly string[]) =>
+    onChange({
+      counted: lessons.map((lesson) => ({
+        lesson: lesson.id,
+        ids: lesson === changed ? ids : listLessonPoints(lesson).map(({ id }) => id),
+      })),
+    })
+  return (
+    <section className="card homework-panel" aria-label={t('Share the assignment')}>
+      <div className="homework-row">
+        <p role="status">{problem ?? t('Total points: {points}', { points })}</p>
+        <Button variant="quiet" singleClick onClick={onClear}>
+          {t('Clear')}
+        </Button>
+      </div>
+      <LinkField
+        label={t('Assignment link')}
+        url={url}
+        onCopy={() => url !== '' && void rememberAssignment(draft, assignment)}
+      >
+        <Button
+          variant={limit === null ? 'primary' : 'plain'}
+          autoFocus={takesFocus}
+          disabledReason={linkProblem}
+          onClick={() => void copyAssignmentLink(draft, assignment)}
+        >
+          {t('Copy link')}
+        </Button>
+        <Button disabledReason={problem} onClick={() => void previewAssignment(draft)}>
+          {t('Preview')}
+        </Button>
+        <Button disabledReason={problem} onClick={() => void openGradingPage(draft)}>
+          {t('Grade results')}
+        </Button>
+      </LinkField>
+      {limit !== null && <p className="notice">{limit}</p>}
+      <WebPageSection
+        // What was saved is no longer this assignment once the draft changes.
+        key={encoded?.link}
+        getDocument={() => encodeAssignmentLink(draft).then(createAssignmentPage)}
+        isPreferred={limit !== null}
+        disabledReason={problem}
+        onSaved={() => void rememberAssignment(draft, assignment)}
+      />
+      <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />
+      {lessons.length > 0 && (
+        <div>
+          <h2>{t('What counts in each lesson')}</h2>
+          {lessons.map((lesson) => (
+            <LessonPoints key={lesson.source} lesson={lesson} onChange={(ids) => setCounted(lesson, ids)} />
+          ))}
+        </div>
+      )}
+      <small>
+        {t('Changing the title or the items creates a different assignment.')}{' '}
+        {tRich(
+          '<b>This is homework, not a secure exam.</b> A determined student can look up the answers, start over, or edit the answers in the file.',
+        )}
+      </small>
+    </section>
+  )
+}
+
+interface EncodedDraft {
+  readonly draft: AssignmentDefinition
+  readonly link: string
+  /** The larger of the forms that it is too long for, if any. */
+  readonly exceeds: 'link' | 'webPage' | null
+}
+
+/** Returns the latest draft that has been encoded. */
+function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined {
+  const [encoded, setEncoded] = useState<EncodedDraft>()
+  useEffect(() => {
+    let isCurrent = true
+    void encodeAssignmentLink(draft).then(async (link) => {
+      const [forLink, forPage] = await Promise.all([
+        isLinkTooLong(link),
+        isLinkTooLong(link, WEB_PAGE_LIMITS),
+      ])
+      if (isCurrent) setEncoded({ draft, link, exceeds: forPage ? 'webPage' : forLink ? 'link' : null })
+    })
+    return () => {
+      isCurrent = false
+    }
+  }, [draft])
+  return encoded
+}
+
+/** Says why a draft cannot be handed out, or returns `null` if it can. */
+function describeProblem(
+  draft: AssignmentDefinition,
+  { title, unreadableTitles: [unreadable] }: Assignment,
+  isTooLong: boolean,
+): string | null {
+  if (unreadable !== undefined)
+    return t(
+      /* id: draftLessonUnreadable */ '“{title}” cannot be read. Correct it in the lesson editor, or leave it out.',
+      { title: unreadable },
+    )
+  if (title === '') return t('Enter a title to get a link.')
+  if (countItems(draft) === 0) return t('Choose at least one item to get a link.')
+  return isTooLong ? t('This assignment is too long. Include fewer of your own lessons.') : null
+}
+
+/** A lesson's title and points, which opens to a checkbox for each question and one for finishing it. */
+function LessonPoints({
+  lesson,
+  onChange,
+}: {
+  lesson: AssignedLesson
+  onChange: (ids: readonly string[]) => void
+}) {
+  const points = listAssignablePoints(lesson)
+  const { title, notice, countedIds } = lesson
+  const toggle = (toggled: string) =>
+    onChange(points.map(({ id }) => id).filter((id) => countedIds.includes(id) !== (id === toggled)))
+  return (
+    <details className="homework-points">
+      <summary>
+        <span>
+          {title} {notice && <small>{notice}</small>}
+        </span>
+        <small>
+          {t('{points, plural, one {# point} other {# points}}', { points: listLessonPoints(lesson).length })}
+        </small>
+      </summary>
+      {points.map(({ id, text, stepIndex }) => (
+        <label key={id} className="homework-choice">
+          <input type="checkbox" checked={countedIds.includes(id)} onChange={() => toggle(id)} />
+          <span>
+            {text} <small>{t('Step {number}', { number: stepIndex + 1 })}</small>
+          </span>
+        </label>
+      ))}
+    </details>
+  )
+}

@@ -1,0 +1,55 @@
+// What a teacher can do with a draft. Each action encodes the link itself, since the one on screen may lag behind.
+
+import { t } from '#core/i18n/translate.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment, gradingUrlFragment } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { type Assignment, type AssignmentDefinition, encodeAssignmentLink } from '../data/assignment.ts'
+import { listQuestionIds } from '../data/result-file.ts'
+import { saveAssignment } from '../state/saved-assignments.ts'
+import { countItems } from './draft.ts'
+
+/** Copies the link for students, and lists the assignment on the Teach page. */
+export function copyAssignmentLink(draft: AssignmentDefinition, assignment: Assignment) {
+  const url = encodeAssignmentLink(draft).then((link) => buildPublicUrl(assignmentUrlFragment(link)))
+  return copyLink(url, async () =>
+    (await rememberAssignment(draft, assignment))
+      ? t('The assignment is saved under Teach.')
+      : t('Keep it for grading, because this browser cannot store it.'),
+  )
+}
+
+/**
+ * Lists the assignment on the Teach page. Resolves to false if the browser cannot store it.
+ * @param assignment The result of `resolveAssignment` for `draft`.
+ */
+export async function rememberAssignment(
+  draft: AssignmentDefinition,
+  assignment: Assignment,
+): Promise<boolean> {
+  const { id, title } = assignment
+  const link = await encodeAssignmentLink(draft)
+  return saveAssignment({
+    id,
+    title,
+    link,
+    savedAt: Date.now(),
+    itemCount: countItems(draft),
+    points: countPoints(assignment),
+  })
+}
+
+/** Opens the assignment as a student sees it. */
+export async function previewAssignment(draft: AssignmentDefinition): Promise<void> {
+  navigate(assignmentUrlFragment(await encodeAssignmentLink(draft)))
+}
+
+/** Opens the page that grades the assignment's result files. */
+export async function openGradingPage(draft: AssignmentDefinition): Promise<void> {
+  navigate(gradingUrlFragment(await encodeAssignmentLink(draft)))
+}
+
+/** Each graded question, challenge and stage of Build Raft is worth one point. */
+export const countPoints = (assignment: Assignment): number =>
+  listQuestionIds(assignment).length + assignment.challenges.length + assignment.lastStage

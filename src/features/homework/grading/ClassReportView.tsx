@@ -1,0 +1,145 @@
+import { memo, type ReactNode } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { toFileNameStem } from '#services/persistence/names.ts'
+import { Button } from '#ui/components/Button.tsx'
+import type { ClassReport, StudentResult } from '../data/class-report.ts'
+import {
+  describeIrregularities,
+  describeProgramCheck,
+  describeUnknownScore,
+  listUncountedFiles,
+} from '../data/report-text.ts'
+
+const MAX_MISSED_QUESTIONS = 10
+
+/** Shows a class's scores and code, the files that do not count, and the most-missed questions. */
+export const ClassReportView = memo(function ClassReportView({ report }: { report: ClassReport }) {
+  const uncounted = listUncountedFiles(report)
+  const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
+  return (
+    <>
+      {report.students.length > 0 && (
+        <ReportTable
+          title={t('Scores')}
+          columns={[t('Student'), t('Score'), tInContext('questions', 'Answered'), t('Notes'), ...titles]}
+        >
+          {report.students.map((result) => (
+            <tr key={result.submission.student}>
+              <th scope="row">
+                <bdi>{result.submission.student}</bdi>
+              </th>
+              <td className="homework-number">
+                <b>{describeUnknownScore(result) ?? `${result.grade.score} / ${result.grade.total}`}</b>
+              </td>
+              <td className="homework-number">{result.grade.answered}</td>
+              <td className="homework-flag">{describeIrregularities(result)}</td>
+              {result.grade.items.map((item) => (
+                <td key={item.id} className="homework-number">
+                  {describeUnknownScore(result, item) ?? `${item.score} / ${item.total}`}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </ReportTable>
+      )}
+      {report.students.some(({ submission }) => submission.program) && (
+        <ReportTable title={t('Build Raft')} columns={[t('Student'), t('Result'), t('File')]}>
+          {report.students.map((result) => (
+            <ProgramRow key={result.submission.student} result={result} />
+          ))}
+        </ReportTable>
+      )}
+      {uncounted.length > 0 && (
+        <ReportTable title={t('Files not counted')} columns={[t('File'), t('Reason')]}>
+          {uncounted.map(({ key, fileName, reason }) => (
+            <tr key={key}>
+              <th scope="row">
+                <bdi>{fileName}</bdi>
+              </th>
+              <td>{reason}</td>
+            </tr>
+          ))}
+        </ReportTable>
+      )}
+      {report.missed.length > 0 && (
+        <ReportTable
+          title={t('Most-missed questions')}
+          columns={[
+            t('Question'),
+            tInContext('questions', 'Missed'),
+            t('Wrong'),
+            tInContext('questions', 'Unanswered'),
+          ]}
+        >
+          {report.missed
+            .slice(0, MAX_MISSED_QUESTIONS)
+            .map(({ id, text, item, wrong, unanswered, asked }) => (
+              <tr key={id}>
+                <th scope="row">
+                  {text}{' '}
+                  <small>{item.kind === 'practice' ? t('All exercises on this topic') : item.title}</small>
+                </th>
+                <td className="homework-number">
+                  {t('{count} of {total}', { count: wrong + unanswered, total: asked })}
+                </td>
+                <td className="homework-number">{wrong}</td>
+                <td className="homework-number">{unanswered}</td>
+              </tr>
+            ))}
+        </ReportTable>
+      )}
+    </>
+  )
+})
+
+function ProgramRow({ result }: { result: StudentResult }) {
+  const { student, program } = result.submission
+  if (program === undefined) return null
+  // Windows runs a .js file on a double-click, outside any sandbox.
+  const save = () => downloadFile(`${toFileNameStem(student) ?? 'raft'}.js.txt`, program.source, 'text/plain')
+  return (
+    <tr>
+      <th scope="row">
+        <bdi>{student}</bdi>
+      </th>
+      <td>{describeProgramCheck(result)}</td>
+      <td>
+        <Button onClick={save}>{t('Save code')}</Button>
+      </td>
+    </tr>
+  )
+}
+
+function ReportTable({
+  title,
+  columns,
+  children,
+}: {
+  title: string
+  columns: readonly string[]
+  children: ReactNode
+}) {
+  return (
+    <>
+      <h2>{title}</h2>
+      <section className="card homework-table" aria-label={title} ref={makeFocusable}>
+        <table>
+          <thead>
+            <tr>
+              {columns.map((column) => (
+                <th key={column} scope="col">
+                  {column}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>{children}</tbody>
+        </table>
+      </section>
+    </>
+  )
+}
+
+/** Lets the keyboard scroll a wide table, which Safari does not allow by default. */
+const makeFocusable = (element: HTMLElement | null): void => element?.setAttribute('tabindex', '0')

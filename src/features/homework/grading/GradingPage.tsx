@@ -1,0 +1,192 @@
+import { Download, FolderOpen } from 'lucide-react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { toFileNameStem } from '#services/persistence/names.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { parsePastedLink } from '#services/routing/pasted-link.ts'
+import { gradingUrlFragment, parseRoute } from '#services/routing/routes.ts'
+import { readWebPageFile } from '#services/sharing/web-page.ts'
+import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { formatSavedAt } from '#ui/components/saved-at.ts'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
+import type { Assignment } from '../data/assignment.ts'
+import { buildClassReport } from '../data/class-report.ts'
+import { type GradedFile, gradeFile, type RejectedFile } from '../data/grading.ts'
+import { createProgramChecker, type ProgramChecker } from '../data/program.ts'
+import { formatGradesAsCsv } from '../data/report-text.ts'
+import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
+import { listSavedAssignments } from '../state/saved-assignments.ts'
+import { ClassReportView } from './ClassReportView.tsx'
+
+/** Offers the saved assignments for grading, or takes a link. The questions come from the link, never from a student's file. */
+export function AssignmentChooser() {
+  const [link, setLink] = useState('')
+  const [saved] = useState(listSavedAssignments)
+  const { input, choose } = useFileInput((file) => void gradeWebPage(file))
+  const submit = () => {
+    const pasted = parsePastedLink(link)
+    const route = parseRoute(pasted?.ok ? pasted.fragment : '')
+    const source = route.kind === 'assignment' || route.kind === 'grading' ? route.source : null
+    if (source === null)
+      showToast(t('This is not an assignment link. Paste the link that you sent to your students.'), 'bad')
+    else navigate(gradingUrlFragment(source))
+  }
+  return (
+    <PageLayout title={t('Grade homework')}>
+      <FileDropZone text={t('Choose the assignment first')} onFile={(file) => void gradeWebPage(file)} />
+      <p className="page-about">
+        {saved.length > 0
+          ? t('Choose an assignment, or paste its link. You can then add your students’ result files.')
+          : t(
+              'Paste the link that you sent to your students, or open the web page that you sent. You can then add their result files.',
+            )}
+      </p>
+      {saved.length > 0 && (
+        <div className="homework homework-narrow">
+          <ul className="homework-items" aria-label={t('Your assignments')}>
+            {saved.map(({ id, title, link, summary, savedAt }) => (
+              <li key={id}>
+                <a className="card" href={gradingUrlFragment(link)}>
+                  <b>{title}</b>
+                  <span>
+                    {summary} · {formatSavedAt(savedAt)}
+                  </span>
+                </a>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      <form className="homework homework-narrow" action={submit}>
+        <label className="homework-field">
+          {t('Assignment link')}
+          <input className="field" value={link} onChange={(event) => setLink(event.target.value)} />
+        </label>
+        <div className="button-row">
+          <Button variant="primary" onClick={submit}>
+            {t('Continue')}
+          </Button>
+          <Button onClick={choose}>
+            <FolderOpen aria-hidden="true" /> {t('Open file…')}
+          </Button>
+          {input}
+        </div>
+      </form>
+    </PageLayout>
+  )
+}
+
+/** An assignment that was handed out as a web page may have no link to paste. */
+async function gradeWebPage(file: File): Promise<void> {
+  const saved = await readWebPageFile(file)
+  const route = typeof saved === 'string' ? null : parseRoute(saved.fragment)
+  if (route?.kind === 'assignment') navigate(gradingUrlFragment(route.source))
+  else showToast(t('Choose the assignment first, then drop the files.'))
+}
+
+/** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
+export function GradingPage({ assignment }: { assignment: Assignment }) {
+  const { files, pending, stage, add, clear } = useGradedFiles(assignment)
+  const report = useMemo(() => buildClassReport(files), [files])
+  const { input, choose } = useFileInput((...chosen) => void add(chosen), { multiple: true })
+  const exportCsv = () =>
+    downloadFile(
+      `${toFileNameStem(assignment.title) ?? 'homework'}.grades.csv`,
+      formatGradesAsCsv(report),
+      'text/csv',
+    )
+  const busy = pending > 0 ? t('Wait until all files are graded.') : null
+  const skipped = report.duplicates.length + report.rejected.length
+  return (
+    <PageLayout title={t('Grade “{title}”', { title: assignment.title })}>
+      <FileDropZone
+        text={t('Drop the result files to grade them')}
+        onFile={(...dropped) => void add(dropped)}
+      />
+      <UpdateNotice assignment={assignment} />
+      <p className="page-about">
+        {t(
+          'Add your students’ result files. Scores are recomputed from the answers, and nothing is uploaded or stored. This is homework, not a secure exam: edited answers cannot be detected.',
+        )}
+      </p>
+      <div className="homework">
+        <div className="button-row">
+          <Button variant="primary" onClick={choose}>
+            <FolderOpen aria-hidden="true" /> {t('Add files…')}
+          </Button>
+          <Button
+            disabledReason={busy ?? (report.students.length === 0 ? t('Add result files first.') : null)}
+            onClick={exportCsv}
+          >
+            <Download aria-hidden="true" /> {t('Export CSV')}
+          </Button>
+          {files.length > 0 && (
+            <Button variant="quiet" disabledReason={busy} onClick={clear}>
+              {t('Clear')}
+            </Button>
+          )}
+          {input}
+        </div>
+        <p role="status">
+          {pending > 0
+            ? t('Grading…')
+            : t('Students graded: {count} · Files not counted: {skipped}', {
+                count: report.students.length,
+                skipped,
+              })}
+        </p>
+        {pending > 0 && (
+          <p>
+            {t('Files left: {count}', { count: pending })}
+            {stage !== null && ` · ${t('Checking stage {stage}…', { stage })}`}
+          </p>
+        )}
+        <ClassReportView report={report} />
+      </div>
+    </PageLayout>
+  )
+}
+
+/** Grades files one at a time. Reading each one lets the page update. Grading stops when the page is left. */
+function useGradedFiles(assignment: Assignment) {
+  const [files, setFiles] = useState<readonly (GradedFile | RejectedFile)[]>([])
+  const [pending, setPending] = useState(0)
+  const [stage, setStage] = useState<number | null>(null)
+  const grader = useRef<{ signal: AbortSignal; check: ProgramChecker }>(null)
+  useEffect(() => {
+    const leaving = new AbortController()
+    const { signal } = leaving
+    const check = createProgramChecker(assignment, { signal, onTestStarted: (test) => setStage(test.stage) })
+    grader.current = { signal, check }
+    return () => leaving.abort()
+  }, [assignment])
+  const hasFiles = files.length + pending > 0
+  useEffect(() => {
+    setHasVolatileWork('grades', hasFiles)
+    return () => setHasVolatileWork('grades', false)
+  }, [hasFiles])
+  async function add(added: readonly File[]): Promise<void> {
+    if (grader.current === null) return
+    const { signal, check } = grader.current
+    setPending((count) => count + added.length)
+    const batch: (GradedFile | RejectedFile)[] = []
+    for (const [i, file] of added.entries()) {
+      const graded = await gradeFile(assignment, file, check)
+      if (signal.aborted) return
+      batch.push(graded)
+      setPending((count) => count - 1)
+      setStage(null)
+      // Rendering a large table costs more than grading a file, unless the file has code.
+      if ('check' in graded || i === added.length - 1) {
+        const shown = batch.splice(0)
+        setFiles((earlier) => [...earlier, ...shown])
+      }
+    }
+  }
+  return { files, pending, stage, add, clear: () => setFiles([]) }
+}

@@ -1,0 +1,55 @@
+import { Link } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { onNavigation } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment } from '#services/routing/routes.ts'
+import { copyLink } from '#services/sharing/copy-link.ts'
+import { buildPublicUrl } from '#services/sharing/public-address.ts'
+import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { LinkField } from '#ui/sharing/LinkField.tsx'
+import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
+import { decodeAssignmentLink, isLinkTooLong } from '../data/assignment.ts'
+import { createAssignmentPage, describeLinkLimit } from './assignment-page.ts'
+
+/** Offers an encoded assignment that has been handed out before as a link and as a web page. */
+export function ShareAssignmentDialog({ link }: { readonly link: string }) {
+  // The next page does not have this dialog.
+  useEffect(() => onNavigation(closeDialog), [])
+  useLinkReach()
+  const [limits, setLimits] = useState<LinkLimits>()
+  useEffect(() => void trackWork(checkLink(link)).then(setLimits), [link])
+  const url = buildPublicUrl(assignmentUrlFragment(link))
+  return (
+    <DialogFrame
+      title={t('Share the assignment')}
+      description={limits?.notice ?? t('The link opens the assignment, and asks for the student’s name.')}
+      shape="small"
+    >
+      {limits?.isTooLong !== true && (
+        <LinkField url={limits && url}>
+          <Button variant={limits?.notice ? 'plain' : 'primary'} onClick={() => void copyLink(url)}>
+            <Link aria-hidden="true" /> {t('Copy link')}
+          </Button>
+        </LinkField>
+      )}
+      <WebPageSection getDocument={() => createAssignmentPage(link)} isPreferred={Boolean(limits?.notice)} />
+    </DialogFrame>
+  )
+}
+
+interface LinkLimits {
+  readonly isTooLong: boolean
+  readonly notice: string | null
+}
+
+async function checkLink(link: string): Promise<LinkLimits> {
+  const [assignment, isTooLong] = await Promise.all([decodeAssignmentLink(link), isLinkTooLong(link)])
+  return {
+    isTooLong,
+    notice: typeof assignment === 'string' ? null : describeLinkLimit(assignment, isTooLong),
+  }
+}

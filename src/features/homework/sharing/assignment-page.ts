@@ -1,0 +1,33 @@
+import { listImageIds } from '#content/lessons/image-text.ts'
+import { t } from '#core/i18n/translate.ts'
+import { toLessonFile } from '#services/lessons/images.ts'
+import { assignmentUrlFragment } from '#services/routing/routes.ts'
+import type { WebPageDocument } from '#services/sharing/web-page.ts'
+import { type Assignment, decodeAssignmentLink } from '../data/assignment.ts'
+
+/** Resolves to the saved web page of an encoded assignment, with its lessons' images, or to an error message. */
+export async function createAssignmentPage(link: string): Promise<WebPageDocument | string> {
+  const assignment = await decodeAssignmentLink(link)
+  if (typeof assignment === 'string') return t('This assignment cannot be opened')
+  return {
+    title: assignment.title,
+    fragment: assignmentUrlFragment(link),
+    lessons: await Promise.all(listLessonsWithImages(assignment).map(toLessonFile)),
+  }
+}
+
+const listLessonsWithImages = ({ lessons }: Assignment): string[] =>
+  lessons.map(({ source }) => source).filter((text) => listImageIds(text).length > 0)
+
+/** Says why an assignment is better sent as a web page than as a link. Returns `null` if a link holds all of it. */
+export function describeLinkLimit(assignment: Assignment, isTooLong: boolean): string | null {
+  if (isTooLong)
+    return t(
+      /* id: assignmentTooLongForLink */ 'This assignment is too long for a link. Save it as a web page.',
+    )
+  return listLessonsWithImages(assignment).length === 0
+    ? null
+    : t(
+        /* id: assignmentLacksImages */ 'The link cannot hold images, so it shows their alternative text. A web page has them.',
+      )
+}

@@ -1,0 +1,197 @@
+import { activeCatalog } from '#core/i18n/translate.ts'
+import { upgradeAssignmentDraft } from '#services/compatibility/assignment-draft.ts'
+import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import {
+  loadProgram,
+  MAX_PROGRAM_LENGTH,
+  type ProgramVerdict,
+  replaceProgram,
+  saveProgramStage,
+} from '../../build-raft/index.ts'
+import {
+  type Assignment,
+  type AssignmentDefinition,
+  isAssignmentDefinition,
+  PROGRAM_ITEM_ID,
+  resolveAssignment,
+} from '../data/assignment.ts'
+import { type GradedSubmission, gradeSubmission } from '../data/grading.ts'
+import { type MergedSubmission, mergeSubmissions } from '../data/merge.ts'
+import { getPassedStage, isSubmittedProgram, type SubmittedProgram } from '../data/program.ts'
+import {
+  isAnswer,
+  isAnswerEntry,
+  isChallengeScript,
+  readAnswers,
+  type Submission,
+} from '../data/result-file.ts'
+import { normalizeStudentName } from '../data/variant.ts'
+
+const DRAFT_KEY = 'whitewater.homework.draft'
+/** Takes the place of a question's ID in the key that holds a student's name as it was typed. */
+const NAME_ID = 'name'
+
+/** An assignment with nothing picked. */
+export const EMPTY_DRAFT: AssignmentDefinition = {
+  title: '',
+  lessons: [],
+  practice: [],
+  challenges: [],
+  ownLessons: [],
+  lastStage: 0,
+  counted: [],
+}
+
+/** Returns the assignment that the teacher last edited, without any lessons that no longer exist. */
+export function loadDraft(): AssignmentDefinition {
+  const draft = upgradeAssignmentDraft(safeLocalStorage.getJson(DRAFT_KEY))
+  if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
+  const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
+  return {
+    ...draft,
+    lessons: lessons.map(({ id }) => id),
+  }
+}
+
+/** Saves the assignment that the teacher is editing. Returns false if it is kept only in memory. */
+export const saveDraft = (draft: AssignmentDefinition): boolean =>
+  safeLocalStorage.set(DRAFT_KEY, JSON.stringify(draft))
+
+const studentKey = ({ id }: Assignment) => `whitewater.homework.${id}.student`
+
+/** Returns who is working on the assignment in this tab. A new tab asks again, since computers are shared. */
+export const loadCurrentStudent = (assignment: Assignment): string | null =>
+  safeSessionStorage.get(studentKey(assignment))
+
+/** Records who is working on the assignment in this tab, and remembers the name. `null` signs the student out. */
+export function saveCurrentStudent(assignment: Assignment, student: string | null): void {
+  if (student === null) return safeSessionStorage.remove(studentKey(assignment))
+  safeSessionStorage.set(studentKey(assignment), student)
+  safeLocalStorage.set(getAnswerKey(assignment, student, NAME_ID), JSON.stringify(student))
+}
+
+/** Lists the names under which the assignment has been opened in this browser, in alphabetical order. */
+export function listSavedStudents(assignment: Assignment): string[] {
+  const prefix = getAnswerKey(assignment, '', NAME_ID)
+  return safeLocalStorage
+    .keys()
+    .filter((key) => key.startsWith(prefix))
+    .map(safeLocalStorage.getJson)
+    .filter((name) => typeof name === 'string')
+    .sort(new Intl.Collator(activeCatalog().locale).compare)
+}
+
+/**
+ * Returns the localStorage key of a student's answer to a question or challenge. Each answer has its own key, so
+ * that neither students nor tabs can overwrite each other's work.
+ */
+export const getAnswerKey = (assignment: Assignment, student: string, id: string): string =>
+  `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(student)}`
+
+/** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
+export function loadSubmission(assignment: Assignment, student: string): Submission {
+  const read = (id: string) => safeLocalStorage.getJson(getAnswerKey(assignment, student, id))
+  const answers = readAnswers(assignment, student, (id) => read(id) ?? undefined).filter(isAnswerEntry)
+  const scripts = assignment.challenges.flatMap((challenge) => {
+    const script = read(challenge.id)
+    return isChallengeScript(challenge, script) ? [[challenge.id, script] as const] : []
+  })
+  // These are never replayed, but they are the student's work, so the result file keeps them.
+  const ungradedScripts = assignment.removedChallengeIds.flatMap((id) => {
+    const script = read(id)
+    return Array.isArray(script) ? [[id, script] as const] : []
+  })
+  const program = loadSubmittedProgram(getProgramId(assignment, student))
+  return {
+    student,
+    answers: Object.fromEntries(answers),
+    scripts: Object.fromEntries([...scripts, ...ungradedScripts]),
+    ...(program && { program }),
+  }
+}
+
+/** Saves an answer unless the question already has one. Warns if the browser can keep it only in memory. */
+export function saveFirstAnswer(
+  assignment: Assignment,
+  student: string,
+  id: string,
+  answer: readonly number[],
+): void {
+  const key = getAnswerKey(assignment, student, id)
+  if (!isAnswer(safeLocalStorage.getJson(key))) saveHomeworkAnswer(key, answer)
+}
+
+const furthestKey = (assignment: Assignment, student: string, lessonId: string) =>
+  getAnswerKey(assignment, student, `furthest-${lessonId}`)
+
+/** Returns the index of the furthest step of a lesson that a student has seen in this browser, or 0. */
+export function loadFurthestIndex(assignment: Assignment, student: string, lessonId: string): number {
+  const index = safeLocalStorage.getJson(furthestKey(assignment, student, lessonId))
+  return typeof index === 'number' ? Math.max(0, Math.floor(index)) : 0
+}
+
+/** Notes that a student has seen the step at an index. Returns the index of the furthest one so far. */
+export function saveSeenIndex(
+  assignment: Assignment,
+  student: string,
+  lessonId: string,
+  index: number,
+): number {
+  const furthest = Math.max(index, loadFurthestIndex(assignment, student, lessonId))
+  safeLocalStorage.set(furthestKey(assignment, student, lessonId), JSON.stringify(furthest))
+  return furthest
+}
+
+/** Merges a result file's work into what its student has done in this browser, and saves the outcome. */
+export function importSubmission(assignment: Assignment, file: GradedSubmission): MergedSubmission {
+  const { student } = file.submission
+  const submission = loadSubmission(assignment, student)
+  const merged = mergeSubmissions({ submission, grade: gradeSubmission(assignment, submission) }, file)
+  const { answers, scripts } = merged.submission
+  for (const [id, answer] of [...Object.entries(answers), ...Object.entries(scripts)])
+    saveHomeworkAnswer(getAnswerKey(assignment, student, id), answer)
+  const { program } = merged.submission
+  if (program && file.submission.program) {
+    const other = program === submission.program ? file.submission.program : submission.program
+    importProgram(getProgramId(assignment, student), program, other)
+  }
+  return merged
+}
+
+/** Returns the ID under which the editor saves a student's code. It is also the key of the best version. */
+export const getProgramId = (assignment: Assignment, student: string): string =>
+  getAnswerKey(assignment, student, PROGRAM_ITEM_ID)
+
+/** Keeps checked code as the best version, unless another has passed more stages. */
+export function saveCheckedProgram(id: string, source: string, verdict: ProgramVerdict): void {
+  const best = loadSubmittedProgram(id)
+  const passedStage = getPassedStage(verdict)
+  // An update can make the checks stricter. Running out of time may only mean that the computer was busy.
+  const isRefuted = source === best?.source && !verdict.passed && verdict.finding.rule !== 'tooSlow'
+  if (isRefuted || passedStage >= (best?.passedStage ?? 0)) saveHomeworkAnswer(id, { source, passedStage })
+}
+
+/** Until a version has passed a stage, the editor's text is the one to grade. */
+function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
+  const best = safeLocalStorage.getJson(id)
+  // Text that is too long to run must not make the whole result file too large to grade.
+  const draft = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
+  if (!isSubmittedProgram(best) || best.passedStage === 0)
+    return draft === undefined ? undefined : { source: draft, passedStage: 0 }
+  return draft === undefined || draft === best.source ? best : { ...best, draft }
+}
+
+/** Puts a program in the editor, and keeps the `other` among its earlier versions. */
+function importProgram(
+  id: string,
+  { source, passedStage, draft = source }: SubmittedProgram,
+  other?: SubmittedProgram,
+): void {
+  for (const version of [other?.source, other?.draft, draft])
+    if (version !== undefined) replaceProgram(id, version)
+  saveHomeworkAnswer(id, { source, passedStage })
+  saveProgramStage(id, 'passed', passedStage)
+  saveProgramStage(id, 'stage', passedStage + 1)
+}

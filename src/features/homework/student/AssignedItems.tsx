@@ -1,0 +1,97 @@
+import { type ComponentProps, useCallback, useMemo, useState } from 'react'
+import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { t } from '#core/i18n/translate.ts'
+import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { clampStepNumber, describeMissingStep } from '#services/sharing/link-notices.ts'
+import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
+import { PracticeQuestionPage } from '#ui/exercise/PracticeQuestionPage.tsx'
+import { placeInSeries } from '#ui/exercise/series.tsx'
+import { useNotice } from '#ui/hooks/use-notice.ts'
+import { LessonPage } from '#ui/lesson/LessonPage.tsx'
+import type { Assignment } from '../data/assignment.ts'
+import type { Submission } from '../data/result-file.ts'
+import { getAssignmentVariant, type PracticeSlot } from '../data/variant.ts'
+import { loadFurthestIndex, saveSeenIndex } from '../state/storage.ts'
+
+interface Props {
+  readonly assignment: Assignment
+  readonly route: RouteOfKind<'assignment'>
+  readonly submission: Submission
+  readonly onAnswer: (questionId: string, answer: readonly number[]) => void
+}
+
+const getHome = ({ source }: Props['route']) => ({
+  label: t('Back to the assignment'),
+  fragment: assignmentUrlFragment(source),
+})
+
+/** Plays a lesson with the student's own answers and order of options. */
+export function AssignedLessonPage({
+  assignment,
+  route,
+  submission,
+  onAnswer,
+  lesson,
+}: Props & { lesson: Lesson }) {
+  const { source, stepNumber } = route
+  const { student } = submission
+  const [furthestIndex, setFurthestIndex] = useState(() => loadFurthestIndex(assignment, student, lesson.id))
+  const onStepChange = useCallback(
+    (step: number) => {
+      replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step))
+      setFurthestIndex(saveSeenIndex(assignment, student, lesson.id, step - 1))
+    },
+    [source, assignment, student, lesson],
+  )
+  const home = getHome(route)
+  const { shuffleSeed } = getAssignmentVariant(assignment, student)
+  return (
+    <LessonPage
+      lesson={lesson}
+      mode={{ kind: 'assignedLesson', shuffleSeed, furthestIndex }}
+      initialStep={stepNumber}
+      onStepChange={onStepChange}
+      home={home}
+      endAction={{ label: home.label, onSelect: () => navigate(home.fragment) }}
+      answers={submission.answers}
+      onAnswer={onAnswer}
+    />
+  )
+}
+
+/** Plays a challenge without its solution. Each time the student solves it, `onSolved` receives their script. */
+export function AssignedChallenge({
+  route,
+  ...props
+}: Pick<Props, 'route'> &
+  Pick<ComponentProps<typeof ChallengePage>, 'challenge' | 'attemptName' | 'onSolved'>) {
+  return <ChallengePage {...props} series={{ home: getHome(route), isAssigned: true }} />
+}
+
+/** Shows one of the student's practice questions of a kind. The route's step number selects it. */
+export function AssignedPractice({
+  assignment,
+  route,
+  submission,
+  onAnswer,
+  kind,
+}: Props & { kind: PracticeKind }) {
+  const slots = getAssignmentVariant(assignment, submission.student).practice.filter(
+    (slot) => slot.kind === kind,
+  )
+  const number = clampStepNumber(route.stepNumber, slots.length)
+  useNotice(describeMissingStep(route.stepNumber, slots.length))
+  const { id, seed } = slots[number - 1] as PracticeSlot
+  const question = useMemo(() => generatePracticeQuestion(kind, seed), [kind, seed])
+  const fragments = slots.map((_, i) => assignmentUrlFragment(route.source, kind, i + 1))
+  return (
+    <PracticeQuestionPage
+      question={question}
+      answer={submission.answers[id] ?? null}
+      onAnswer={(answer) => onAnswer(id, answer)}
+      series={{ ...placeInSeries(fragments, number - 1, getHome(route)), isAssigned: true }}
+    />
+  )
+}

@@ -1,0 +1,50 @@
+import { ArrowLeft } from 'lucide-react'
+import { t } from '#core/i18n/translate.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
+import {
+  type BuildRaftOptions,
+  BuildRaftPage,
+  STARTER_PROGRAM,
+  useProgramSession,
+  useProgramState,
+} from '../../build-raft/views/index.ts'
+import type { SubmittedProgram } from '../data/program.ts'
+
+interface Props extends Omit<BuildRaftOptions, 'initialSource'> {
+  /** The URL fragment of the assignment. */
+  readonly overview: string
+  readonly program: SubmittedProgram | undefined
+}
+
+/** Build Raft without its examples and solution. Load it lazily, since it holds the editor. */
+export function AssignedProgram({ overview, program, ...options }: Props) {
+  const header = (
+    <SiteHeader>
+      {program !== undefined && program.passedStage > 0 && <RestoreButton source={program.source} />}
+      <Button onClick={() => navigate(overview)} aria-label={t('Back to the assignment')}>
+        <ArrowLeft className="narrow-only" aria-hidden="true" />
+        <span className="wide-only">{t('Back to the assignment')}</span>
+      </Button>
+    </SiteHeader>
+  )
+  return <BuildRaftPage options={{ ...options, initialSource: STARTER_PROGRAM }} header={header} />
+}
+
+function RestoreButton({ source }: { source: string }) {
+  const session = useProgramSession()
+  if (useProgramState((state) => state.source === source)) return null
+  const restore = () => {
+    session.replace(source)
+    showToast(t('The code was replaced. The menu beside Run can restore it.'))
+  }
+  return (
+    <span className="wide-only">
+      <Button variant="quiet" onClick={restore}>
+        {t('Restore best version')}
+      </Button>
+    </span>
+  )
+}

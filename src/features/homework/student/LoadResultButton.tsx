@@ -1,0 +1,61 @@
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FileDropZone } from '#ui/components/FileDropZone.tsx'
+import { useFileInput } from '#ui/hooks/use-file-input.tsx'
+import { listEarlierPrograms } from '../../build-raft/index.ts'
+import type { Assignment } from '../data/assignment.ts'
+import { type RejectedFile, readResultFile } from '../data/grading.ts'
+import { describeConflicts, describeOutdatedFile, RESULT_FILE_PROBLEM_TEXT } from '../data/report-text.ts'
+import { getProgramId, importSubmission } from '../state/storage.ts'
+
+/** The grading page's advice for this problem is addressed to the teacher. */
+const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
+  ...RESULT_FILE_PROBLEM_TEXT,
+  damaged: t('This result file is damaged. Save it again in the browser where you did the work.'),
+}
+
+interface Props {
+  readonly assignment: Assignment
+  /** Called with the name in the file, once its work has been saved under that name. */
+  readonly onLoad: (student: string) => void
+}
+
+/** Lets a student continue from result files, which can be picked or dropped anywhere on the page. */
+export function LoadResultButton({ assignment, onLoad }: Props) {
+  const { input, choose } = useFileInput((...files) => void load(files), {
+    multiple: true,
+    'aria-label': t('Result file'),
+  })
+  const load = async (files: readonly File[]) => {
+    for (const graded of await Promise.all(files.map((file) => readResultFile(assignment, file)))) {
+      if ('problem' in graded) return showToast(PROBLEM_TEXT[graded.problem], 'bad')
+      const { toast } = uiStore.getState()
+      const { submission, conflicts } = importSubmission(assignment, graded)
+      const { student } = submission
+      onLoad(student)
+      const codeNotes =
+        listEarlierPrograms(getProgramId(assignment, student)).length > 0
+          ? [t('The menu beside Run can restore other versions of your code.')]
+          : []
+      // Do not hide a warning that the answers could not be stored.
+      if (uiStore.getState().toast === toast)
+        showToast(
+          joinSentences(
+            t('Loaded the work of {student}.', { student }),
+            ...describeConflicts(conflicts),
+            ...describeOutdatedFile(graded),
+            ...codeNotes,
+          ),
+        )
+    }
+  }
+  return (
+    <>
+      <Button onClick={choose}>{t('Load result file…')}</Button>
+      {input}
+      <FileDropZone text={t('Drop your result file to continue')} onFile={(...files) => void load(files)} />
+    </>
+  )
+}

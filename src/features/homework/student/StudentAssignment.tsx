@@ -1,0 +1,241 @@
+import { Check } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
+import { getCompletionId } from '#services/lessons/grading.ts'
+import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
+import { markCourseItemDone } from '#services/persistence/progress.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
+import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { lazyPage } from '#ui/lazy/lazy-component.tsx'
+import { PageLayout } from '#ui/workspace/PageLayout.tsx'
+import { type Assignment, PROGRAM_ITEM_ID } from '../data/assignment.ts'
+import { gradeSubmission, type ItemGrade, tallyMarks } from '../data/grading.ts'
+import type { Submission } from '../data/result-file.ts'
+import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
+import {
+  getAnswerKey,
+  getProgramId,
+  loadCurrentStudent,
+  loadSubmission,
+  saveCheckedProgram,
+  saveCurrentStudent,
+  saveFirstAnswer,
+} from '../state/storage.ts'
+import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './AssignedItems.tsx'
+import { downloadResultFile } from './download-result.ts'
+import { LoadResultButton } from './LoadResultButton.tsx'
+import { NameForm } from './NameForm.tsx'
+
+const AssignedProgram = lazyPage(() =>
+  import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),
+)
+
+interface Props {
+  readonly assignment: Assignment
+  readonly route: RouteOfKind<'assignment'>
+}
+
+/** Asks for the student's name, then shows the assignment's overview or the item that the route names. */
+export function StudentAssignment(props: Props) {
+  const { assignment } = props
+  const [student, setStudent] = useState(() => loadCurrentStudent(assignment))
+  const switchTo = (name: string | null) => {
+    saveCurrentStudent(assignment, name)
+    setStudent(name)
+  }
+  if (student !== null) return <StudentWork {...props} student={student} onSwitch={switchTo} />
+  return (
+    <PageLayout title={assignment.title}>
+      <Notices assignment={assignment} />
+      <NameForm assignment={assignment} onSubmit={switchTo} />
+    </PageLayout>
+  )
+}
+
+const Notices = ({ assignment }: { assignment: Assignment }) => (
+  <>
+    <UpdateNotice assignment={assignment} />
+    {isSandboxed() && (
+      <p className="notice homework-notice" role="note">
+        {SANDBOX_WARNING}
+      </p>
+    )}
+    <p className="page-about">
+      {t(
+        /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+      )}
+    </p>
+  </>
+)
+
+function StudentWork({
+  assignment,
+  route,
+  student,
+  onSwitch,
+}: Props & { student: string; onSwitch: (student: string | null) => void }) {
+  const [submission, setSubmission] = useState(() => loadSubmission(assignment, student))
+  useEffect(() => {
+    // The same student may be working in another tab.
+    const reload = () => setSubmission(loadSubmission(assignment, student))
+    addEventListener('storage', reload)
+    return () => removeEventListener('storage', reload)
+  }, [assignment, student])
+  const onAnswer = (id: string, answer: readonly number[]) => {
+    saveFirstAnswer(assignment, student, id, answer)
+    setSubmission(loadSubmission(assignment, student))
+  }
+  const onLoad = (owner: string) => {
+    setSubmission(loadSubmission(assignment, owner))
+    onSwitch(owner)
+  }
+  const shared = { assignment, route, submission, onAnswer }
+  const lesson = assignment.lessons.find(({ id }) => id === route.item)
+  if (lesson !== undefined) return <AssignedLessonPage {...shared} lesson={lesson} />
+  const challenge = assignment.challenges.find(({ id }) => id === route.item)
+  if (challenge !== undefined) {
+    const answerKey = getAnswerKey(assignment, student, challenge.id)
+    const onSolved = (script: readonly ScriptItem[]) => {
+      markCourseItemDone(challenge.id)
+      saveHomeworkAnswer(answerKey, script)
+      setSubmission(loadSubmission(assignment, student))
+    }
+    return (
+      <AssignedChallenge
+        key={challenge.id}
+        route={route}
+        challenge={challenge}
+        attemptName={answerKey}
+        onSolved={onSolved}
+      />
+    )
+  }
+  if (route.item === PROGRAM_ITEM_ID && assignment.lastStage > 0) {
+    const id = getProgramId(assignment, student)
+    return (
+      <AssignedProgram
+        id={id}
+        lastStage={assignment.lastStage}
+        overview={assignmentUrlFragment(route.source)}
+        program={submission.program}
+        onChecked={(source, { verdict }) => {
+          saveCheckedProgram(id, source, verdict)
+          setSubmission(loadSubmission(assignment, student))
+        }}
+      />
+    )
+  }
+  const practice = assignment.practice.find(({ kind }) => kind === route.item)
+  if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />
+  return (
+    <Overview
+      assignment={assignment}
+      route={route}
+      submission={submission}
+      onLoad={onLoad}
+      onSignOut={() => onSwitch(null)}
+    />
+  )
+}
+
+const ITEM_KIND_LABELS = {
+  lesson: t('Lesson'),
+  practice: t('Exercise'),
+  challenge: t('Exercise'),
+  program: t('Programming'),
+}
+
+function Overview({
+  assignment,
+  route,
+  submission,
+  onLoad,
+  onSignOut,
+}: Props & { submission: Submission; onLoad: (student: string) => void; onSignOut: () => void }) {
+  const grade = useMemo(() => gradeSubmission(assignment, submission), [assignment, submission])
+  const { student } = submission
+  const open = ({ kind, id, marks }: ItemGrade) => {
+    const step = kind === 'practice' ? marks.findIndex(({ isAnswered }) => !isAnswered) + 1 : 1
+    navigate(assignmentUrlFragment(route.source, id, Math.max(1, step)))
+  }
+  return (
+    <PageLayout title={assignment.title}>
+      <Notices assignment={assignment} />
+      <div className="homework homework-narrow">
+        <section className="card homework-panel" aria-label={t('Your progress')}>
+          <b>
+            <bdi>{student}</bdi>
+          </b>
+          <label className="homework-field">
+            {t('Completed: {answered} of {total} · Score: {score} of {total}', {
+              answered: grade.answered,
+              score: grade.score,
+              total: grade.total,
+            })}
+            <progress value={grade.answered} max={grade.total} />
+          </label>
+          <div className="button-row">
+            <Button
+              variant={grade.answered === grade.total ? 'primary' : 'plain'}
+              singleClick
+              onClick={() => downloadResultFile(assignment, submission, grade.score)}
+            >
+              {t('Save result file')}
+            </Button>
+            <LoadResultButton assignment={assignment} onLoad={onLoad} />
+            <Button variant="quiet" onClick={onSignOut}>
+              {t('Switch student')}
+            </Button>
+          </div>
+        </section>
+        <ol className="homework-items">
+          {grade.items.map((item) => (
+            <li key={item.id}>
+              <button type="button" className="card" onClick={() => open(item)}>
+                <span>{ITEM_KIND_LABELS[item.kind]}</span>
+                <b>{item.title}</b>
+                <span>
+                  {item.total > 0 && item.answered === item.total && <Check aria-hidden="true" />}{' '}
+                  {describeProgress(item)}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ol>
+        {submission.program?.draft !== undefined && (
+          <p className="notice homework-notice" role="note">
+            {t(
+              /* id: draftNotGraded */ 'Your latest changes have not passed stage {stage}, so an earlier version of your code will be graded. The result file holds both. To make the changes count, run them and pass that stage.',
+              { stage: submission.program.passedStage },
+            )}
+          </p>
+        )}
+        {assignment.lastStage > 0 && (
+          <small>
+            {t(
+              'Run your code as often as you like. The version that passed the most stages is graded. To reuse code from another assignment or name, save it to a file there and open it here, with the menu beside Run.',
+            )}
+          </small>
+        )}
+      </div>
+    </PageLayout>
+  )
+}
+
+function describeProgress({ kind, id, marks, score, total }: ItemGrade): string {
+  if (kind === 'program') return t('Stages passed: {score} of {total}', { score, total })
+  if (kind === 'challenge')
+    return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
+  if (total === 0) return t('Ungraded')
+  const completion = marks.find((mark) => mark.id === getCompletionId(id))
+  const questions = tallyMarks(marks.filter((mark) => mark !== completion))
+  return [
+    questions.total > 0 && t('Answered: {answered} of {total} · Correct: {score}', { ...questions }),
+    completion && (completion.isCorrect ? t('Finished: 1 point') : t('Finishing it is worth 1 point')),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+}

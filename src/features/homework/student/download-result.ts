@@ -1,0 +1,23 @@
+import { t } from '#core/i18n/translate.ts'
+import { downloadFile } from '#services/persistence/files.ts'
+import { markHomeworkSavedToFile } from '#services/persistence/homework-answer.ts'
+import { toFileNameStem } from '#services/persistence/names.ts'
+import { isInFrame } from '#services/storage/sandbox.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import type { Assignment } from '../data/assignment.ts'
+import { type Submission, serializeResultFile } from '../data/result-file.ts'
+
+/** Downloads the file that a student hands in, and says what to do with it. A frame may block the download silently. */
+export function downloadResultFile(assignment: Assignment, submission: Submission, score: number): void {
+  const name = `${toFileNameStem(`${assignment.title} ${submission.student}`) ?? 'homework'}.result.json`
+  downloadFile(name, serializeResultFile(assignment, submission, score))
+  if (isInFrame())
+    return showToast(
+      t(
+        /* id: resultMayBeBlocked */ 'Look for {name} in your downloads, and hand it in. If this site has blocked it, open the page in a tab of its own.',
+        { name },
+      ),
+    )
+  markHomeworkSavedToFile()
+  showToast(t('Saved as {name}. Hand this file in to your teacher.', { name }))
+}

@@ -1,0 +1,49 @@
+import { Undo2 } from 'lucide-react'
+import { t } from '#core/i18n/translate.ts'
+import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
+import { Button } from '../../components/Button.tsx'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { isButtonActivationKey, isKeyEventInsideElement } from '../../keyboard/use-keyboard-commands.ts'
+
+/** Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. */
+export const useDetourEndLabel = (): string | null =>
+  useLessonState(({ detourFrom }) => {
+    if (detourFrom === null) return null
+    return getCurrentStep(detourFrom)?.experiment === undefined
+      ? t('Back to the lesson')
+      : t('Back to the experiment')
+  })
+
+/** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the lesson. */
+export function ExperimentStep({ source }: { source: string }) {
+  const run = useRun()
+  return (
+    <FeatureSlot
+      key={source}
+      name="experimentView"
+      source={source}
+      onWatch={(scenario) => startDetour(run, scenario)}
+    />
+  )
+}
+
+/** Returns from a detour, such as from one of an experiment's runs to its plot. Renders nothing at other times. */
+export function BackToExperimentButton() {
+  const run = useRun()
+  const label = useDetourEndLabel()
+  if (label === null) return null
+  return (
+    <Button variant="quiet" label={label} onClick={() => endDetour(run)}>
+      <Undo2 aria-hidden="true" />
+    </Button>
+  )
+}
+
+/** Leaves keys to an experiment's plot and form, except for the Page keys that a clicker sends. */
+export const experimentControlOwnsKey = (event: KeyboardEvent): boolean =>
+  isButtonActivationKey(event) ||
+  (!event.key.startsWith('Page') &&
+    (isKeyEventInsideElement(event, 'select, input:not([type=range], [type=radio])') ||
+      (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, 'input, [role=slider]'))))

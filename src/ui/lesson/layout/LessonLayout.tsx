@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import { useCurrentStep } from '../../hooks/use-lesson-state.ts'
+import { StepPicture, usePictureSubject } from './StepPicture.tsx'
+import './lesson-layout.css'
+
+interface Props {
+  /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
+  readonly isLesson: boolean
+  /** A bar below the ring and the logs, such as the timeline. */
+  readonly footer?: ReactNode
+  /** The `StepPanel`, after any `DebuggerPane`. */
+  readonly children: ReactNode
+}
+
+/**
+ * The layout of every lesson: the picture, and beside it the current step. The step's panel stays in place.
+ * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
+ */
+export function LessonLayout({ isLesson, footer, children }: Props) {
+  const step = useCurrentStep()
+  return (
+    <div
+      className="lesson-layout"
+      data-subject={usePictureSubject()}
+      data-question={step?.question != null || undefined}
+      data-text={(step !== undefined && isTextStep(step)) || undefined}
+    >
+      <StepPicture isLesson={isLesson} />
+      {footer && <div className="lesson-footer">{footer}</div>}
+      {children}
+    </div>
+  )
+}

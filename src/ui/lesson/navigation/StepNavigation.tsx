@@ -1,0 +1,154 @@
+import { ChevronLeft } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import {
+  finishLesson,
+  getCurrentStep,
+  goToAdjacentStep,
+  type LessonState,
+} from '#services/lesson-player/lesson-state.ts'
+import {
+  getOpenGoal,
+  hasUnrevealedAnswer,
+  isAwaitingAnswer,
+  revealAnswerOrAdvance,
+} from '#services/lesson-player/questions.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { useIsAtStep, useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
+import { StepProgress } from './StepProgress.tsx'
+import '../question/step-content.css'
+
+/** Explains why a question that requires an answer cannot be checked yet. */
+export const ANSWER_REQUIRED_MESSAGE = t('Answer the question first.')
+
+/** The label and handler of the button shown after a lesson's last step, such as "Next lesson". */
+export interface LessonEndAction {
+  readonly label: string
+  readonly onSelect: () => void
+}
+
+/** What a lesson's page decides about its navigation. */
+export interface StepNavigationProps {
+  /** Replaces Next at the last step. */
+  readonly endAction: LessonEndAction | null
+  /** Whether a summary comes between the last step and `endAction`. */
+  readonly hasSummary?: boolean
+  /** Whether a solution is shown only after the user has entered an answer. */
+  readonly requiresAnswer?: boolean
+  /** The index of the last step that the progress bar leads to. By default, it leads to all. */
+  readonly lastOpenStep?: number | undefined
+  /** Replaces Back and the progress bar, for an exercise. */
+  readonly seriesButtons?: ReactNode
+  readonly hotkey?: string | undefined
+}
+
+/** A lesson's Back and Next buttons, and its progress. */
+export function StepNavigation({
+  lastOpenStep = Number.POSITIVE_INFINITY,
+  seriesButtons,
+  ...forward
+}: StepNavigationProps) {
+  return (
+    <div className="step-nav">
+      {seriesButtons ?? (
+        <>
+          <BackButton />
+          <StepProgress lastOpenStep={lastOpenStep} />
+        </>
+      )}
+      <ForwardButton {...forward} />
+    </div>
+  )
+}
+
+function BackButton() {
+  const run = useRun()
+  const stepIndex = useStepIndex()
+  const isAtStep = useIsAtStep()
+  const isAtStart = stepIndex < 0 || (stepIndex === 0 && isAtStep)
+  return (
+    <Button variant="quiet" disabled={isAtStart} onClick={() => goToAdjacentStep(run, -1)}>
+      <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
+    </Button>
+  )
+}
+
+type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenStep' | 'seriesButtons'>
+
+/** Leads through the steps, then to the summary, and then to `endAction`. It stays one element, and so keeps the focus. */
+function ForwardButton({
+  endAction,
+  hasSummary = false,
+  requiresAnswer = false,
+  hotkey,
+}: ForwardButtonProps) {
+  const run = useRun()
+  const isAtStep = useIsAtStep()
+  const isAtEnd = useIsAtEnd()
+  const isFinished = useLessonState((state) => state.isFinished)
+  const isBlocked = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
+  const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
+  const className = useLessonState(hasTaskInPicture) ? 'task-skip' : undefined
+  if (!isAtEnd)
+    return (
+      <Button
+        variant="primary"
+        className={className}
+        disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
+        onClick={() => revealAnswerOrAdvance(run)}
+        hotkey={hotkey}
+      >
+        {isBlocked ? t('Check answer') : nextLabel}
+      </Button>
+    )
+  if (hasSummary && !isFinished)
+    return (
+      <Button variant="primary" onClick={() => finishLesson(run)} hotkey={hotkey}>
+        {t('Finish lesson')}
+      </Button>
+    )
+  // Show "The end" only while the playhead is actually at the last step.
+  if (endAction === null && !isAtStep) return null
+  return (
+    <Button
+      variant="primary"
+      className={className}
+      disabled={endAction === null}
+      singleClick
+      onClick={endAction?.onSelect}
+    >
+      {endAction?.label ?? t('The end')}
+    </Button>
+  )
+}
+
+/** Whether playback has reached the last step, and no answer is waiting to be revealed there. */
+function useIsAtEnd(): boolean {
+  const stepIndex = useStepIndex()
+  const isAtStep = useIsAtStep()
+  const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const hasTask = useLessonState(hasUnrevealedAnswer) && isAtStep
+  return stepIndex === lastIndex && !isAnimating && !hasTask
+}
+
+/** Whether the picture is the thing to click, so that the forward button only skips the task. */
+const hasTaskInPicture = (state: LessonState): boolean =>
+  getOpenGoal(state) !== null ||
+  (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide')
+
+/** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
+export function getNextLabel(state: LessonState, isAtStep: boolean): string {
+  const { isAnimating, isAnswerRevealed, chosenAnswers } = state
+  const question = getCurrentStep(state)?.question ?? null
+  if (isAnimating || state.attempt?.phase === 'showing') return t('Skip ahead')
+  if (!isAtStep || question === null) return t('Next')
+  if (isAnswerRevealed) return t('Next')
+  if (question.kind === 'what if') return t('Compare runs')
+  if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
+  if (question.kind === 'majorities') return t('Pick for me')
+  const isGuess = isPredictionStep(state) && question.kind !== 'decide'
+  return chosenAnswers.length === 0 || isGuess ? t('Show answer') : t('Check answer')
+}

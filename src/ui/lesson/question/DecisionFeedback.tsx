@@ -1,0 +1,77 @@
+import { Play, RotateCcw } from 'lucide-react'
+import { useMemo } from 'react'
+import { findBug } from '#analysis/decisions/decision.ts'
+import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
+import { explainDecision } from '#content/decisions/explanation.ts'
+import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Bug } from '#core/scenario/bugs/bug.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { DecisionQuestion } from '#core/scenario/step.ts'
+import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { startDetour } from '#services/lesson-player/lesson-state.ts'
+import { retryQuestion } from '#services/lesson-player/questions.ts'
+import { useDecision } from '../../cluster/decision/use-decision.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
+import { Feedback } from './Feedback.tsx'
+
+/**
+ * Explains a server's decision with the rule that the core applied, ahead of the author's reply. After a mistake, it
+ * offers another try, and a run in which the matching bug does harm if one is known.
+ */
+export function DecisionFeedback({ question }: { readonly question: DecisionQuestion }) {
+  const run = useRun()
+  const decision = useDecision()
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  const isGradedRetry = useLessonState((state) => state.isRetry && !isPredictionStep(state))
+  if (decision === null) return <Feedback question={question} />
+  const reply = joinSentences(explainDecision(decision), question.reply)
+  return (
+    <>
+      <Feedback question={{ ...question, right: decision.answer, reply }} />
+      {isGradedRetry && (
+        <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
+      )}
+      {chosen !== undefined && chosen !== decision.answer && (
+        <div className="button-row question-follow-ups" ref={scrollIntoView}>
+          <Button onClick={() => void retryQuestion(run)}>
+            <RotateCcw aria-hidden="true" /> {t('Try again')}
+          </Button>
+          <HarmButton onSelect={(scenario) => startDetour(run, scenario)} />
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Offers a run in which the user's wrong decision does harm. Renders nothing if none is known. */
+export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenario) => void }) {
+  const decision = useDecision()
+  const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
+  const scene = useCurrentStep()?.scene
+  const isForBeginners = useLessonState(getOmittedDetails).includes('names')
+  const harmScenario = useMemo(() => {
+    if (decision === null || chosen === undefined || !scene) return null
+    const id = findBug(decision, chosen)
+    const bug = BUGS.find(({ key }) => key === id)
+    if (bug === undefined) return null
+    return isForBeginners ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
+  }, [decision, chosen, scene, isForBeginners])
+  if (harmScenario === null) return null
+  return (
+    <Button onClick={() => onSelect(harmScenario)}>
+      <Play aria-hidden="true" /> {t('Watch this bug do harm')}
+    </Button>
+  )
+}
+
+const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
+
+function buildHarmScenario(bug: Bug): Scenario {
+  const scenario = explainDemonstration(bug)
+  return { ...scenario, steps: scenario.steps.map((step) => ({ ...step, shows: ['logs'] })) }
+}

@@ -1,0 +1,108 @@
+import { Check, X } from 'lucide-react'
+import { formatAnswer, getReply } from '#content/lessons/answer-text.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Question } from '#core/scenario/step.ts'
+import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { getCorrectAnswerServers } from '#services/lesson-player/questions.ts'
+import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { MarkupText } from '../text/MarkupText.tsx'
+
+/**
+ * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A
+ * prediction gets the explanations without a verdict.
+ */
+export function Feedback({ question }: { question: Question }) {
+  const state = useLessonState((state) => state)
+  const chosen = state.chosenAnswers
+  const correct = findCorrectAnswer(question, getCorrectAnswerServers(state) ?? undefined)
+  if (question.kind === 'goal') return null
+  if (correct === null) {
+    const reply = getReply(question, chosen[0])
+    return reply === '' ? null : <Reply text={reply} />
+  }
+  const answer = { question, chosen, correct }
+  return isPredictionStep(state) ? renderPredictionFeedback(answer) : renderGradedFeedback(answer)
+}
+
+interface CheckedAnswer {
+  readonly question: Question
+  /** It is empty if the user skipped the question. */
+  readonly chosen: readonly number[]
+  readonly correct: readonly number[]
+}
+
+function renderPredictionFeedback(answer: CheckedAnswer) {
+  const { question, chosen, correct } = answer
+  const explanation = getReply(question, correct[0])
+  if (isCorrectAnswer(chosen, correct)) {
+    const lead =
+      question.kind === 'decide'
+        ? t('That is what Raft does.')
+        : t(/* id: predictionHeld */ 'As you predicted.')
+    return <Reply lead={lead} text={explanation} />
+  }
+  const mistake = describeMistake(answer)
+  return (
+    <>
+      {chosen.length > 0 && mistake !== '' && <Reply text={mistake} />}
+      <Reply lead={t('Answer: {answer}', { answer: formatAnswer(question, correct) })} text={explanation} />
+    </>
+  )
+}
+
+function renderGradedFeedback(answer: CheckedAnswer) {
+  const { question, chosen, correct } = answer
+  const explanation = getReply(question, correct[0])
+  if (isCorrectAnswer(chosen, correct))
+    return <Reply verdict="correct" lead={t(/* id: answerCorrect */ 'Correct.')} text={explanation} />
+  return (
+    <>
+      {chosen.length > 0 && <Reply verdict="wrong" lead={t('Incorrect.')} text={describeMistake(answer)} />}
+      <Reply
+        lead={t('Correct answer: {answer}', { answer: formatAnswer(question, correct) })}
+        text={explanation}
+      />
+    </>
+  )
+}
+
+/** Repeats a wrong answer or, for an option, gives its reply. Returns an empty string if the solution has the same reply. */
+function describeMistake({ question, chosen, correct }: CheckedAnswer): string {
+  if (question.kind !== 'choice')
+    return t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
+  const reply = getReply(question, chosen[0])
+  return reply === getReply(question, correct[0]) ? '' : reply
+}
+
+/** A paragraph of feedback, which scrolls into view when it appears. */
+export function Reply({
+  verdict,
+  lead,
+  text,
+}: {
+  verdict?: 'correct' | 'wrong'
+  lead?: string
+  text: string
+}) {
+  return (
+    <p className="question-feedback" data-verdict={verdict} ref={revealReply}>
+      {lead !== undefined && (
+        <strong>
+          {verdict === 'correct' && <Check aria-hidden="true" />}
+          {verdict === 'wrong' && <X aria-hidden="true" />}
+          {lead}
+        </strong>
+      )}{' '}
+      <MarkupText text={text} />
+    </p>
+  )
+}
+
+/** Scrolls the feedback on an answer and the rules below it into view, from its first paragraph if they do not fit. */
+function revealReply(element: Element | null): void {
+  const rules = element?.closest('.step-content')?.querySelector('.step-rules')
+  const last = rules ?? element
+  last?.scrollIntoView({ block: 'nearest' })
+  element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
+}

@@ -1,0 +1,230 @@
+import { ArrowRight, Check, X } from 'lucide-react'
+import { type ReactNode, use } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { NO_SERVER_LABEL } from '#content/lessons/answer-text.ts'
+import { isTextStep } from '#content/lessons/lesson.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '#content/narration/futures/election-forecasts.ts'
+import { t } from '#core/i18n/translate.ts'
+import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
+import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { getStepLabel } from '#services/lesson-player/outline.ts'
+import { chooseAnswer, clearAnswer, getNarratedStep } from '#services/lesson-player/questions.ts'
+import { getCompletionId } from '#services/lessons/grading.ts'
+import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { formatServerName } from '../../components/format.ts'
+import { FamiliarTermsContext } from '../../components/GlossaryText.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { lazyPane } from '../../lazy/lazy-component.tsx'
+import { Feedback, Reply } from '../question/Feedback.tsx'
+
+import { ShuffleSeedContext, useStepQuestionId } from '../question/lesson-answers.ts'
+import { MarkupText } from '../text/MarkupText.tsx'
+import { useFamiliarTerms } from '../text/use-familiar-terms.ts'
+
+const DecisionFeedback = lazyPane(() =>
+  import('../question/DecisionFeedback.tsx').then((module) => module.DecisionFeedback),
+)
+const MajorityPicker = lazyPane(() =>
+  import('../question/MajorityPicker.tsx').then((module) => module.MajorityPicker),
+)
+
+const GoalTask = lazyPane(() => import('../goal/GoalTask.tsx').then((module) => module.GoalTask))
+
+/**
+ * Shows the text and question of the lesson's current step. While playback moves toward the step, it shows only the
+ * text. Renders nothing if there is no step.
+ * @param props.controls The buttons that act on the cluster, to go right below the sentence that asks for them.
+ */
+export function StepContent({ controls }: { readonly controls?: ReactNode }) {
+  const step = useLessonState(getNarratedStep)
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const familiarTerms = useFamiliarTerms(step)
+  if (step === undefined) return null
+  const { question } = step
+  // The election results need the space, so they replace the text.
+  const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
+  return (
+    <FamiliarTermsContext value={familiarTerms}>
+      {/* The text of a text step is its picture, which is not a live region. */}
+      {isTextStep(step) && <p className="visually-hidden">{getStepLabel(step)}</p>}
+      {!showsElectionResults && !isTextStep(step) && (
+        <p className="step-text" data-animating={isAnimating ? '' : undefined}>
+          <MarkupText text={step.text} />
+        </p>
+      )}
+      {isAnimating ? controls : question !== null && <QuestionForm question={question} controls={controls} />}
+    </FamiliarTermsContext>
+  )
+}
+
+/** Shows a step's question and inputs and, once it is answered, the solution and explanation. */
+function QuestionForm({ question, controls }: { question: Question; controls: ReactNode }) {
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
+  return (
+    <div className="question">
+      {!showsElectionResults && <QuestionLabel question={question} />}
+      {!showsElectionResults && <h2>{question.text}</h2>}
+      {controls}
+      {question.kind === 'choice' && <ChoiceOptions question={question} />}
+      {question.kind === 'servers' && !isAnswerRevealed && (
+        <ServerOptions isSingle={question.right.length === 1} />
+      )}
+      {question.kind === 'winners' && !isAnswerRevealed && <ServerOptions isSingle={false} />}
+      {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
+      {question.kind === 'majorities' && <MajorityPicker question={question} />}
+      {showsElectionResults && <ElectionResults />}
+      {question.kind === 'goal' && <GoalTask question={question} Reply={Reply} />}
+      {isAnswerRevealed &&
+        (question.kind === 'decide' ? (
+          <DecisionFeedback question={question} />
+        ) : (
+          <Feedback question={question} />
+        ))}
+    </div>
+  )
+}
+
+/** Says that a question is a prediction or, in an assigned lesson, whether it counts. */
+function QuestionLabel({ question: { kind } }: { question: Question }) {
+  const isPrediction = useLessonState(isPredictionStep)
+  const { id, countedIds } = useLessonState((state) => state.lesson)
+  const isCounted = useStepQuestionId() !== undefined
+  if (isPrediction && kind !== 'decide') return <p className="question-label">{t('Make a prediction')}</p>
+  if (countedIds === undefined) return null
+  // A goal is a way to the point for finishing, if there is one.
+  if (kind === 'goal' && countedIds.includes(getCompletionId(id))) return null
+  return <p className="question-label">{isCounted ? t('Worth 1 point') : t('Ungraded')}</p>
+}
+
+function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }) {
+  const run = useRun()
+  const lesson = useLessonState((state) => state.lesson)
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
+  const isPrediction = useLessonState(isPredictionStep)
+  const { options, right } = question
+  return (
+    <div className="question-options">
+      {getOptionOrder(question, lesson, use(ShuffleSeedContext)).map((i) => {
+        const isSolution = isAnswerRevealed && i === right
+        const isCorrect = isSolution && !isPrediction
+        const isOutcome = isSolution && isPrediction
+        const isWrong = isAnswerRevealed && i === chosen && right !== null && !isSolution && !isPrediction
+        return (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen === i}
+            data-correct={isCorrect ? '' : undefined}
+            data-outcome={isOutcome ? '' : undefined}
+            data-wrong={isWrong ? '' : undefined}
+            disabled={isAnswerRevealed}
+            onClick={() => chooseAnswer(run, i)}
+          >
+            {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
+            {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
+            {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
+            {options[i]?.text}
+          </button>
+        )
+      })}
+    </div>
+  )
+}
+
+function ServerOptions({ isSingle }: { isSingle: boolean }) {
+  const run = useRun()
+  const chosen = useLessonState((state) => state.chosenAnswers)
+  const states = useRunState(useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)))
+  return (
+    <>
+      <p className="question-hint">
+        {isSingle
+          ? t('Select a server here or in the diagram.')
+          : t('Select all that apply, here or in the diagram.')}
+      </p>
+      <div className="question-options">
+        {states.map((state, i) => (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(i + 1)}
+            disabled={state === 'down'}
+            title={state === 'down' ? t('{server} is down', { server: formatServerName(i + 1) }) : undefined}
+            onClick={() => chooseAnswer(run, i + 1)}
+          >
+            {formatServerName(i + 1)}
+          </button>
+        ))}
+        {!isSingle && (
+          <button
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(NO_SERVER_ANSWER)}
+            onClick={() => chooseAnswer(run, NO_SERVER_ANSWER)}
+          >
+            {NO_SERVER_LABEL}
+          </button>
+        )}
+      </div>
+    </>
+  )
+}
+
+function NumberField({ isAnswerRevealed }: { isAnswerRevealed: boolean }) {
+  const run = useRun()
+  const chosen = useLessonState((state) => state.chosenAnswers[0])
+  return (
+    <input
+      className="question-number"
+      type="number"
+      min={0}
+      inputMode="numeric"
+      aria-label={t('Your answer')}
+      disabled={isAnswerRevealed}
+      value={chosen ?? ''}
+      onChange={({ target }) =>
+        target.value === '' ? clearAnswer(run) : chooseAnswer(run, Number(target.value))
+      }
+    />
+  )
+}
+
+/** Shows which servers could win an election, and highlights those that the user guessed wrong. */
+function ElectionResults() {
+  const electionForecasts = useLessonState((state) => state.electionForecasts) ?? []
+  const chosen = useLessonState((state) => state.chosenAnswers)
+  return (
+    <>
+      <h2>{formatElectionWinnersHeading(electionForecasts)}</h2>
+      <p className="question-hint">
+        <MarkupText text={t('Each server started an election in a separate copy of this cluster.')} />
+      </p>
+      <ul className="question-results">
+        {electionForecasts
+          .filter(({ noElectionReason }) => noElectionReason !== 'down')
+          .map((candidacy) => {
+            const { server, wins } = candidacy
+            const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
+            return (
+              <li key={server} className={isSurprise ? 'surprise' : undefined}>
+                <span className={wins ? 'question-mark good' : 'question-mark bad'}>
+                  {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+                </span>
+                <b>{formatServerName(server)}</b>
+                <span>{describeElectionForecast(candidacy)}</span>
+              </li>
+            )
+          })}
+      </ul>
+    </>
+  )
+}

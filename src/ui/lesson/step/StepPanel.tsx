@@ -1,0 +1,135 @@
+import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { getStepSources } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
+import { Button } from '../../components/Button.tsx'
+import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { useAllStepRules, useLessonState, useShowsStep } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { StepNavigation, type StepNavigationProps } from '../navigation/StepNavigation.tsx'
+import { LessonSources } from './LessonSources.tsx'
+import { StepContent } from './StepContent.tsx'
+import './step-panel.css'
+
+/** Loaded on demand, because it runs the simulator on the page. */
+const GoalBar = lazyComponent(() => import('../goal/GoalBar.tsx').then((module) => module.GoalBar))
+
+interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
+  /** A row above the step, for a page whose header does not have the lesson's title and buttons. */
+  readonly header?: ReactNode
+  /** What follows the text of every step, such as a link. */
+  readonly afterStep?: ReactNode
+  /** What to show after the last step, if anything. */
+  readonly summary?: ReactNode
+  /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
+  readonly whileAway?: ReactNode
+  /** A notice below the step, such as why the run has stopped. */
+  readonly banner?: ReactNode
+  readonly ref?: Ref<HTMLElement>
+}
+
+/** The text, question and navigation of the current step of a lesson. */
+export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, ...navigation }: Props) {
+  const hasSummary = summary !== undefined
+  const showsSummary = useLessonState((state) => state.isFinished) && hasSummary
+  const isSeeking = useLessonState((state) => state.isSeeking)
+  const isAway = !useShowsStep()
+  const isReplaced = isAway && !isSeeking && whileAway !== undefined
+  const content = useNeededHeight(!isSeeking && !isReplaced)
+  function renderContent(): ReactNode {
+    if (showsSummary) return summary
+    // The text refers to the ring, so after a jump it waits for the ring.
+    if (isSeeking) return <p className="step-loading">{t('Simulating…')}</p>
+    if (isReplaced) return whileAway
+    return (
+      <>
+        <Step isAway={isAway} />
+        {afterStep}
+      </>
+    )
+  }
+  return (
+    <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
+      {header}
+      {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
+      <div className="step-content" ref={content} aria-live={isReplaced ? 'off' : 'polite'}>
+        {renderContent()}
+        {banner}
+      </div>
+      <StepNavigation {...navigation} hasSummary={hasSummary} />
+    </section>
+  )
+}
+
+const TEXT_AND_INPUTS = '.step-text, .question-option, .question-number'
+const GOAL_BUTTONS = '.goal-actions'
+
+/**
+ * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text and every option or button. It is measured
+ * once for each step, so that feedback does not resize the picture. Returns the ref for the panel's content.
+ */
+function useNeededHeight(isShown: boolean) {
+  const ref = useRef<HTMLDivElement>(null)
+  const step = useLessonState((state) => (state.isAnimating ? undefined : getCurrentStep(state)))
+  // A goal's buttons appear once its attempt has been set up.
+  const neededParts = useLessonState(({ attempt }) =>
+    attempt === null ? TEXT_AND_INPUTS : `${TEXT_AND_INPUTS}, ${GOAL_BUTTONS}`,
+  )
+  useLayoutEffect(() => {
+    const content = ref.current
+    if (content === null || !isShown || step === undefined) return
+    const measure = () => measureNeededHeight(content, neededParts)
+    measure()
+    addEventListener('resize', measure)
+    return () => removeEventListener('resize', measure)
+  }, [isShown, step, neededParts])
+  return ref
+}
+
+/** Measures down to the last element that matches the selector `neededParts`. */
+function measureNeededHeight(content: HTMLElement, neededParts: string): void {
+  const panel = content.parentElement
+  const last = [...content.querySelectorAll(neededParts)].at(-1)
+  if (panel === null || last === undefined) return
+  const overflow =
+    last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
+  panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
+}
+
+function Step({ isAway }: { isAway: boolean }) {
+  const run = useRun()
+  const isAnimating = useLessonState((state) => state.isAnimating)
+  const hasGoal = useLessonState(isLiveGoalStep)
+  const sources = useLessonState(getStepSources)
+  const section = useLessonState((state) => getCurrentStep(state)?.section)
+  const title = useLessonState((state) => {
+    const step = getCurrentStep(state)
+    // A title may give away the answer to its step's question.
+    return step?.scene && !step.question && (step.origin ?? state.lesson).isDeck ? step.title : ''
+  })
+  return (
+    <>
+      {section && <h2 className="step-section">{section}</h2>}
+      {title && <h2 className="step-title">{title}</h2>}
+      {isAway && (
+        <p className="step-away">
+          {t(/* id: movedFromStep */ 'The simulation has moved away from this step.')}
+          <Button small onClick={() => void returnToStep(run)}>
+            {t('Return to this step')}
+          </Button>
+        </p>
+      )}
+      <StepContent controls={hasGoal && <GoalBar />} />
+      {!isAnimating && <LazyStepRules />}
+      <LessonSources sources={sources} />
+    </>
+  )
+}
+
+/** Most steps teach no rule, so the rules' text is loaded with the first that does. */
+function LazyStepRules() {
+  return <ToastErrorBoundary>{useAllStepRules().length > 0 && <StepRules />}</ToastErrorBoundary>
+}
+
+const StepRules = lazyComponent(() => import('./StepRules.tsx').then((module) => module.StepRules))
