@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
-import { listIsolatedTestFiles, listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
+import { listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentReloadPlugin } from './src/tooling/vite/content-reload-plugin.ts'
@@ -19,7 +19,7 @@ import {
 import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 
-const isolatedTests = listIsolatedTestFiles()
+const ISOLATED_TESTS = 'src/**/*.isolated.test.ts'
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 // The tag filter alone would still import these files, and Vitest's `--exclude` does not reach its projects.
@@ -100,17 +100,15 @@ export default defineConfig({
       // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
       ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
     ],
+    exclude: otherSizeTests,
+    // Most files share a process, so that modules load only once. See docs/testing.md for those that must not.
     projects: [
       {
         extends: true,
-        test: {
-          name: 'shared',
-          include: ['src/**/*.test.{ts,tsx}'],
-          exclude: [...isolatedTests, ...otherSizeTests],
-          isolate: false,
-        },
+        test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [ISOLATED_TESTS], isolate: false },
       },
-      { extends: true, test: { name: 'isolated', include: isolatedTests, exclude: otherSizeTests } },
+      { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS] } },
+      { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], environment: 'jsdom' } },
     ],
   },
 })

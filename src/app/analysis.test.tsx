@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 // Questions about a run, comparisons and the search for violations, in the whole app.
 

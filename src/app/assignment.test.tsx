@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 // An assignment's own interface gives away neither answers nor points.
 

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 
 import { screen, waitFor, within } from '@testing-library/react'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 // Slides in the whole app, with a clicker, which sends PageDown and PageUp.
 

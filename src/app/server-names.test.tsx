@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 import { act, render, waitFor } from '@testing-library/react'
 import { expect, onTestFinished, test, vi } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 // Lessons, exercises and present mode in the whole app. Text and answers come from each lesson's data.
 

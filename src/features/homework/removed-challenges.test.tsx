@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { render, screen } from '@testing-library/react'
 import { assert, expect, test } from 'vitest'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'

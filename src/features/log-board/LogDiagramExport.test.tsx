@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 import { render, screen } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'

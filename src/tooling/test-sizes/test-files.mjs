@@ -34,17 +34,6 @@ export const LONG_TEST_PARTS = {
 /** What marks a file as having tests for a size: a tag (see vite.config.ts), or a `long` value for `byTestSize`. */
 const SIZE_MARKS = { full: /(tags: '|@module-tag )(sized|slow)\b/, long: /\bbyTestSize[(<].*\blong: /s }
 
-/** What shows that a test file changes, or depends on, state that outlives it. */
-const SHARED_STATE_MARKS = [
-  /@vitest-environment|fake-indexeddb/,
-  // Replaced modules.
-  /\b(vi\.(mock|hoisted|resetModules)|importInChinese)\(/,
-  // Replaced globals: `vi.stubGlobal`, and helpers such as `stubWorkers`.
-  /\b(stub[A-Z]\w*|useFakeTimers)[(<]/,
-  // The app's singletons.
-  /\b([a-z]\w+Store\.|safeLocalStorage|registerFeatureModules|setSettledListener)/,
-]
-
 const TEST_FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.test\.tsx?$/.test(path))
   .map((path) => `src/${path.replaceAll('\\', '/')}`)
@@ -52,14 +41,11 @@ const TEST_FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding
   .map((path) => ({ path, source: readFileSync(new URL(path, ROOT), 'utf8') }))
 
 /**
- * Returns the test files whose source matches any of `marks`, relative to the project's root.
- * @param {RegExp[]} marks
+ * Returns the test files whose source matches `mark`, relative to the project's root.
+ * @param {RegExp} mark
  */
-export const listTestFilesMatching = (...marks) =>
-  TEST_FILES.filter(({ source }) => marks.some((mark) => mark.test(source))).map(({ path }) => path)
-
-/** Returns the test files that need a process of their own. The others share their modules, which then load only once. */
-export const listIsolatedTestFiles = () => listTestFilesMatching(...SHARED_STATE_MARKS)
+export const listTestFilesMatching = (mark) =>
+  TEST_FILES.filter(({ source }) => mark.test(source)).map(({ path }) => path)
 
 /** Returns the test files in which every test is `slow`. */
 export const listSlowTestFiles = () => listTestFilesMatching(/^\/\/ @module-tag slow$/m)

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 
 import { act, cleanup, render } from '@testing-library/react'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 import { act, cleanup, render, screen } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { Component, type ComponentType, type PropsWithChildren } from 'react'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // @module-tag slow
 
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'

@@ -143,7 +143,7 @@ export const REMEDY_STEP_IDS: Readonly<Partial<Record<Intervention['kind'], read
 
 /** The messages that have no oracle of their own. */
 export const IDS_WITHOUT_ORACLE: readonly string[] = [
-  // Checked as part of a whole answer in verdicts.test.ts.
+  // Checked as part of a whole answer in verdicts.isolated.test.ts.
   ...new Set(Object.values(REMEDY_STEP_IDS).flat()),
   ...['canWin', 'oneWayToCommit', 'oneWayToRecover', 'countOfVoters', 'countOfMembers', 'countOfServers'],
   ...['canProgress', 'progressUnaided', 'progressAfterElection', 'progressAfterRemedy'],
