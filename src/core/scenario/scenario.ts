@@ -86,9 +86,9 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
   return Math.max(servers, ...script.flatMap(({ act }) => listServersAddedBy(act)))
 }
 
-/** Returns the names that a scenario gives its servers, in ID order. Empty if it names none. */
+/** Returns the names that a scenario gives its servers, in the form of `DisplayFormat.serverNames`. */
 export const listServerNames = (initial: Scenario['initial']): (string | undefined)[] =>
-  initial?.some(({ name }) => name) ? initial.map(({ name }) => name) : []
+  initial?.map(({ name }) => name) ?? []
 
 const DEFAULT_SERVER_COUNT = 5
 
