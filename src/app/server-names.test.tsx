@@ -12,16 +12,13 @@ import { EmbedPage } from '#features/embed/EmbedPage.tsx'
 import { LessonEditor } from '#features/lesson-editor/views/LessonEditor.tsx'
 import { openSpeakerWindowChannel } from '#features/presentation/speaker/channel.ts'
 import { renderSlides } from '#features/slide-export/render-slides.tsx'
+import * as teach from '#features/teach/TeachPage.tsx'
 import { startTraceCheck, unloadTraceFile } from '#features/trace/state/trace-check.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { clickButton, clickLink, expectText, region } from './testing/controls.ts'
 import { renderApp, renderScenario, settled } from './testing/render-app.tsx'
 
-const onTeachPageRender = vi.hoisted(() => vi.fn())
-vi.mock('#features/teach/TeachPage.tsx', () => ({
-  TeachPage: () => void onTeachPageRender(firstServerName(), displayIndex(1)),
-}))
 vi.stubGlobal(
   'IntersectionObserver',
   class {
@@ -56,8 +53,13 @@ async function goTo(fragment: string): Promise<void> {
 
 test('no page renders with the names or numbering of the previous one', async () => {
   onTestFinished(() => act(unloadTraceFile))
+  vi.spyOn(teach, 'TeachPage').mockImplementation(() => <h1>{`${firstServerName()} ${displayIndex(1)}`}</h1>)
+  const expectDefaultsOnNextPage = async () => {
+    await goTo('#/teach')
+    await expectText(find('h1'), 'S1 1')
+  }
   await renderScenario(scenarioWith('Ann'), 1)
-  await goTo('#/teach')
+  await expectDefaultsOnNextPage()
   await goTo('#/trace')
   const events = [
     { node: 'Tom', event: 'start', commit: -1, log: [] },
@@ -71,8 +73,10 @@ test('no page renders with the names or numbering of the previous one', async ()
   await clickLink('Explore')
   await expectText(find('.ring-pane'), 'Ann')
   expect(displayIndex(1)).toBe(1)
-  for (const fragment of ['#/teach', '#/trace', '#/teach']) await goTo(fragment)
-  expect(new Set(onTeachPageRender.mock.calls.map(String))).toEqual(new Set(['S1,1']))
+  // The page has been loaded by now, so it renders while the previous one is still mounted.
+  await expectDefaultsOnNextPage()
+  await goTo('#/trace')
+  await expectDefaultsOnNextPage()
 })
 
 test('both runs of a comparison use the scenario’s names', async () => {
