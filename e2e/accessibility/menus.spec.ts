@@ -41,7 +41,9 @@ test('Tab leaves a menu or a submenu for the next control, and Shift+Tab for its
 }) => {
   const appearance = page.getByRole('button', { name: 'Language and theme' })
   await clusterOptions(page).focus()
-  await press(page, 'Enter', 'ArrowRight', 'Tab')
+  await press(page, 'Enter', 'ArrowRight')
+  await expect(page.getByRole('menu', { name: '5 servers' }).getByRole('menuitem').first()).toBeFocused()
+  await press(page, 'Tab')
   await expect(appearance).toBeFocused()
   await press(page, 'Enter', 'Shift+Tab')
   await expect(appearance).toBeFocused()

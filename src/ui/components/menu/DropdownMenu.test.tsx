@@ -31,7 +31,7 @@ const MoreMenu = ({ items = ITEMS }) => (
 
 /** Renders a view with one button, and returns that button with the focus on it. */
 function renderTrigger(view = <MoreMenu />): HTMLElement {
-  render(view, { wrapper })
+  render(view, { wrapper, reactStrictMode: true })
   const trigger = screen.getByRole('button')
   trigger.focus()
   return trigger
@@ -173,7 +173,7 @@ test('the popup needs no button, and takes a point as its anchor', async () => {
         onClose={onClose}
       />
     </>,
-    { wrapper },
+    { wrapper, reactStrictMode: true },
   )
   await expectFocus('menu', 'S3')
   await userEvent.click(document.body)
