@@ -1,9 +1,9 @@
-# Tests pushes and pull requests. release.yml also calls this for a tag.
+# Tests pushes to main, and pull requests. release.yml also calls this for a tag.
 name: Test
 
 on:
   push:
-    branches: ['**']
+    branches: [main]
   pull_request:
   workflow_call:
 
