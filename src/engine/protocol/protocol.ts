@@ -3,6 +3,7 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
+import type { ElectionDiagnosis } from '#analysis/causes/election-obstacles.ts'
 import type { HarmlessFaults } from '#analysis/causes/violation-causes.ts'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import type { ClusterSummary } from '#analysis/queries/cluster.ts'
@@ -199,6 +200,8 @@ export interface Frame {
   /** The faults that this violation, or else the last event's failed invariant, does not need. */
   readonly harmlessFaults?: HarmlessFaults
   readonly safety: SafetyCheckSummary
+  /** Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed. */
+  readonly diagnosis?: ElectionDiagnosis | null
   readonly recordDelta: RunRecordsDelta
   /** Set if the servers run a learner's program. Build Raft defines its contents. */
   readonly program?: object

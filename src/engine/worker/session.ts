@@ -1,6 +1,7 @@
 import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
+import { ElectionDiagnoser } from '#analysis/causes/election-obstacles.ts'
 import { findCheckedEventCauses, findQuorumCauses } from '#analysis/causes/event-causes.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import {
@@ -37,6 +38,7 @@ const MAX_NEARBY_EVENTS = 100
 export class SimulationWorkerSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
   private history: SafetyCheckedSimulationHistory | null = null
+  private diagnoser: ElectionDiagnoser | null = null
   private epoch = 0
   private readonly recordSync = new RunRecordsBatcher()
   /** Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent. */
@@ -61,6 +63,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     } else {
       this.history = this.createHistory(scenario)
     }
+    // A diagnosis replays events, and assumes that the servers follow Raft.
+    this.diagnoser = this.history.raft === undefined ? new ElectionDiagnoser(this.history) : null
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch
@@ -94,13 +98,14 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
       (isNearby && history.record(eventCount, isOutOfTime))
     this.lastEventCount = eventCount
     if (history.world.eventCount !== eventCount) history.seek(eventCount)
+    const diagnosis = reached ? (this.diagnoser?.diagnose() ?? null) : null
     const batch = this.recordSync.next(history.recording, lastDelta)
     const { end, changed } = history.recording
     const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
     const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
     const isAtTime = hasArrived && breakpoint === null && position.kind === 'time' && !history.hasEnded()
     const time = isAtTime ? position.at : history.world.now
-    return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint }
+    return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint, diagnosis }
   }
 
   /** Returns a function that reports whether the given time has elapsed. */

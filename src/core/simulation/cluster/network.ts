@@ -263,7 +263,7 @@ export class Network {
   private arrival(link: number, n: number, settings: NetworkLinkSettings, now: Micros): Micros {
     const arrives = now + this.latency(RandomPurpose.Latency, link, n, settings)
     if (randomChance(this.seed, RandomPurpose.Reorder, link, n, settings.reorder)) {
-      const maxDelay = 3 * settings.latencyMax
+      const maxDelay = MAX_REORDER_LATENCIES * settings.latencyMax
       return (arrives +
         randomIntBetween(this.seed, RandomPurpose.ReorderDelay, link, n, maxDelay >> 2, maxDelay)) as Micros
     }
@@ -360,3 +360,10 @@ const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
   flight.name.to === name.to &&
   flight.name.n === name.n &&
   flight.name.copy === name.copy
+
+/** A reordered message is delayed by up to this many times the link's highest latency. */
+const MAX_REORDER_LATENCIES = 3
+
+/** Returns the longest time that a message can take on a link, in µs. */
+export const getLongestLatency = ({ latencyMin, latencyMax, reorder }: NetworkLinkSettings): number =>
+  Math.max(latencyMin, latencyMax) + (reorder > 0 ? MAX_REORDER_LATENCIES * latencyMax : 0)

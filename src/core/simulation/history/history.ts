@@ -98,7 +98,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   private readonly keyframes: KeyframeStore
   private readonly budget: SimulationHistoryMemoryLimits
   private readonly checker: SimulationChecker<Verdict, Note>
-  private readonly raft: RaftImplementation | undefined
+  /** What the servers run in place of the built-in Raft, if anything. */
+  readonly raft: RaftImplementation | undefined
   private facts: Fact[] = []
   private steps: ServerStep[] = []
   private evaluations: RuleEvaluation[] = []
