@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,
@@ -9,7 +10,6 @@ import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
-import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
@@ -67,7 +67,7 @@ test('a deposed leader’s entry is still lost after the others have compacted i
 test('the members are not read from a removed server', () => {
   const cluster = summarizeCluster(open('rolling-replacement', 5000).state)
   expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
-  expect(formatNoQuorumWarning(cluster)).toBeNull()
+  expect(findNoQuorumWarning(cluster)).toBeNull()
   const outage = [
     crashServer(3),
     crashServer(4),
@@ -75,11 +75,10 @@ test('the members are not read from a removed server', () => {
     { kind: 'Restart', server: serverId(1) } as const,
   ]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
-  expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
-    sourceText('noLeaderPossible', {
-      reason: sourceText('tooFewUp', { members: '0 of 3 members', count: 0, needed: 2 }),
-    }),
-  )
+  expect(findNoQuorumWarning(summarizeCluster(state))).toMatchObject({
+    id: 'noLeaderPossible',
+    values: { shortage: { count: 0, size: 3, needed: 2 } },
+  })
 })
 
 test('a stall comes with its cause, and with remedies as examples', () => {

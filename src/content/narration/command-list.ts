@@ -2,7 +2,14 @@ import { groups } from 'd3-array'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import type { EntryId } from '#core/raft/model/log.ts'
 import { formatCommandInSentence } from './sentence.ts'
+
+/** A command in a log. If another entry holds the same one, as after a retry, it is named with its index and term. */
+export interface LoggedCommand extends EntryId {
+  readonly command: ClientCommand
+  readonly isAmbiguous: boolean
+}
 
 /** The most commands that a sentence names. */
 const MAX_LISTED_COMMANDS = 5
@@ -11,13 +18,21 @@ const MAX_LISTED_COMMANDS = 5
  * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list names the latest, and counts the rest. A string is
  * printed as it is.
  */
-export function formatCommandList(commands: readonly (ClientCommand | string)[]): string {
+export function formatCommandList(commands: readonly (ClientCommand | LoggedCommand | string)[]): string {
   const listed = commands.length > MAX_LISTED_COMMANDS ? commands.slice(1 - MAX_LISTED_COMMANDS) : commands
-  const names = groups(listed, (command) =>
-    typeof command === 'string' ? command : formatCommandInSentence(command),
-  ).map(([command, { length: count }]) =>
+  const names = groups(listed, formatName).map(([command, { length: count }]) =>
     count === 1 ? command : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command }),
   )
   const count = commands.length - listed.length
   return formatList(count === 0 ? names : [...names, t('{count} earlier commands', { count })])
+}
+
+function formatName(item: ClientCommand | LoggedCommand | string): string {
+  if (typeof item === 'string') return item
+  if ('kind' in item) return formatCommandInSentence(item)
+  const { index, term, isAmbiguous } = item
+  const command = formatCommandInSentence(item.command)
+  return isAmbiguous
+    ? t(/* id: copyOfCommand */ '{command} (entry {index}, term {term})', { command, index, term })
+    : command
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { summarizeCluster } from '#analysis/queries/world.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
-import { formatNoQuorumWarning } from './quorum.ts'
+import { findNoQuorumWarning } from './facts/quorum-warning.ts'
 
 /** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
 function cluster(states: string, countMinority = false) {
@@ -17,17 +17,18 @@ function cluster(states: string, countMinority = false) {
 }
 
 test.for([
-  ['uuudd', null],
-  ['uuddd', 'No leader possible: 2 of 5 servers are up; a quorum requires 3.'],
-  ['upddu', 'No leader possible: 2 of 5 servers are up; a quorum requires 3.'],
-  ['luddd', 'No majority: 2 of 5 servers are up; a quorum requires 3.'],
-  ['ud', 'No leader possible: 1 of 2 servers is up; a quorum requires 2.'],
-  ['ppd', 'No leader possible: 0 of 3 servers are up; a quorum requires 2.'],
-  ['d', 'No leader possible: every server is down.'],
-] as const)('%s: %s', ([states, sentence]) => {
-  expect(formatNoQuorumWarning(cluster(states))).toBe(sentence)
+  ['uuudd', undefined, undefined],
+  ['uuddd', 'noLeaderPossible', { count: 2, size: 5, needed: 3 }],
+  ['upddu', 'noLeaderPossible', { count: 2, size: 5, needed: 3 }],
+  ['luddd', 'noMajorityUp', { count: 2, size: 5, needed: 3 }],
+  ['ud', 'noLeaderPossible', { count: 1, size: 2, needed: 2 }],
+  ['ppd', 'noLeaderPossible', { count: 0, size: 3, needed: 2 }],
+  ['d', 'everyServerDown', undefined],
+] as const)('%s: %s', ([states, id, shortage]) => {
+  const warning = findNoQuorumWarning(cluster(states))
+  expect({ id: warning?.id, shortage: warning?.values.shortage }).toMatchObject({ id, shortage })
 })
 
 test('reports no quorum loss if a bug lets a minority decide', () => {
-  expect(formatNoQuorumWarning(cluster('uuddd', true))).toBeNull()
+  expect(findNoQuorumWarning(cluster('uuddd', true))).toBeNull()
 })

@@ -1,24 +1,14 @@
-import {
-  type ClusterSummary,
-  findRunningVoterShortage,
-  isClusterStuckWithoutLeader,
-  type QuorumCount,
-} from '#analysis/queries/cluster.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { QuorumCount } from '#analysis/queries/cluster.ts'
+import { msg, t } from '#core/i18n/translate.ts'
 
-/**
- * Returns a warning that too few members are running, or `null` if there are enough. It starts with "No
- * leader possible" if that is certain, and otherwise with "No majority".
- */
-export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
-  const shortage = findRunningVoterShortage(cluster)
-  if (shortage === null) return null
-  if (cluster.servers.every(({ state }) => state === 'down'))
-    return t(/* id: everyServerDown */ 'No leader possible: every server is down.')
-  const reason = describeRunningVoterShortage(shortage, cluster.servers.length)
-  return isClusterStuckWithoutLeader(cluster)
-    ? t(/* id: noLeaderPossible */ 'No leader possible: {reason}', { reason })
-    : t(/* id: noMajorityUp */ 'No majority: {reason}', { reason })
+/** The sentences about too few running members. Captions state them as claims. */
+export const QUORUM_MESSAGES = {
+  everyServerDown: msg(/* id: everyServerDown */ 'No leader possible: every server is down.'),
+  noLeaderPossible: msg(/* id: noLeaderPossible */ 'No leader possible: {shortage}'),
+  noMajorityUp: msg(/* id: noMajorityUp */ 'No majority: {shortage}'),
+  tooFewUp: msg(
+    /* id: tooFewUp */ '{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.',
+  ),
 }
 
 /**
@@ -27,14 +17,7 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
  */
 export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
-  return t(
-    /* id: tooFewUp */ '{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.',
-    {
-      members: describeQuorumCount(running, servers),
-      count,
-      needed,
-    },
-  )
+  return t(QUORUM_MESSAGES.tooFewUp, { members: describeQuorumCount(running, servers), count, needed })
 }
 
 /**

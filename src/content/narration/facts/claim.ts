@@ -1,6 +1,7 @@
 // A caption is made of claims: sentences that keep their ID and their values as data until they are shown.
 // `caption-properties.test.ts` picks an oracle by the ID and checks the values, so the wording is free to change.
 
+import type { QuorumCount } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -15,6 +16,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
+import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import {
   describeDuration,
   formatCommandInSentence,
@@ -49,7 +51,7 @@ export const claim = (id: string, message: string, values: ClaimValues = {}): Cl
   values,
 })
 
-/** Declares a sentence that asserts nothing about the run, such as advice or a general truth about Raft. */
+/** Declares a sentence that asserts nothing about the run, such as an invitation or a general truth about Raft. */
 export const remark = (message: string): Claim => ({ id: null, message, values: {} })
 
 /** Translates a claim and fills in its values. */
@@ -64,6 +66,12 @@ export function formatClaimParts({ message, values }: Claim): SentencePart[] {
 
 /** Translates a claim to text without emphasis. */
 export const formatClaim = (sentence: Claim): string => formatSentenceParts(formatClaimParts(sentence))
+
+/** How many members are running. `serverCount` includes the servers that are not members. */
+type RunningMembers = QuorumCount & { readonly serverCount: number }
+
+/** Formats a duration from the settings, which is usually a whole number of milliseconds. */
+const formatSetDuration = (micros: number): string => `${micros / 1000} ms`
 
 /** How each placeholder that is not a plain number is printed. Durations are in microseconds. */
 const VALUE_FORMATS = {
@@ -80,6 +88,7 @@ const VALUE_FORMATS = {
   sender: formatNodeName,
   recipient: formatNodeName,
   servers: formatNodeList,
+  peers: formatNodeList,
   voters: formatNodeList,
   newVoters: formatNodeList,
   learners: formatNodeList,
@@ -102,7 +111,13 @@ const VALUE_FORMATS = {
   site: translateStoredName,
   otherSite: translateStoredName,
   sites: (names: readonly string[]) => formatList(names.map((name) => translateStoredName(name))),
+  members: (running: RunningMembers) => describeQuorumCount(running, running.serverCount),
+  shortage: (running: RunningMembers) => describeRunningVoterShortage(running, running.serverCount),
+  state: (state: 'down' | 'paused') => state,
   duration: describeDuration,
+  delay: formatSetDuration,
+  timeout: formatSetDuration,
+  longestTimeout: formatSetDuration,
   latency: (latency: number) => formatSiteLatency(latency as Micros),
   reverseLatency: (latency: number) => formatSiteLatency(latency as Micros),
   rate: formatClockRate,
@@ -149,7 +164,7 @@ type NumberName =
       | 'total'
       | 'limit'
     )
-  | ('bytes' | 'received' | 'round' | 'attempt' | 'serial' | 'session')
+  | ('percent' | 'bytes' | 'received' | 'round' | 'attempt' | 'serial' | 'session')
 
 /** The values that a claim can state, by placeholder name. */
 export type ClaimValues = {

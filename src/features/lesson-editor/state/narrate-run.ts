@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
+import { formatClaim } from '#content/narration/facts/claim.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import { micros } from '#core/base/ids.ts'
@@ -111,7 +112,7 @@ function buildCaption(item: OutlineItem, moment: PlaybackMoment): CaptionText {
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )
   const subject = findSubjectOfGroup({ ...item, facts, event: item.record.event }, moment) as CaptionSubject
-  return buildCaptionText(subject, moment)
+  return buildCaptionText({ ...subject, isStep: true }, moment)
 }
 
 function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
@@ -128,11 +129,13 @@ function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
  */
 function describeOutcome(frame: Frame): Partial<LessonStep> {
   if (frame.violation !== null) return toTitleAndText(describeSafetyViolation(frame.violation))
-  const [main, ...others] = describeClusterStatus(frame)
+  const [main, ...others] = describeClusterStatus(frame).map(({ claims, isIdle }) =>
+    (isIdle ? claims.slice(0, 1) : claims).map(formatClaim),
+  )
   if (main === undefined) return { title: t('The outcome') }
   return {
-    ...toTitleAndText([main.headline, main.detail, ...others.map(({ headline }) => headline)]),
-    notes: joinSentences(...others.flatMap(({ headline, detail }) => [headline, detail])),
+    ...toTitleAndText([...main, ...others.map(([headline = '']) => headline)]),
+    notes: joinSentences(...others.flat()),
   }
 }
 

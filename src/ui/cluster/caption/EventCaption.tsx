@@ -9,11 +9,17 @@ import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import type { CaptionText } from './caption-text.ts'
+import type { CaptionLessonId } from './status/problem.ts'
 import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
 
-const SESSIONS_LESSON_ID = 'carried-out-twice'
+const LESSON_LINK_LABELS: Readonly<Record<CaptionLessonId, string>> = {
+  'carried-out-twice': t('Learn about sessions'),
+  'partial-connectivity': t('Learn about partial connectivity'),
+  'timeout-too-short': t('Learn about timeouts'),
+  'two-ask-at-once': t('Learn about split votes'),
+}
 const LETTER_WIDTH_EM = 0.5
 /** A longer caption may not fit on a phone at the usual size. */
 const LONG_CAPTION_EM = 52
@@ -51,10 +57,7 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
   const text = useCaptionOrOpening()
   if (text === null) return <div className="live-caption-text" aria-busy="true" />
   const { headline, event, rule } = text
-  const detail =
-    text.isIdle && invitesAction
-      ? t('Its heartbeats (gray dots) reset the election timers (rings). Try sending a command.')
-      : text.detail
+  const detail = (invitesAction && text.invitation) || text.detail
   return (
     <div
       className="live-caption-text"
@@ -62,10 +65,10 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
     >
       <p>
         {hasHeadline && <b>{headline}</b>} <span>{detail}</span>
-        {text.namesDuplicate && invitesAction && (
+        {text.lesson !== undefined && invitesAction && (
           <>
             {' '}
-            <a href={lessonUrlFragment(SESSIONS_LESSON_ID)}>{t('Learn about sessions')}</a>
+            <a href={lessonUrlFragment(text.lesson)}>{LESSON_LINK_LABELS[text.lesson]}</a>
           </>
         )}
       </p>

@@ -44,7 +44,8 @@ function announceCaptions(run: Run, announce: (text: string) => void): () => voi
     if (firstEvent === seen.firstEvent && !followsEdit) return
     seen = { firstEvent, event: record?.event, epoch: frame?.epoch }
     const now = performance.now()
-    if (!playing || text === null || (!followsEdit && now - spokenAt < MIN_INTERVAL_MS)) return
+    if (!playing || text === null || text.isStatus || (!followsEdit && now - spokenAt < MIN_INTERVAL_MS))
+      return
     spokenAt = now
     announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
   }
@@ -55,8 +56,8 @@ function announceCaptions(run: Run, announce: (text: string) => void): () => voi
 /** Announces each caption about what is unsettled once, however often they take turns. Returns a function that stops. */
 function announceUnsettled(run: Run, announce: (text: string) => void): () => void {
   const spoken = new Set<string>()
-  return getCaptionStore(run).subscribe(({ firstEvent, text }, before) => {
-    if (firstEvent !== before.firstEvent) spoken.clear()
+  return getCaptionStore(run).subscribe(({ text }) => {
+    if (!text?.isStatus) spoken.clear()
     if (!text?.isStatus || text.isIdle || !run.state.getState().playing) return
     const sentences = joinSentences(text.headline, text.detail)
     if (!spoken.has(sentences)) announce(sentences)

@@ -70,7 +70,7 @@ test('a leader that hears no follower is not said to be unable to reach them', (
     detail: expect.stringMatching(
       inOrder(
         sourceText('onlyReaches', { server: 'S3', peers: 'S1 and S2', count: 2 }),
-        sourceText('healForMajority'),
+        sourceText('healToRejoin', { servers: 'S3' }),
       ),
     ),
     isCutOff: true,
@@ -85,7 +85,9 @@ test('a leader whose links are cut in opposite directions is said to reach one f
     scriptItemAtMs(1, expireElectionTimer(3)),
     ...faults,
   ]
-  const { detail } = captionAt({ ...LEADER_THAT_CANNOT_HEAR, script }, 1500)
+  const detail = [1500, 2700]
+    .map((ms) => captionAt({ ...LEADER_THAT_CANNOT_HEAR, script }, ms).detail)
+    .join(' ')
   expect(detail).toContain(sourceText('onlyReaches', { server: 'S3', peers: 'S1', count: 1 }))
   expect(detail).toContain(sourceText('onlyHears', { server: 'S3', peers: 'S2', count: 1 }))
 })

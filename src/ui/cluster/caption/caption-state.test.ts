@@ -1,175 +1,119 @@
-// Checks what the caption says at rest against the servers' whole logs, and tries out what it says would settle things.
+// Watches runs with faults at Auto speed. Every sentence about the state of the cluster must be true, its advice must
+// work, and elections that keep repeating must be explained.
 
-import fc from 'fast-check'
+import { range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { logIndex, millis } from '#core/base/ids.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
+import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
-import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
-import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
-import { type Act, crash, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
-import { World } from '#core/simulation/world.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
-import { describeClusterStatus } from './status/cluster-status.ts'
+import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
+import { ADVICE_ORACLES } from './testing/oracles/advice.ts'
+import { hasBugOrLostDisk, PREDICTIONS, STATE_ORACLES } from './testing/oracles/state.ts'
+import { type StatedValues, StateEvidence } from './testing/state-evidence.ts'
+import type { CaptionSample } from './testing/story/viewer.ts'
+import { watchRun } from './testing/watch-run.ts'
 
-/** A sentence's servers and commands in the order in which it names them, and the run at that time. */
-interface Evidence {
-  readonly servers: readonly number[]
-  readonly commands: readonly string[]
-  readonly world: World
-  /** Returns the run a little while after a command has been sent to the first of the servers. */
-  afterNextCommand(): World
-}
+const RUN_COUNT = byTestSize({ quick: 5, full: 150, long: 2000 })
+const ENDING_MS = 10_000
+const PATTERNS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther']
 
-const listCommands = (world: World, id: number) =>
-  world.hosts
-    .filter((host) => host.id === id)
-    .flatMap(({ server: { log } }) => entriesBetween(log, logIndex(1), lastIndex(log)))
-    .map(({ command, index, term }) => ({
-      name: 'value' in command ? `x←${command.value}` : '',
-      index,
-      term,
-    }))
-const has = (world: World, id: number, command: string) =>
-  listCommands(world, id).some(({ name }) => name === command)
-const isCommitted = (world: World, command: string) =>
-  world
-    .ids()
-    .flatMap((id) => listCommands(world, id))
-    .some(
-      ({ name, index, term }) =>
-        name === command &&
-        index <= world.committed &&
-        world.committedTerms.findLast((first) => first.index <= index)?.term === term,
-    )
-const hasReply = ({ clients }: World, name: string) =>
-  clients[0]?.done.some(
-    ({ command, result }) => 'value' in command && `x←${command.value}` === name && result !== null,
-  )
-const leads = ({ hosts }: World, id = 0) => hosts[id - 1]?.server.role === 'leader'
-const countReachable = ({ hosts, network }: World, id = 0) =>
-  hosts.filter((host) => host.up && !network.isCut(host.id, hosts[id - 1]?.id ?? host.id)).length
-const hasMajority = (world: World, id?: number) => 2 * countReachable(world, id) > world.hosts.length
-
-/** Whether a sentence is true, by its ID. */
-const ORACLES: Readonly<Record<string, (evidence: Evidence) => boolean>> = {
-  statusStray: ({ servers: [leader, ...holders], commands, world, afterNextCommand }) =>
-    leads(world, leader) &&
-    commands.every(
-      (command) =>
-        !isCommitted(world, command) &&
-        holders.every((id) => has(world, id, command) && !has(afterNextCommand(), id, command)),
-    ),
-  statusOldEntries: ({ commands, world, afterNextCommand }) =>
-    commands.every((command) => !isCommitted(world, command) && isCommitted(afterNextCommand(), command)),
-  statusUncommitted: ({ servers, commands, world }) =>
-    commands.every(
-      (command) => !isCommitted(world, command) && servers.every((id) => has(world, id, command)),
-    ),
-  statusMissing: ({ servers, commands, world }) =>
-    commands.every((command) => servers.every((id) => !has(world, id, command))),
-  statusNoReply: ({ commands, world }) => commands.every((command) => !hasReply(world, command)),
-  statusUndelivered: ({ commands, world }) =>
-    commands.every((command) => world.ids().every((id) => !has(world, id, command))),
-  statusCommittedWithoutReply: ({ commands, world }) =>
-    commands.every((command) => isCommitted(world, command) && !hasReply(world, command)),
-  statusLost: ({ commands, world }) =>
-    commands.every((command) => world.ids().every((id) => !has(world, id, command))),
-  statusRivalIsCutOff: ({ servers, world }) =>
-    servers.every((id) => leads(world, id) && hasMajority(world, id) === (id === servers.at(-1))),
-  statusServersCutOff: ({ servers: [leader, ...others], world }) =>
-    leads(world, leader) && others.every((id) => !hasMajority(world, id)),
-  statusServersStopped: ({ servers: [leader, ...others], world }) =>
-    leads(world, leader) && others.every((id) => !world.hosts[id - 1]?.up),
-  keepTimingOut: ({ servers, world, afterNextCommand }) =>
-    servers.every(
-      (id) =>
-        (afterNextCommand().hosts[id - 1]?.server.currentTerm ?? 0) >
-        (world.hosts[id - 1]?.server.currentTerm ?? 0),
-    ),
-}
-
-function simulate(setup: SimulationConfig, untilMs: number): World {
-  const world = new World(setup)
-  while (world.nextAt() <= millis(untilMs)) world.advance()
-  return world
-}
-
-const send = (server: number, value: number): Act => ({
-  kind: 'Command',
-  server,
-  command: { kind: 'Put', key: 'x', value: String(value) },
-  once: true,
-})
-const addAct = (setup: SimulationConfig, ms: number, act: Act) => ({
-  ...setup,
-  script: [...setup.script, scriptItemAt(ms, act)],
-})
-
-/** Runs in which commands, crashes and partitions hit a leader, at gaps that interrupt each stage of replication. */
-const runs = fc
-  .record({
-    servers: fc.constantFrom(3, 4, 5),
-    noOp: fc.constantFrom(false, false, true),
-    moves: fc.array(
-      fc.tuple(
-        fc.constantFrom('send', 'send', 'crash', 'restart', 'split', 'heal'),
-        fc.constantFrom(5, 15, 35, 500, 500),
+test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, async () => {
+  const runs = Object.entries(SCRIPTED_RUNS).map(([name, setup]) => ({
+    name,
+    setup,
+    samples: watchRun(setup, { stepMs: 1000 }),
+  }))
+  expect
+    .soft(
+      runs.flatMap(({ name, setup, samples }) =>
+        listFailures(setup, samples).map((text) => `${name}: ${text}`),
       ),
-      { minLength: 2, maxLength: 9 },
-    ),
-  })
-  .map(({ servers, noOp, moves }) => {
-    let [setup, ms] = [shortRun({ servers, settings: { noOp } }), 400]
-    for (const [i, [move, gapMs]] of moves.entries()) {
-      const { hosts } = simulate(setup, ms)
-      const leader = hosts.find(({ server }) => server.role === 'leader')?.id ?? 1
-      const acts: Record<typeof move, Act> = {
-        send: send(leader, i + 1),
-        crash: crash(leader),
-        restart: restart(hosts.find(({ up }) => !up)?.id ?? 1),
-        split: { kind: 'Partition', groups: [servers > 3 ? [leader, (leader % servers) + 1] : [leader]] },
-        heal: { kind: 'Heal' },
-      }
-      setup = addAct(setup, ms, acts[move])
-      ms += gapMs
-    }
-    return { setup, restMs: ms + 1000 }
-  })
+    )
+    .toEqual([])
 
-const RUN_COUNT = byTestSize({ quick: 15, full: 400, long: 4000 })
+  const reached = new Set(
+    runs.flatMap(({ samples }) => samples.flatMap(({ claims }) => claims.map(({ id }) => id))),
+  )
+  // Two leaders of which neither is cut off last only for a round trip.
+  expect.soft(Object.keys(STATE_ORACLES).filter((id) => !reached.has(id))).toEqual(['rivals'])
 
-test(`the caption at rest is true in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
-  const oracles = Object.entries(ORACLES).map(([id, isTrue]) => ({ id, isTrue, pattern: sourcePattern(id) }))
-  const reached = new Set<string>()
-  for (const { setup, restMs } of fc.sample(runs, { seed: FUZZ_SEED, numRuns: RUN_COUNT })) {
-    const world = simulate(setup, restMs)
-    const frame = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }).frameAt({
-      kind: 'time',
-      at: millis(restMs),
-      skip: null,
-    })
-    const captions = describeClusterStatus(frame)
-    for (const sentence of captions.flatMap(({ headline, detail }) => [
-      headline,
-      ...detail.split(/(?<=\.) /),
-    ])) {
-      const servers = (sentence.match(/(?<=S)\d/g) ?? []).map(Number)
-      const commands = sentence.match(/x←\d+/g) ?? []
-      const afterNextCommand = () =>
-        simulate(addAct(setup, restMs + 1, send(servers[0] ?? 1, 99)), restMs + 400)
-      for (const { id, isTrue } of oracles.filter(({ pattern }) => pattern.test(sentence))) {
-        reached.add(id)
-        expect(
-          isTrue({ servers, commands, world, afterNextCommand }),
-          `${sentence} ${JSON.stringify(setup.script)}`,
-        ).toBe(true)
-      }
+  const transcript = runs.map(({ name, samples }) => [name, ...listStateCaptions(samples)].join('\n  '))
+  await expect(`${transcript.join('\n\n')}\n`).toMatchFileSnapshot('testing/state-captions.txt')
+})
+
+test(`so is each in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
+  const failures = range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT).flatMap((seed) => {
+    const setup = createRandomRun(seed)
+    return listFailures(setup, watchRun(setup, { stepMs: 500 })).map((text) => `seed ${seed}: ${text}`)
+  })
+  expect(failures).toEqual([])
+})
+
+test.for([
+  ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
+  ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
+  ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
+] as const)('with %s, one caption names the cause and stays', ([name, ids]) => {
+  const captions = watchRun(SCRIPTED_RUNS[name], { stepMs: 1000 }).map(({ claims }) =>
+    claims.map(({ id }) => id).join(),
+  )
+  expect(new Set(captions.slice(-20))).toEqual(new Set([ids.join()]))
+})
+
+/** Lists the sentences that are false, each once, and says so if the run ends amid unexplained elections. */
+function listFailures(setup: SimulationConfig, samples: readonly CaptionSample[]): string[] {
+  const run = new StateEvidence(setup)
+  const checked = new Set<string>()
+  const failures = new Map<string, string>()
+  for (const { claims, eventCount, atMs } of samples) {
+    run.advanceTo(eventCount)
+    for (const claim of claims.filter(isStateClaim)) {
+      // Following advice is slow, so that is done once between two interventions.
+      const key = JSON.stringify([
+        claim.id,
+        claim.values,
+        claim.id in ADVICE_ORACLES ? run.world.scriptDone : eventCount,
+      ])
+      if (!checked.has(key) && !isTrue(claim, run))
+        failures.set(claim.id, `“${formatClaim(claim)}” at ${atMs} ms`)
+      checked.add(key)
     }
   }
-  expect(reached.size).toBeGreaterThanOrEqual(
-    byTestSize({ quick: 3, full: oracles.length, long: oracles.length }),
+  const ending = samples.filter(({ atMs }) => atMs >= (samples.at(-1)?.atMs ?? 0) - ENDING_MS)
+  const isExplained = ending.some(({ claims }) => claims.some(({ id }) => PATTERNS.includes(id)))
+  return [
+    ...failures.values(),
+    ...(isInTurmoil(run) && !isExplained ? ['the elections are not explained'] : []),
+  ]
+}
+
+const isStateClaim = (claim: Claim): claim is Claim & { id: StateClaimId } =>
+  claim.id !== null && claim.id in STATE_ORACLES
+
+function isTrue({ id, values }: Claim & { id: StateClaimId }, run: StateEvidence): boolean {
+  if (PREDICTIONS.includes(id) && hasBugOrLostDisk(run)) return false
+  return STATE_ORACLES[id](values as StatedValues, run)
+}
+
+/** Whether servers that can reach a majority have begun five terms since the last intervention, and keep doing so. */
+function isInTurmoil(run: StateEvidence): boolean {
+  const { now, settings, setup, scriptDone } = run.world
+  const since = Math.max(setup.script[scriptDone - 1]?.at ?? 0, now - 20 * settings.electionTimeoutMax)
+  const terms = run.promotions
+    .filter(({ id, role, at }) => role === 'candidate' && at > since && run.hasMajority(id))
+    .map(({ term }) => term)
+  const startsTerm = (later: StateEvidence) =>
+    later.promotions.some(({ id, role }) => role === 'candidate' && later.hasMajority(id))
+  const hasLastingLeader = run.leaders.some(
+    (id) => run.hasMajority(id) && run.server(id).currentTerm < (terms.at(-4) ?? 0),
   )
-})
+  return new Set(terms).size >= 5 && !hasLastingLeader && run.after().reaches(startsTerm, 2)
+}
+
+const listStateCaptions = (samples: readonly CaptionSample[]): Set<string> =>
+  new Set(
+    samples
+      .filter(({ claims }) => claims.some(isStateClaim))
+      .map(({ claims }) => claims.map(formatClaim).join(' ')),
+  )

@@ -1,3 +1,7 @@
+// Chooses what a caption is about. An event of the simulation reports facts, of which the *notable* ones are listed in
+// the debugger. *Key* events are the few at which Auto speed holds, in groups (see `engine/client/schedule`). When
+// they repeat too often it stops holding, and they count as *routine*.
+
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -25,10 +29,17 @@ export interface CaptionSubject {
   readonly neighbors: readonly FactRecord[]
   /** Set if `record` is one of many like it: for how much viewing time such routine work has been going on. */
   readonly routineMs?: number
+  /** Set if a step has stopped exactly at this event, which must then be described and not summarized. */
+  readonly isStep?: true
 }
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
 const ROUTINE_INTERVAL_MS = 3000
+
+/** Routine work takes over the caption once the latest group is this old. */
+const ROUTINE_DELAY_MS = 6000
+/** What happens this soon after a group is its consequence, and not routine work. */
+const AFTERMATH_MS = 3000
 
 const COMMAND_FATES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
@@ -48,19 +59,22 @@ export function findCaptionSubject(
 ): CaptionSubject | null {
   const latest = findLatestSubject(moment, schedule)
   const step = isPaused ? findEventJustShown(moment) : null
-  if (step !== null && (step.event !== latest?.record.event || latest.routineMs !== undefined))
-    return findSubjectOfStep(step, moment)
-  return latest ?? findSubjectWithoutKeyEvent(moment)
+  if (step === null) return latest ?? findSubjectWithoutKeyEvent(moment)
+  const isKeyEvent = latest?.record.event === step.event && latest.routineMs === undefined
+  return { ...(isKeyEvent ? latest : findSubjectOfStep(step, moment)), isStep: true }
 }
 
+/** Returns the subject during playback: the latest group of key events, unless routine work has gone on since. */
 function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): CaptionSubject | null {
   const group = schedule.findKeyEventGroup(moment.frame.eventCount)
-  const subject = group && (sampleRoutineEvent(group, moment) ?? findSubjectOfGroup(group, moment))
-  if (!group || !subject) return null
+  if (group === null) return null
+  const routine = sampleRoutineEvent(group, moment)
+  const subject = routine ?? findSubjectOfGroup(group, moment)
+  if (subject === null) return null
+  // Elections that cannot succeed are routine from the second one on.
   const repeat = findFirstFutileRepeat(moment.frame, schedule)
   if (repeat) return { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
-  if (subject.routineMs !== undefined) return subject
-  return { ...subject, neighbors: [...subject.neighbors, ...listInterruptedFates(group, moment)] }
+  return routine ?? { ...subject, neighbors: [...subject.neighbors, ...listInterruptedFates(group, moment)] }
 }
 
 /**
@@ -82,21 +96,22 @@ function findFirstFutileRepeat(frame: Frame, schedule: PlaybackSchedule): KeyEve
     const server = first && 'server' in first.fact ? frame.servers[first.fact.server - 1] : undefined
     return ELECTION_TOPICS.includes(topic) && server !== undefined && !canServerReachQuorum(frame, server)
   }
-  const newestFirst: KeyEventGroup[] = []
+  const futile: KeyEventGroup[] = []
   let group = schedule.findKeyEventGroup(frame.eventCount)
   while (group !== null && isFutile(group)) {
-    if (group.term !== undefined) newestFirst.push(group)
-    group = schedule.findKeyEventGroup(group.event)
+    futile.unshift(group)
+    group = schedule.findKeyEventGroup(group.event) // The one before it.
   }
-  return newestFirst.findLast(({ term = 0 }) => term > (newestFirst.at(-1)?.term ?? 0))
+  const firstTerm = futile.find(({ term }) => term !== undefined)?.term ?? Infinity
+  return futile.find(({ term }) => term !== undefined && term > firstTerm)
 }
 
 /** Returns the last event if its transition has finished and no simulated time has passed since. */
 const findEventJustShown = ({ frame, now, transition }: PlaybackMoment): DisplayedEvent | null =>
   transition === 1 && now === frame.at ? frame.lastEvent : null
 
-function findSubjectWithoutKeyEvent({ frame, facts, factCount }: PlaybackMoment): CaptionSubject | null {
-  const record = findCaptionFact({ facts, factsUpTo: () => factCount }, frame.eventCount)
+function findSubjectWithoutKeyEvent({ facts, factCount }: PlaybackMoment): CaptionSubject | null {
+  const record = findCaptionFact(facts, factCount)
   // What sets a scenario up, such as its sites, does not replace the opening caption.
   return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
 }
@@ -114,16 +129,16 @@ function findSubjectOfStep(step: DisplayedEvent, { facts, factCount }: PlaybackM
 function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): CaptionSubject | null {
   const { frame, facts, factCount } = moment
   const groupAgeMs = moment.ageOf(group.facts.findLast(({ event }) => event < frame.eventCount) ?? group)
-  if (groupAgeMs < 2 * ROUTINE_INTERVAL_MS) return null
+  if (groupAgeMs < ROUTINE_DELAY_MS) return null
   const sampleAgeMs = groupAgeMs % ROUTINE_INTERVAL_MS
   const count = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
-  const record = findCaptionFact({ facts, factsUpTo: () => Math.min(count, factCount) }, frame.eventCount)
-  if (record === null || groupAgeMs - moment.ageOf(record) < ROUTINE_INTERVAL_MS) return null
+  const record = findCaptionFact(facts, Math.min(count, factCount))
+  if (record === null || groupAgeMs - moment.ageOf(record) < AFTERMATH_MS) return null
   return {
     firstEvent: group.event,
     record,
     neighbors: [record],
-    routineMs: groupAgeMs - 2 * ROUTINE_INTERVAL_MS,
+    routineMs: groupAgeMs - ROUTINE_DELAY_MS,
   }
 }
 
@@ -135,36 +150,33 @@ export function findSubjectOfGroup(
   const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)
   const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
   const [first] = keys
-  // The sentence stays with what happened first, so that it can be read. A fault always gets its answer, though.
+  // The sentence stays with what happened first, so that it can be read. Of several faults, it shows the
+  // latest, because the user has just caused that one.
   const followsLatest = isFaultTopic(group.topic)
   const key = keys.findLast(
     (other) => followsLatest || (first !== undefined && canShareSentence(other, first)),
   )
   if (key === undefined) return null
-  // A bug or a lost disk explains the key event. A candidate that gives up its own election does not.
+  // A more important fact of the same event, such as a bug, becomes the headline. Adopting a term never does, because
+  // it only precedes the vote or the append that the group is about.
   const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')
   const record = pickRecord([key, ...others], facts, factCount)
   return record && { firstEvent: group.event, record, neighbors }
 }
 
 /**
- * Picks the most important thing that happened in the latest notable event, or `null` if there is none. Like changes
+ * Picks the most important thing that happened in the latest notable event, or `null` if there is none. Similar changes
  * made at the same instant are combined.
- * @param eventCount How many events have run.
+ * @param end How many of `facts` have happened.
  */
-export function findCaptionFact(
-  records: { readonly facts: readonly FactRecord[]; factsUpTo(eventCount: number): number },
-  eventCount: number,
-): FactRecord | null {
-  const { facts } = records
-  const end = records.factsUpTo(eventCount)
+export function findCaptionFact(facts: readonly FactRecord[], end: number): FactRecord | null {
   let last = end - 1
   while (last >= 0 && factImportance((facts[last] as FactRecord).fact) !== 'notable') last--
   const first = countLeadingMatches(facts, ({ event }) => event < (facts[last]?.event ?? 0))
   return pickRecord(facts.slice(first, last + 1), facts, end)
 }
 
-/** Returns the most important of `candidates`, combined with like changes among the first `count` facts. */
+/** Returns the most important of `candidates`, combined with similar changes among the first `count` facts. */
 function pickRecord(
   candidates: readonly FactRecord[],
   facts: readonly FactRecord[],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -8,9 +9,9 @@ import { createPlaybackMoment } from '#engine/client/run/moment.ts'
 import { MIN_SUBJECT_MS } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
-import { buildCaptionText } from './caption-text.ts'
+import { buildCaptionText, chooseCaption } from './caption-text.ts'
 
 const STEP_MS = 130
 
@@ -23,6 +24,7 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
     id: subject?.firstEvent,
     event: subject?.record.event,
     isAtEvent: moment.now === moment.frame.at && moment.transition === 1,
+    claims: subject === null ? [] : chooseCaption(subject, moment).claims,
     text: subject && buildCaptionText(subject, moment),
   }
 }
@@ -43,10 +45,10 @@ const listHeadlines = (scenario: Scenario) => [
   ...new Set(play(scenario).shown.map(({ text }) => text?.headline)),
 ]
 
-/** Checks a sentence about who leads against the servers' own roles. */
-function checkLeadership(headline: string, { servers, cuts }: Frame): void {
-  const leaders = servers.filter(({ role, state }) => role === 'leader' && state !== 'down')
-  const names = leaders.map(({ id }) => `S${id}`)
+/** Checks a sentence about who leads against the servers' own roles, also while the membership changes. */
+function checkLeadership({ id, values }: Claim, { servers, cuts }: Frame): void {
+  const leaders = servers.filter(({ role, state }) => role === 'leader' && state === 'up')
+  const names = leaders.map(({ id }) => id)
   const isHeardByMajority = leaders.map(({ id, members: { voters, next } }) =>
     [voters, next ?? voters].every((set) => {
       const heard = set.filter(
@@ -57,12 +59,10 @@ function checkLeadership(headline: string, { servers, cuts }: Frame): void {
       return 2 * heard.length > set.length
     }),
   )
-  const named = headline.match(/S\d/g) ?? []
-  if (sourcePattern('statusNoLeader').test(headline) || sourcePattern('statusRivals').test(headline))
-    expect(named).toEqual(names)
-  if (sourcePattern('statusLeads').test(headline)) expect([named, isHeardByMajority]).toEqual([names, [true]])
-  if (sourcePattern('statusCutOff').test(headline))
-    expect([named, isHeardByMajority]).toEqual([names, [false]])
+  const named = [values.servers ?? values.server ?? []].flat()
+  if (id === 'noLeader' || id === 'rivals') expect(named).toEqual(names)
+  if (id === 'leads') expect([named, isHeardByMajority]).toEqual([names, [true]])
+  if (id === 'leadsWithoutMajority') expect([named, isHeardByMajority]).toEqual([names, [false]])
 }
 
 const SCENARIO_IDS = byTestSize({
@@ -89,7 +89,7 @@ test.for(SCENARIO_IDS)(
       if (isStep) expect([paused.event, paused.text?.isStatus]).toEqual([frame.eventCount - 1, undefined])
       else expect(paused.text, `at ${viewingMs} ms`).toEqual(text)
     }
-    for (const { text, frame } of shown) checkLeadership(text?.headline ?? '', frame)
+    for (const { claims, frame } of shown) for (const claim of claims) checkLeadership(claim, frame)
   },
 )
 

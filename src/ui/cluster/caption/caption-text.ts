@@ -1,11 +1,11 @@
-import { formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
   describeEventWithoutFacts,
   describeFact,
   listClaimsWithoutFacts,
   listFactClaims,
 } from '#content/narration/facts/describe-fact.ts'
-import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
+import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import { describeDuration, type EventSentence, formatSentenceParts } from '#content/narration/sentence.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -17,36 +17,46 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import {
   ELECTION_TOPICS,
   findKeyEventSubject,
+  isUserCommandMilestone,
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { describeSubject } from './describe-subject.ts'
-import { describeClusterStatus } from './status/cluster-status.ts'
+import { type Caption, describeClusterStatus, describeRepeatedElections } from './status/cluster-status.ts'
+import { describeObstacle } from './status/election-causes.ts'
 import { isElectionDue } from './status/unsettled.ts'
 
 /** The text of the caption below the ring. */
-export interface CaptionText {
+export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   /** The main sentence. It is in the past tense if it may no longer be true. */
   readonly headline: string
   /** What follows the headline: what else happened with it, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
+  /** In an idle cluster, what a view with the controls shows in place of the empty `detail`. */
+  readonly invitation?: string
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
   /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
   readonly rule: string | null
-  /** Set if the sentences describe the state of the cluster, because the event is old or routine. */
-  readonly isStatus?: true
-  /** Set if that state is one leader with a quorum, and nothing unsettled. */
-  readonly isIdle?: true
-  /** Whether that state includes a leader or a candidate that lacks a quorum. */
-  readonly isCutOff?: boolean
-  /** Set if the sentences name a duplicate, which the lesson on client sessions explains. */
-  readonly namesDuplicate?: true
 }
 
-/** A caption without its technical line. */
-type CaptionSentences = Omit<CaptionText, 'event' | 'rule'>
+/** The caption of one moment, before it is translated. */
+export interface ChosenCaption extends Caption {
+  /** Set if the sentences describe the state of the cluster, because the event is old or routine. */
+  readonly isStatus?: true
+}
+
+/** Where a run comes from, which limits what can be said about it. */
+interface RunSource {
+  /** A trace may not show every server's role, so its caption never describes the whole cluster. */
+  readonly isTrace?: boolean
+  /** Raft's guarantees are not promised for the user's own program, nor for a trace. */
+  readonly hasProgram?: boolean
+  /** A timeout that a lesson has scripted is not said to be forced. */
+  readonly isScripted?: boolean
+}
 
 /** The viewing time after which a caption gives way to the state of the cluster, if it still holds and if not. */
 const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
@@ -67,45 +77,78 @@ const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   'gaveUp',
 ]
 
-/**
- * Returns the caption for a subject as it is true at a moment. Once nothing new has happened for a while, it says who
- * leads or what is still unsettled instead.
- * @param options.isTrace A trace may not show every server's role, so its caption never describes the whole cluster.
- * @param options.hasProgram Raft's guarantees are not promised for the user's own program, nor for a trace.
- * @param options.isScripted A timeout that a lesson has scripted is not said to be forced.
- */
+/** Of what happens while elections keep repeating, only these and the user's own commands get a caption. */
+const TOLD_AMID_ELECTIONS: readonly (KeyEventTopic | undefined)[] = [
+  'violation',
+  'erasure',
+  'lostWrite',
+  'duplicate',
+]
+
+/** Returns the caption that `chooseCaption` picks, in the user's language and with its technical line. */
 export function buildCaptionText(
   subject: CaptionSubject,
   moment: PlaybackMoment,
-  { isTrace = false, hasProgram = false, isScripted = false } = {},
+  source: RunSource = {},
 ): CaptionText {
-  const { record, neighbors } = subject
-  if (!('fact' in record))
-    return { ...describeRoutineEvent(record), detail: formatNoQuorumWarning(moment.frame) ?? '' }
-  const restMs = isTrace ? 0 : measureRest(record, subject, moment)
-  const turns = restMs > 0 ? listCaptionsAtRest(moment, hasProgram) : []
-  const omitted = [
-    ...(isTrace || hasProgram ? ['neverLost'] : []),
-    ...(isScripted ? ['wasForcedToTimeOut'] : []),
-  ]
-  const status = turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
+  const { claims, ...caption } = chooseCaption(subject, moment, source)
+  const [headline = '', ...details] = claims.map(formatClaim)
+  const { record } = subject
+  const sentence = 'fact' in record ? describeFact(record.fact) : describeRoutineEvent(record).sentence
+  const rest = joinSentences(...details)
   return {
-    ...(status ? { ...status, isStatus: true } : describeEvents(record, neighbors, moment, omitted)),
-    ...formatTechnicalLine(record.at, describeFact(record.fact)),
+    ...caption,
+    headline,
+    ...(caption.isIdle ? { detail: '', invitation: rest } : { detail: rest }),
+    ...formatTechnicalLine(record.at, sentence),
   }
 }
 
+/**
+ * Returns the sentences about a subject, as they are true at a moment. While elections keep repeating, they name the
+ * cause instead. Once nothing new has happened for a while, they say who leads or what is still unsettled.
+ */
+export function chooseCaption(
+  subject: CaptionSubject,
+  moment: PlaybackMoment,
+  source: RunSource = {},
+): ChosenCaption {
+  const { record, neighbors } = subject
+  if (!('fact' in record)) {
+    const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
+    return { claims: claims.filter((claim) => claim !== null) }
+  }
+  const status = source.isTrace || subject.isStep ? undefined : chooseStatus(record, subject, moment, source)
+  return status ? { ...status, isStatus: true } : describeEvents(record, neighbors, moment, source)
+}
+
+/** Returns the caption about the state of the cluster whose turn it is, or `undefined` while the subject is news. */
+function chooseStatus(
+  record: FactRecord,
+  subject: CaptionSubject,
+  moment: PlaybackMoment,
+  source: RunSource,
+): Caption | undefined {
+  const restMs = measureRest(record, subject, moment)
+  const repeatedElections = describeRepeatedElections(moment.frame)
+  if (repeatedElections !== null)
+    return restMs <= 0 && subject.neighbors.some(isToldAmidElections) ? undefined : repeatedElections
+  if (restMs <= 0) return undefined
+  const turns = listCaptionsAtRest(moment, source)
+  return turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
+}
+
+const isToldAmidElections = (record: FactRecord): boolean =>
+  isUserCommandMilestone(record.fact) || TOLD_AMID_ELECTIONS.includes(findKeyEventSubject([record])?.topic)
+
 /** The user's duplicate stays in the caption until the next commit, so that there is time to follow its link. */
-function listCaptionsAtRest(moment: PlaybackMoment, hasProgram: boolean): CaptionSentences[] {
-  const statuses = describeClusterStatus(moment.frame, { hasProgram })
+function listCaptionsAtRest(moment: PlaybackMoment, source: RunSource): Caption[] {
+  const statuses = describeClusterStatus(moment.frame, source)
   const latest = moment.facts
     .slice(Math.max(0, moment.factCount - MAX_LOOKBACK), moment.factCount)
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
   if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
-  return [
-    describeEvents(latest, [latest], moment, hasProgram ? ['neverLost'] : []),
-    ...statuses.filter(({ isIdle }) => !isIdle),
-  ]
+  return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]
 }
 
 /** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */
@@ -122,24 +165,33 @@ function measureRest(
   return ageMs - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
 }
 
-/**
- * A lost majority matters more than the reason for an event, but not more than what else happened.
- * @param omittedReasons The IDs of the claims that are not given as a reason.
- */
+/** A lost majority matters more than the reason for an event, but not more than what else happened. */
 function describeEvents(
   record: FactRecord,
   neighbors: readonly FactRecord[],
   moment: PlaybackMoment,
-  omittedReasons: readonly (string | null)[],
-): CaptionSentences {
+  source: RunSource,
+): Caption {
   const { statements, detail } = describeSubject(record, neighbors, moment)
-  const [headline = '', ...rest] = statements.map(formatClaim)
-  const reason = detail && !omittedReasons.includes(detail.id) ? formatClaim(detail) : ''
+  const reason = findNoQuorumWarning(moment.frame) ?? findElectionCause(record, moment.frame) ?? detail
   return {
-    headline,
-    detail: joinSentences(...rest, formatNoQuorumWarning(moment.frame) ?? reason),
-    ...(statements.some(({ id }) => id === 'committedAgain') && { namesDuplicate: true }),
+    claims: reason && canBeSaid(reason, source) ? [...statements, reason] : statements,
+    ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
   }
+}
+
+/** Says what was in the way, if a record is of a timer that ran out. */
+function findElectionCause(record: FactRecord, { diagnosis }: Frame): Claim | null {
+  const { fact } = record
+  const isTimeout = fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted'
+  return isTimeout && diagnosis?.obstacle && diagnosis.term === fact.term
+    ? describeObstacle(diagnosis.obstacle)
+    : null
+}
+
+function canBeSaid({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {
+  if (id === 'neverLost') return !isTrace && !hasProgram
+  return !(id === 'wasForcedToTimeOut' && isScripted)
 }
 
 const formatTechnicalLine = (
@@ -151,11 +203,9 @@ const formatTechnicalLine = (
 })
 
 /** Describes an event that only a step stops at, such as a heartbeat or the reply to one. */
-function describeRoutineEvent({ at, what, facts: [fact] }: DisplayedEvent): Omit<CaptionText, 'detail'> {
+function describeRoutineEvent({ what, facts: [fact] }: DisplayedEvent) {
   // A trace has no `what`, but each of its events has a fact.
-  const [sentence, { statement }] =
-    fact === undefined && what !== undefined
-      ? [describeEventWithoutFacts(what), listClaimsWithoutFacts(what)]
-      : [describeFact(fact as Fact), listFactClaims(fact as Fact)]
-  return { headline: formatClaim(statement), ...formatTechnicalLine(at, sentence) }
+  return fact === undefined && what !== undefined
+    ? { sentence: describeEventWithoutFacts(what), statement: listClaimsWithoutFacts(what).statement }
+    : { sentence: describeFact(fact as Fact), statement: listFactClaims(fact as Fact).statement }
 }

@@ -34,13 +34,17 @@ test.each([
   ['twoServersAreAdded', 100, { kind: 'ServersAdded', servers: [4, 5] }],
 ] as const)('the caption of %s at %i ms names the whole action', (name, ms, fact) => {
   const { records, eventCount } = openAt(name, ms)
-  const record = findCaptionFact(records, eventCount)
+  const record = findCaptionFact(records.facts, records.factsUpTo(eventCount))
   expect(record).toMatchObject({ event: eventCount - 1, fact })
   // During playback, the search starts before the action.
-  expect(findCaptionFact(records, eventCount)).toBe(record)
+  expect(findCaptionFact(records.facts, records.factsUpTo(eventCount))).toBe(record)
 })
 
 test('halfway through an action, the caption names only what has happened', () => {
   const { records, eventCount } = openAt('linkIsSetBothWays', 100)
-  expect(findCaptionFact(records, eventCount - 1)?.fact).toEqual({ kind: 'LinkCut', from: 1, to: 2 })
+  expect(findCaptionFact(records.facts, records.factsUpTo(eventCount - 1))?.fact).toEqual({
+    kind: 'LinkCut',
+    from: 1,
+    to: 2,
+  })
 })

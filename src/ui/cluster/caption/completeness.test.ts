@@ -1,6 +1,7 @@
 // The other tests check that what the captions say is true. These check that what matters is said.
 
 import { describe, expect, test } from 'vitest'
+import type { Claim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -16,8 +17,8 @@ import {
   TIMINGS,
   watchSequence,
 } from './testing/story/sequences.ts'
+import { makesStatement } from './testing/story/statements.ts'
 import type { CaptionSample, Viewing } from './testing/story/viewer.ts'
-import { buildWordingPattern } from './testing/story/wordings.ts'
 
 const BREADTH = byTestSize({ quick: 1, full: 2, long: Infinity })
 /** A sample leaves out the short sequences, with which its long ones begin. */
@@ -52,31 +53,36 @@ describe('the oracle', () => {
     watchSequence({ servers, presses: buttons.map((button) => ({ afterMs: 20_000, button })) })
 
   /** Lists the kinds of omission in a viewing whose captions have been rewritten. */
-  function listOmittedKinds({ scenario, samples }: Viewing, rewrite: (sample: CaptionSample) => string) {
-    const rewritten = samples.map((sample) => ({ ...sample, text: rewrite(sample) }))
+  function listOmittedKinds(
+    { scenario, samples }: Viewing,
+    rewrite: (sample: CaptionSample) => readonly Claim[],
+  ) {
+    const rewritten = samples.map((sample) => ({ ...sample, claims: rewrite(sample) }))
     return listOmissions({ scenario, samples: rewritten }).map(({ kind }) => kind)
   }
 
   test('notices a caption that is removed, too brief, too late or about another server', async () => {
     const viewing = await watch([CRASH])
-    const crash = buildWordingPattern({ kind: 'crash', server: 'S3' })
-    const told = viewing.samples.find(({ text }) => crash.test(text)) as CaptionSample
-    const listOmittedIfShown = (fromMs: number, toMs: number, sentence = told.text) =>
+    const crash = { kind: 'crash', server: 'S3' } as const
+    const told = viewing.samples.find(({ claims }) => makesStatement(claims, crash)) as CaptionSample
+    const listOmittedIfShown = (fromMs: number, toMs: number, claims = told.claims) =>
       listOmittedKinds(viewing, ({ atMs }) =>
-        atMs >= told.atMs + fromMs && atMs < told.atMs + toMs ? sentence : '',
+        atMs >= told.atMs + fromMs && atMs < told.atMs + toMs ? claims : [],
       )
     expect(listOmittedIfShown(0, 2000)).not.toContain('crash')
-    expect(listOmittedIfShown(0, 2000, '')).toContain('crash')
+    expect(listOmittedIfShown(0, 2000, [])).toContain('crash')
     expect(listOmittedIfShown(0, 600)).toContain('crash')
     expect(listOmittedIfShown(6000, 8000)).toContain('crash')
-    expect(listOmittedIfShown(0, 2000, told.text.replace('S3', 'S1'))).toContain('crash')
+    const aboutS1 = told.claims.map((claim) => ({ ...claim, values: { server: serverId(1) } }))
+    expect(listOmittedIfShown(0, 2000, aboutS1)).toContain('crash')
   })
 
   test('wants a remedy with an explanation', async () => {
     const viewing = await watch([CRASH, SEND])
-    const explanation = 'S3 lacks x←1.'
-    expect(listOmittedKinds(viewing, () => explanation)).toContain('suggestRestart')
-    expect(listOmittedKinds(viewing, () => `${explanation} Restart it.`)).not.toContain('suggestRestart')
+    const withoutRemedy = ({ claims }: CaptionSample) =>
+      claims.filter(({ id }) => id !== 'bringBackToCatchUp')
+    expect(listOmittedKinds(viewing, withoutRemedy)).toEqual(['suggestRestart'])
+    expect(listOmittedKinds(viewing, ({ claims }) => claims)).toEqual([])
   })
 
   test.each([
@@ -86,7 +92,7 @@ describe('the oracle', () => {
     ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
     ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
   ])('without captions, reports: %s', { tags: 'slow' }, async (kinds, servers, buttons) => {
-    const omitted = listOmittedKinds(await watch(buttons, servers), () => '')
+    const omitted = listOmittedKinds(await watch(buttons, servers), () => [])
     expect(omitted).toEqual(expect.arrayContaining(kinds.split(' ')))
   })
 

@@ -62,7 +62,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     { first: 'head', columns: 4 },
     {} as RunRecordsDelta,
   )
-  const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.eventCount) as FactRecord
+  const record = findCaptionFact(facts, facts.length) as FactRecord
   const { headline, detail } = buildEventCaptionText(record, frame)
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
 }

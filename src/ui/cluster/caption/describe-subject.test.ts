@@ -16,7 +16,7 @@ import {
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
-import { buildCaptionText } from './caption-text.ts'
+import { buildCaptionText, chooseCaption } from './caption-text.ts'
 
 function captionAt(setup: SimulationConfig, ms: number) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
@@ -24,7 +24,7 @@ function captionAt(setup: SimulationConfig, ms: number) {
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
   const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
-  return buildCaptionText(subject, moment)
+  return { ...buildCaptionText(subject, moment), claims: chooseCaption(subject, moment).claims }
 }
 
 const send = (server: number, value: number): Act => ({
@@ -78,7 +78,7 @@ test.for([
     expect(captionAt(run, ms)).toMatchObject({
       headline: sourceText('isCommittedTwice', { command: 'x←1', copyCount: 2 }),
       detail: sourceText('duplicateLacksSession'),
-      namesDuplicate: true,
+      lesson: 'carried-out-twice',
     })
 })
 
@@ -105,7 +105,7 @@ test('a command whose retry went astray is still known to be committed', () => {
     [130, send(1, 1), timeOut(2)],
     [300, restart(1)],
   )
-  expect(captionAt(run, 2000).headline).toMatch(sourcePattern('statusCommittedWithoutReply'))
+  expect(captionAt(run, 2000).claims[0]?.id).toBe('committedWithoutReply')
 })
 
 test('an equal command that follows the reply is no duplicate', () => {
@@ -148,19 +148,20 @@ test('a commit is still told if the user acts at that very moment', () => {
 
 test('a stray entry is explained at rest', () => {
   const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, send(1, 1), timeOut(2)], [200, { kind: 'Heal' }])
-  const { headline, detail } = captionAt(run, 2000)
-  expect(headline).toBe(sourceText('statusStray', { leader: 'S2', commands: 'x←1', count: 1, servers: 'S1' }))
-  expect(detail).toContain(sourceText('nextCommandReplaces', { count: 1 }))
+  expect(captionAt(run, 1200).claims).toMatchObject([
+    { id: 'strayCommands', values: { leader: 2, servers: [1], count: 1 } },
+    { id: null },
+    { id: 'nextCommandReplaces' },
+  ])
 })
 
 test('a server that is down and cut off needs more than a restart', () => {
   const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, crash(1), timeOut(2)], [100, send(2, 1)])
-  expect(captionAt(run, 2000).detail).toContain(sourceText('healAndRestart', { servers: 'S1' }))
+  expect(captionAt(run, 2000).claims.at(-1)).toMatchObject({ id: 'healAndRestart', values: { servers: [1] } })
 })
 
 test('steady load is summarized, but a command of the user’s is still followed to its commit', () => {
   const run = shortRun({ settings: { clientRate: 20 } }, ELECT_S1, [2025, send(1, 77)])
-  for (const ms of [1500, 1725, 1910])
-    expect(captionAt(run, ms).headline).toMatch(sourcePattern('statusWorkload'))
+  for (const ms of [1500, 1725, 1910]) expect(captionAt(run, ms).claims[0]?.id).toBe('workload')
   expect(captionAt(run, 2056).headline).toBe(sourceText('commandIsCommitted', { command: 'x←77' }))
 })

@@ -7,6 +7,8 @@ import type { CommitRecoveryPlan } from '#analysis/ask/commit-recovery.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { analyzeEntryLoss } from '#analysis/ask/loss.ts'
 import { summarizeCluster } from '#analysis/queries/world.ts'
+import { formatClaim } from '#content/narration/facts/claim.ts'
+import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,
@@ -17,7 +19,6 @@ import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
-import { formatNoQuorumWarning } from '#content/narration/quorum.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -197,7 +198,8 @@ function checkChipsAndStatus(run: OracleRun, checker: VerdictChecker): VoterSets
     )
   }
 
-  const line = formatNoQuorumWarning(frame) ?? ''
+  const warning = findNoQuorumWarning(frame)
+  const line = warning === null ? '' : formatClaim(warning)
   checker.check('standstill', (line === '') === isMajority(members, run.isRunning), line)
   checker.checkSentences(line, STATUS_ORACLES, { run, members })
   return members

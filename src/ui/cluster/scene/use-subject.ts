@@ -36,7 +36,7 @@ export function useSubject(): Subject {
   const isAtStep = useIsAtStep()
   const record = useRunState(({ frame, playing }) => {
     if (playing || frame === null || isAtStep) return null
-    const found = findCaptionFact(run.records, frame.eventCount)
+    const found = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
     return found?.event === frame.eventCount - 1 ? found : null
   })
   const deciding = useDecidingRule()

@@ -6,49 +6,82 @@ import {
   canServerReachQuorum,
   clusterConfiguration,
   compareLogRecency,
+  listLeaders,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { joinSentences } from '#core/i18n/join.ts'
+import { type Claim, remark } from '#content/narration/facts/claim.ts'
+import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { describeLoss, describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
-import { type Cluster, FINDINGS_PER_CAPTION, type Problem } from './problem.ts'
+import type { Cluster, Problem } from './problem.ts'
 import { listProblemsUnderLeader } from './replication.ts'
 
-/** One caption about the state of a cluster. */
-export interface ClusterStatus {
-  readonly headline: string
-  /** May be empty. */
-  readonly detail: string
-  /** Set if one leader has a quorum, and nothing is unsettled. */
+/** The sentences of one caption. */
+export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
+  /** The first is the headline. */
+  readonly claims: readonly Claim[]
+  /** Set if one leader has a quorum, and nothing is unsettled. The rest of `claims` then invites the user to act. */
   readonly isIdle?: true
-  /** Whether it is about a leader or a candidate that lacks a quorum. */
-  readonly isCutOff?: boolean
 }
+
+/** With the headline, this many sentences come to about 25 words. */
+const DETAILS_PER_CAPTION = 2
 
 /**
  * Returns the captions that explain what is unsettled, most important first, or else one that says who leads. Returns
- * none while a leader is paused, which is too uncertain a state to sum up.
+ * none while the leadership is in doubt, which is too uncertain a state to sum up.
  * @param options.hasProgram Whether the servers run the user's own program, about which nothing is predicted.
  */
-export function describeClusterStatus(frame: Frame, { hasProgram = false } = {}): ClusterStatus[] {
-  const { servers, safety } = frame
-  if (servers.some(({ role, state }) => role === 'leader' && state === 'paused')) return []
+export function describeClusterStatus(frame: Frame, { hasProgram = false } = {}): Caption[] {
+  const repeatedElections = describeRepeatedElections(frame)
+  if (repeatedElections !== null) return [repeatedElections]
+  const { servers } = frame
   const leader = findUnchallengedLeader(frame)
+  if (isLeadershipInDoubt(frame, leader)) return []
   const memberIds = listMembers(clusterConfiguration(servers))
   const cluster: Cluster = {
     frame,
     members: servers.filter(({ id }) => memberIds.includes(id)),
     reference: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
-    isSound: !hasProgram && !safety.hasHadUnsafeSetting && safety.brokenAssumption === null,
+    isSound: !hasProgram && doGuaranteesHold(frame),
   }
   const problems = addMissingReplies(
     leader ? listProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],
     cluster,
   )
-  if (problems.length === 0) return [{ headline: describeLeadership(frame), detail: '', isIdle: true }]
-  return problems.flatMap(splitIntoCaptions)
+  return problems.length === 0 ? [describeQuietCluster(cluster)] : problems.flatMap(splitIntoCaptions)
+}
+
+/** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
+export function describeRepeatedElections(frame: Frame): Caption | null {
+  const cause = frame.diagnosis?.standingCause
+  const problem = cause && doGuaranteesHold(frame) ? describeStandingCause(cause, frame) : null
+  return problem && (splitIntoCaptions(problem)[0] ?? null)
+}
+
+const doGuaranteesHold = ({ safety }: Frame): boolean =>
+  !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
+
+/** Whether a paused leader has no successor yet, or a leader with a quorum is about to be deposed. */
+function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
+  const isAble = (leader: ServerViewModel) => leader.state === 'paused' || canServerReachQuorum(frame, leader)
+  return listLeaders(frame.servers).some(
+    (leader) => isAble(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
+  )
+}
+
+function describeQuietCluster({ frame, members }: Cluster): Caption {
+  const headline = describeLeadership(frame)
+  const loss = describeLoss(frame)
+  if (loss.length > 0 || runningLeaders(frame.servers).length > 1) return { claims: [headline, ...loss] }
+  const explanation = stateClaim(
+    members.length === 1 ? 'isOwnMajority' : 'heartbeatsResetTimers',
+    headline.values,
+  )
+  return { claims: [headline, explanation, remark('Try sending a command.')], isIdle: true }
 }
 
 /** Returns the leader that can reach a quorum, unless it is about to be deposed. */
@@ -64,10 +97,19 @@ const findUnchallengedLeader = (frame: Frame): ServerViewModel | undefined =>
       ),
   )
 
-function splitIntoCaptions({ headline, findings = [], remedy, isCutOff = false }: Problem): ClusterStatus[] {
-  return range(0, Math.max(1, findings.length), FINDINGS_PER_CAPTION).map((first) => ({
-    headline,
-    detail: joinSentences(...findings.slice(first, first + FINDINGS_PER_CAPTION), remedy),
+/** The first caption has the main finding and the remedy. Further findings follow, with the remedy again if it fits. */
+function splitIntoCaptions({
+  headline,
+  findings = [],
+  remedy,
+  isCutOff = false,
+  lesson,
+}: Problem): Caption[] {
+  const advice = remedy === null ? [] : [remedy]
+  const details = findings.toSpliced(1, 0, ...advice)
+  return range(0, Math.max(1, details.length), DETAILS_PER_CAPTION).map((first) => ({
+    claims: [...new Set([headline, ...details.slice(first), ...advice])].slice(0, 1 + DETAILS_PER_CAPTION),
     isCutOff,
+    ...(lesson && { lesson }),
   }))
 }

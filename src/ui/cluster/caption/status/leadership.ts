@@ -7,96 +7,93 @@ import {
   listOneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { describeOneWayLinks } from '#content/narration/one-way-links.ts'
-import { describeRunningVoterShortage } from '#content/narration/quorum.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import { type Claim, remark } from '#content/narration/facts/claim.ts'
+import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
+import { describeLoss } from './election-causes.ts'
 import { describeLogs } from './log-differences.ts'
 import { type Cluster, listCommands, nameServers, type Problem } from './problem.ts'
 import { listVotersWithoutLeader } from './unsettled.ts'
 
 /** Says in one sentence who leads, and whether with a majority. */
-export function describeLeadership(frame: Frame): string {
+export function describeLeadership(frame: Frame): Claim {
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders
-  if (leader === undefined)
-    return findRunningVoterShortage(frame) === null && !canElectLeader(frame)
-      ? t('There is no leader, and no server can reach a majority.')
-      : t(/* id: statusNoLeader */ 'There is no leader.')
-  if (leaders.length > 1 && !leaders.some((other) => canServerReachQuorum(frame, other)))
-    return t('{servers} each act as leader, but cannot reach a majority.', nameServers(leaders))
+  if (leader === undefined) {
+    const isPartitioned = findRunningVoterShortage(frame) === null && !canElectLeader(frame)
+    return stateClaim(isPartitioned ? 'noLeaderAndNoMajority' : 'noLeader')
+  }
+  const hasMajority = leaders.some((server) => canServerReachQuorum(frame, server))
   if (leaders.length > 1)
-    return t(/* id: statusRivals */ '{servers} each think they are the leader.', nameServers(leaders))
-  const server = formatNodeName(leader.id)
-  if (canServerReachQuorum(frame, leader))
-    return t(/* id: statusLeads */ '{server} leads the cluster.', { server })
-  return listOneWayLinks(frame).length === 0
-    ? t(/* id: statusCutOff */ '{server} leads, but it cannot reach a majority.', { server })
-    : t(/* id: statusOneWay */ '{server} leads, but it cannot exchange messages with a majority.', { server })
+    return stateClaim(hasMajority ? 'rivals' : 'rivalsWithoutMajority', nameServers(leaders))
+  const values = { server: leader.id }
+  if (hasMajority) return stateClaim('leads', values)
+  return stateClaim(listOneWayLinks(frame).length === 0 ? 'leadsWithoutMajority' : 'leadsOneWay', values)
 }
 
 /** Explains a cluster in which no leader can commit. That holds up every command. */
 export function describeLackOfLeader(cluster: Cluster): Problem {
   const { frame, members, reference } = cluster
-  const shortage = findRunningVoterShortage(frame)
-  const oneWay = listOneWayLinks(frame).map(describeOneWayLinks)
   const logs = describeLogs(members, cluster, Math.min(frame.committed, reference.lastIndex))
   return {
     headline: describeLeadership(frame),
-    findings: [
-      ...(shortage === null ? oneWay : [describeRunningVoterShortage(shortage, frame.servers.length)]),
-      ...describeFutileElections(cluster),
-      ...logs.findings,
-    ],
+    findings: [...explainLackOfMajority(frame), ...describeFutileElections(cluster), ...logs.findings],
     commands: listCommands(listUnansweredCommands(frame.clients)),
     remedy: suggestWayToMajority(frame),
-    isCutOff:
-      oneWay.length > 0 ||
-      runningLeaders(frame.servers).some((leader) => !canServerReachQuorum(frame, leader)),
+    isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,
   }
 }
 
-function suggestWayToMajority(frame: Frame): string {
-  const shortage = findRunningVoterShortage(frame)
-  if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
-  const hasLeader = runningLeaders(frame.servers).length > 0
-  if (frame.cuts.length > 0 && (hasLeader || !canElectLeader(frame))) return suggestHealing(frame)
-  // A bug may do without a majority.
-  if (frame.safety.hasHadUnsafeSetting) return ''
-  return hasLeader
-    ? t('A leader needs a majority to commit a command.')
-    : t('Elections repeat until a candidate gets the votes of a majority.')
+const listLeadersWithoutQuorum = (frame: Frame) =>
+  runningLeaders(frame.servers).filter((leader) => !canServerReachQuorum(frame, leader))
+
+function explainLackOfMajority(frame: Frame): Claim[] {
+  const running = findRunningVoterShortage(frame)
+  if (running === null) return [...describeOneWayLinks(frame), ...describeLoss(frame)]
+  const { count, needed } = running
+  return [
+    stateClaim('tooFewUp', { members: { ...running, serverCount: frame.servers.length }, count, needed }),
+  ]
 }
 
-function suggestRestarting(count: number, { servers, cuts }: Frame): string {
-  if (servers.some(({ state }) => state === 'paused'))
-    return t('Resume or restart servers to restore the majority.')
-  return cuts.length === 0
-    ? t(
-        /* id: restartForMajority */ 'Restart {count, plural, one {a server} other {# servers}} to restore the majority.',
-        { count },
-      )
-    : t('Restart {count, plural, one {a server} other {# servers}} and heal the network.', { count })
+const describeOneWayLinks = (frame: Frame): Claim[] =>
+  listOneWayLinks(frame).flatMap(({ server, ...peers }) =>
+    (['onlyReaches', 'onlyHears'] as const)
+      .filter((direction) => peers[direction].length > 0)
+      .map((direction) =>
+        stateClaim(direction, { server, peers: peers[direction], count: peers[direction].length }),
+      ),
+  )
+
+function suggestWayToMajority(frame: Frame): Claim | null {
+  const shortage = findRunningVoterShortage(frame)
+  if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
+  if (frame.cuts.length > 0 && !canElectLeader(frame)) return suggestHealing(frame)
+  const stranded = listLeadersWithoutQuorum(frame)
+  if (frame.cuts.length > 0 && stranded.length > 0) return stateClaim('healToRejoin', nameServers(stranded))
+  // A bug may do without a majority.
+  if (frame.safety.hasHadUnsafeSetting) return null
+  return runningLeaders(frame.servers).length > 0
+    ? remark('A leader needs a majority to commit a command.')
+    : remark('Elections repeat until a candidate gets the votes of a majority.')
+}
+
+function suggestRestarting(count: number, { servers, cuts }: Frame): Claim {
+  if (servers.some(({ state }) => state === 'paused')) return stateClaim('bringBackForMajority')
+  return stateClaim(cuts.length === 0 ? 'restartForMajority' : 'restartAndHeal', { count })
 }
 
 /** Suggests healing the network, and restarting the servers that are down. */
-export function suggestHealing({ servers }: Frame): string {
+export function suggestHealing({ servers }: Frame): Claim {
   const down = servers.filter(({ state }) => state === 'down')
-  return down.length === 0
-    ? t(/* id: healForMajority */ 'Heal the network so that a majority can communicate.')
-    : t(/* id: healAndRestart */ 'Heal the network, and restart {servers}.', nameServers(down))
+  return down.length === 0 ? stateClaim('healForMajority') : stateClaim('healAndRestart', nameServers(down))
 }
 
 /** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */
-export function describeFutileElections({ frame }: Cluster): string[] {
+export function describeFutileElections({ frame }: Cluster): Claim[] {
   const stranded = listVotersWithoutLeader(frame).filter((server) => !canServerReachQuorum(frame, server))
-  if (stranded.every(({ role }) => role === 'follower')) return []
-  return [
-    t(
-      /* id: keepTimingOut */ '{servers} {count, plural, one {keeps} other {keep}} timing out.',
-      nameServers(stranded),
-    ),
-  ]
+  return stranded.every(({ role }) => role === 'follower')
+    ? []
+    : [stateClaim('keepTimingOut', nameServers(stranded))]
 }

@@ -1,6 +1,6 @@
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
+import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers } from './problem.ts'
 import { type EntrySet, listExtraEntries, listMissingEntries } from './unsettled.ts'
@@ -13,8 +13,8 @@ export function describeLogs(
 ) {
   if (!isSound) {
     const differing = servers.filter((server) => compareLogRecency(server, reference) !== 0)
-    const values = { ...nameServers(differing), server: formatNodeName(reference.id) }
-    const finding = t('The log on {servers} differs from {server}’s.', values)
+    const values = { ...nameServers(differing), server: reference.id }
+    const finding = stateClaim('logsDiffer', values)
     return { findings: differing.length === 0 ? [] : [finding], commands: [] }
   }
   const uncommitted = listExtraEntries(servers, reference, length)
@@ -27,17 +27,13 @@ export function describeLogs(
   }
 }
 
-const describeUncommitted = (set: EntrySet, frame: Frame): string =>
-  set.entries.length === 0
-    ? t('There are uncommitted entries on {servers}.', nameEntrySet(set, frame))
-    : t(
-        /* id: statusUncommitted */ '{commands} {count, plural, one {is} other {are}} on {servers}, but not committed.',
-        nameEntrySet(set, frame),
-      )
+const describeUncommitted = (set: EntrySet, frame: Frame): Claim =>
+  stateClaim(
+    set.entries.length === 0 ? 'uncommittedEntries' : 'uncommittedCommands',
+    nameEntrySet(set, frame),
+  )
 
-function describeMissing(set: EntrySet, frame: Frame): string {
+function describeMissing(set: EntrySet, frame: Frame): Claim {
   const values = { ...nameEntrySet(set, frame), count: set.servers.length }
-  return set.entries.length === 0
-    ? t('{servers} {count, plural, one {is} other {are}} missing entries.', values)
-    : t(/* id: statusMissing */ '{servers} {count, plural, one {lacks} other {lack}} {commands}.', values)
+  return stateClaim(set.entries.length === 0 ? 'lackEntries' : 'lackCommands', values)
 }

@@ -1,12 +1,11 @@
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
-import { joinSentences } from '#core/i18n/join.ts'
-import { t } from '#core/i18n/translate.ts'
+import { type StateClaimId, stateClaim } from '#content/narration/facts/state-claims.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findCommandToRetry, listRivalRecipients } from '#services/actions/suggestions.ts'
-import { type Cluster, FINDINGS_PER_CAPTION, listCommands, nameCommands, type Problem } from './problem.ts'
+import { type Cluster, listCommands, nameCommands, type Problem } from './problem.ts'
 import { type CommandFate, getCommandFate } from './unsettled.ts'
 
 /** A missing reply is told with the shortest problem that holds up its command, or else by itself. */
@@ -36,56 +35,21 @@ export function addMissingReplies(
 
 function addWaitingClient(problem: Problem, commands: readonly ClientCommand[], frame: Frame): Problem {
   if (commands.length === 0) return problem
-  const { findings = [], remedy } = problem
   const isRetryOffered = findCommandToRetry(frame) !== null && listRivalRecipients(frame).length === 0
-  const sentence = !isRetryOffered
-    ? describeNoReply(commands)
-    : t(/* id: statusNoReply */ '{client} has no reply for {commands} and may retry.', nameCommands(commands))
-  // In a single caption it comes last, so that it does not part the remedy from what that refers to.
-  return findings.length < FINDINGS_PER_CAPTION
-    ? { ...problem, remedy: joinSentences(remedy, sentence) }
-    : { ...problem, findings: [...findings, sentence] }
+  const finding = stateClaim(isRetryOffered ? 'noReplyMayRetry' : 'noReply', nameCommands(commands))
+  return { ...problem, findings: [...(problem.findings ?? []), finding] }
 }
 
-const describeNoReply = (commands: readonly ClientCommand[]): string =>
-  t('{client} has no reply for {commands}.', nameCommands(commands))
+const FATE_CLAIMS: Readonly<Record<CommandFate, { headline: StateClaimId; remedy: StateClaimId }>> = {
+  committed: { headline: 'committedWithoutReply', remedy: 'retryWouldDuplicate' },
+  lost: { headline: 'lostWithoutReply', remedy: 'mustRetryLostCommand' },
+  undelivered: { headline: 'undelivered', remedy: 'mustRetry' },
+  retrying: { headline: 'noReply', remedy: 'keepsRetrying' },
+  unknown: { headline: 'noReply', remedy: 'mayWaitOrRetry' },
+}
 
 function describeFate(fate: CommandFate, commands: readonly ClientCommand[]): Problem {
+  const { headline, remedy } = FATE_CLAIMS[fate]
   const values = nameCommands(commands)
-  switch (fate) {
-    case 'committed':
-      return {
-        headline: t(
-          /* id: statusCommittedWithoutReply */ '{commands} {count, plural, one {is} other {are}} committed, but {client} has no reply.',
-          values,
-        ),
-        remedy: t('A retry would get one, but would also commit a duplicate.'),
-      }
-    case 'lost':
-      return {
-        headline: t(
-          /* id: statusLost */ '{commands} {count, plural, one {is} other {are}} lost, and {client} has no reply.',
-          values,
-        ),
-        remedy: t('Raft protects only committed entries, so it is up to the client to retry.'),
-      }
-    case 'undelivered':
-      return {
-        headline: t(
-          /* id: statusUndelivered */ '{commands} {count, plural, one {has} other {have}} not reached a leader, so {client} has no reply.',
-          values,
-        ),
-        remedy: t('It is up to the client to retry.'),
-      }
-    case 'retrying':
-      return {
-        headline: describeNoReply(commands),
-        remedy: t('It keeps retrying until a leader replies or it gives up.'),
-      }
-    case 'unknown':
-      return {
-        headline: describeNoReply(commands),
-        remedy: t('It cannot tell what happened, so it can only wait or retry.'),
-      }
-  }
+  return { headline: stateClaim(headline, values), remedy: stateClaim(remedy, values) }
 }

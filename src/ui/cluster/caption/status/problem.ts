@@ -1,8 +1,6 @@
 import { dequal } from 'dequal'
-import { formatCommandList } from '#content/narration/command-list.ts'
-import { formatCommandInSentence, formatNodeList } from '#content/narration/sentence.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { LoggedCommand } from '#content/narration/command-list.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -10,14 +8,19 @@ import type { EntrySet } from './unsettled.ts'
 
 /** Something unsettled, its consequences, and what would settle it. */
 export interface Problem {
-  readonly headline: string
+  readonly headline: Claim
   /** Whether it is about a leader or a candidate that lacks a quorum. */
   readonly isCutOff?: boolean
-  readonly findings?: readonly string[]
+  readonly findings?: readonly Claim[]
   /** The commands that it holds up. */
   readonly commands?: readonly ClientCommand[]
-  readonly remedy: string
+  readonly remedy: Claim | null
+  readonly lesson?: CaptionLessonId
 }
+
+/** The lessons to which a caption can link. */
+export type CaptionLessonId =
+  'carried-out-twice' | 'partial-connectivity' | 'timeout-too-short' | 'two-ask-at-once'
 
 /** The members of a cluster, and the one against whose log the others are compared. */
 export interface Cluster {
@@ -29,37 +32,29 @@ export interface Cluster {
   readonly isSound: boolean
 }
 
-/** With a headline and a remedy, this many findings fill a caption on a phone. */
-export const FINDINGS_PER_CAPTION = 2
-
 /** Returns the values of the placeholders `servers` and `count`. */
 export const nameServers = (servers: readonly ServerViewModel[]) => ({
-  servers: formatNodeList(servers.map(({ id }) => id).sort((a, b) => a - b)),
+  servers: servers.map(({ id }) => id).sort((a, b) => a - b),
   count: servers.length,
 })
 
 /** Returns the values of the placeholders `client`, `commands` and `count`. */
-export const nameCommands = (commands: readonly (ClientCommand | string)[]) => ({
-  client: formatNodeName(MANUAL_CLIENT_ID),
-  commands: formatCommandList(commands),
+export const nameCommands = (commands: readonly (ClientCommand | LoggedCommand)[]) => ({
+  client: MANUAL_CLIENT_ID,
+  commands,
   count: commands.length,
 })
 
-/** After a retry, several entries hold the same command, so it does not identify one of them by itself. */
+/** Returns the values of `servers`, and those of `nameCommands` for the entries. */
 export function nameEntrySet({ servers, entries }: EntrySet, frame: Frame) {
   const others = frame.servers
     .flatMap((server) => server.entries)
     .filter((other) => !entries.some(({ index, term }) => index === other.index && term === other.term))
-  const names = entries.map(({ command, index, term }) =>
-    others.some((other) => dequal(other.command, command))
-      ? t(/* id: copyOfCommand */ '{command} (entry {index}, term {term})', {
-          command: formatCommandInSentence(command),
-          index,
-          term,
-        })
-      : command,
-  )
-  return { servers: formatNodeList(servers), ...nameCommands(names) }
+  const commands = entries.map((entry) => ({
+    ...entry,
+    isAmbiguous: others.some(({ command }) => dequal(command, entry.command)),
+  }))
+  return { servers, ...nameCommands(commands) }
 }
 
 export const listCommands = (holders: readonly { readonly command: ClientCommand }[]): ClientCommand[] =>

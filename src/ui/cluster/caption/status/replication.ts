@@ -6,8 +6,8 @@ import {
   compareLogRecency,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { formatNodeName } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
+import { type Claim, remark } from '#content/narration/facts/claim.ts'
+import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeFutileElections, describeLeadership, suggestHealing } from './leadership.ts'
@@ -32,11 +32,8 @@ export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
 }
 
 const describeWorkload = ({ reference, isSound }: Cluster): Problem => ({
-  headline: t(/* id: statusWorkload */ '{leader} leads, and {client} keeps sending commands.', {
-    leader: formatNodeName(reference.id),
-    client: formatNodeName(WORKLOAD_CLIENT_ID),
-  }),
-  remedy: isSound ? t('Each write is appended, copied to a majority, and only then committed.') : '',
+  headline: stateClaim('workload', { leader: reference.id, client: WORKLOAD_CLIENT_ID }),
+  remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
 })
 
 /** Lists what is unsettled among the leader and the followers that it reaches. */
@@ -53,27 +50,18 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
   const headline = describeLeadership(frame)
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
   // Who has which entry changes too fast to be read.
-  if (isSound) return [{ headline, commands, remedy: t('It is still copying entries to its followers.') }]
-  return findings.length === 0 ? [] : [{ headline, findings, remedy: '' }]
+  if (isSound) return [{ headline, commands, remedy: stateClaim('stillCopying', { leader: leader.id }) }]
+  return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
 }
 
 /** A follower deletes an entry only when it conflicts with one of the leader's (§5.3), and this leader has none there. */
 function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
-  const values = { ...nameEntrySet(strays, frame), leader: formatNodeName(id) }
+  const values = { ...nameEntrySet(strays, frame), leader: id }
   return {
-    headline:
-      values.count === 0
-        ? t('{leader} leads, but old entries are still on {servers}.', values)
-        : t(
-            /* id: statusStray */ '{leader} leads, but {commands} {count, plural, one {is} other {are}} still on {servers}.',
-            values,
-          ),
-    findings: [t('A follower deletes only entries that conflict.')],
+    headline: stateClaim(values.count === 0 ? 'strayEntries' : 'strayCommands', values),
+    findings: [remark('A follower deletes only entries that conflict.')],
     commands: listCommands(strays.entries),
-    remedy: t(
-      /* id: nextCommandReplaces */ 'The next command will replace {count, plural, one {it} other {them}}.',
-      values,
-    ),
+    remedy: stateClaim('nextCommandReplaces', values),
   }
 }
 
@@ -82,46 +70,35 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
   const uncommitted = listEntriesToName(leader, frame.committed, leader.lastIndex)
   const entries = uncommitted ?? listEntriesToName(leader, leader.commitIndex, leader.lastIndex)
   if (entries === null) return []
-  const values = { ...nameEntrySet({ servers: [], entries }, frame), leader: formatNodeName(leader.id) }
-  const findings = [t('It needs an entry from its own term first.')]
-  if (uncommitted === null) {
-    const headline = t(
-      '{leader} leads, but does not know that {count, plural, =0 {its last entry is} one {{commands} is} other {{commands} are}} committed.',
-      values,
-    )
-    return [{ headline, findings, remedy: t('It will find out with the next command.') }]
-  }
-  const headline = t(
-    /* id: statusOldEntries */ '{leader} leads, but cannot commit {count, plural, =0 {its older entries} other {{commands}}} yet.',
-    values,
-  )
-  const remedy = t(
-    /* id: nextCommandCommits */ 'The next command will commit {count, plural, one {{commands}} other {them}} too.',
-    values,
-  )
+  const values = { ...nameEntrySet({ servers: [], entries }, frame), leader: leader.id }
+  const findings = [stateClaim('needsOwnEntry', values)]
+  if (uncommitted === null)
+    return [
+      {
+        headline: stateClaim('commitIsUnknown', values),
+        findings,
+        remedy: stateClaim('nextCommandRevealsCommit', values),
+      },
+    ]
+  const headline = stateClaim('cannotCommitYet', values)
+  const remedy = stateClaim('nextCommandCommits', values)
   return [{ headline, findings, commands: listCommands(entries), remedy }]
 }
 
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
   const { frame, reference: leader } = cluster
   if (servers.length === 0) return []
-  const values = { ...nameServers(servers), leader: formatNodeName(leader.id) }
+  const values = { ...nameServers(servers), leader: leader.id }
   const hasRival = servers.some((server) => server.role === 'leader' && !canServerReachQuorum(frame, server))
   const logs = describeLogs(servers, cluster, leader.lastIndex)
   return [
     {
       headline: hasRival
-        ? t(/* id: statusRivalIsCutOff */ '{servers} each act as leader, but only {leader} has a majority.', {
-            ...values,
-            ...nameServers(runningLeaders(frame.servers)),
-          })
-        : t(
-            /* id: statusServersCutOff */ '{leader} leads, but {servers} {count, plural, one {is} other {are}} cut off from it.',
-            values,
-          ),
+        ? stateClaim('rivalsWithOneMajority', { ...values, ...nameServers(runningLeaders(frame.servers)) })
+        : stateClaim('serversCutOff', values),
       findings: [...describeFutileElections(cluster), ...logs.findings],
       commands: logs.commands,
-      remedy: frame.cuts.length === 0 ? '' : t('Heal the network so that {servers} can rejoin.', values),
+      remedy: frame.cuts.length === 0 ? null : stateClaim('healToRejoin', values),
       isCutOff: servers.some((server) => server.role !== 'follower' && !canServerReachQuorum(frame, server)),
     },
   ]
@@ -134,15 +111,12 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
     (server) => server.state === state && compareLogRecency(server, leader) !== 0,
   )
   if (servers.length === 0) return []
-  const values = { ...nameServers(servers), leader: formatNodeName(leader.id), state }
+  const values = { ...nameServers(servers), leader: leader.id, state }
   return [
     {
-      headline: t(
-        /* id: statusServersStopped */ '{leader} leads, and {servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
-        values,
-      ),
+      headline: stateClaim('serversStopped', values),
       ...describeLogs(servers, cluster, leader.lastIndex),
-      remedy: isSound ? suggestBringingBack(servers, state, cluster) : '',
+      remedy: isSound ? suggestBringingBack(servers, state, cluster) : null,
     },
   ]
 }
@@ -151,17 +125,11 @@ function suggestBringingBack(
   servers: readonly ServerViewModel[],
   state: 'down' | 'paused',
   { frame, reference: leader }: Cluster,
-): string {
-  const isCutOff = frame.cuts.some(([from, to]) => from === leader.id && servers.some(({ id }) => id === to))
-  if (isCutOff && state === 'down') return suggestHealing(frame)
-  const values = { ...nameServers(servers), state }
-  return listMissingEntries(servers, leader).length > 0
-    ? t(
-        '{state, select, down {Restart} other {Resume}} {servers} to let {count, plural, one {it} other {them}} catch up.',
-        values,
-      )
-    : t(
-        'Send a command and {state, select, down {restart} other {resume}} {servers} to make the logs match.',
-        values,
-      )
+): Claim | null {
+  const isCutOff = frame.cuts.some(
+    (link) => link.includes(leader.id) && servers.some(({ id }) => link.includes(id)),
+  )
+  if (isCutOff) return state === 'down' ? suggestHealing(frame) : null
+  const isBehind = listMissingEntries(servers, leader).length > 0
+  return stateClaim(isBehind ? 'bringBackToCatchUp' : 'bringBackAndSend', { ...nameServers(servers), state })
 }

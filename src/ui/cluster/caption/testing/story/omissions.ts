@@ -1,9 +1,9 @@
 import { sum } from 'd3-array'
 import { type Change, listChanges } from './changes.ts'
 import { type ClusterState, listClusterStates } from './cluster-state.ts'
+import { makesStatement, type Statement } from './statements.ts'
 import { listUnsettled, type Unsettled } from './unsettled.ts'
 import type { CaptionSample, Viewing } from './viewer.ts'
-import { buildWordingPattern, type Statement } from './wordings.ts'
 
 /** How long a statement must be on screen in all, to be read. */
 const READING_MS = 1000
@@ -57,22 +57,24 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
 
 /** Whether the user's next action replaced the caption of a change, or left no time to read one. */
 function isCutShort(change: Change, samples: readonly CaptionSample[], changeMs: number): boolean {
-  const pattern = buildWordingPattern(change)
   return samples.some(
-    ({ isInterrupted, atMs, text }) => isInterrupted && (atMs < changeMs + READING_MS || pattern.test(text)),
+    ({ isInterrupted, atMs, claims }) =>
+      isInterrupted && (atMs < changeMs + READING_MS || makesStatement(claims, change)),
   )
 }
 
 function checkExplanation(item: Unsettled, ending: readonly CaptionSample[]): Omission[] {
   const { atMs } = ending[0] as CaptionSample
   if (!isReadable(item, ending)) return [{ ...item, atMs }]
-  const remedies = item.remedies.map((kind) => ({ ...item, kind, atMs }))
+  const remedies = item.remedies.map((kind) => ({ kind, atMs }))
   return remedies.some((remedy) => isReadable(remedy, ending)) ? [] : remedies
 }
 
 function isReadable(statement: Statement, samples: readonly CaptionSample[]): boolean {
-  const pattern = buildWordingPattern(statement)
-  return sum(samples, ({ text, durationMs }) => (pattern.test(text) ? durationMs : 0)) >= READING_MS
+  return (
+    sum(samples, ({ claims, durationMs }) => (makesStatement(claims, statement) ? durationMs : 0)) >=
+    READING_MS
+  )
 }
 
 const listSamplesAfter = (event: number, samples: readonly CaptionSample[]): CaptionSample[] =>

@@ -1,3 +1,6 @@
+import type { Claim } from '#content/narration/facts/claim.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { Change } from './changes.ts'
 import type { Remedy, Unsettled } from './unsettled.ts'
 
@@ -8,50 +11,87 @@ export interface Statement {
   readonly command?: string
 }
 
-/**
- * The English that counts as making each statement, in any case. `SERVER` and `COMMAND` stand for its own, alone or in
- * a list, and `…` for any text within one sentence.
- */
-const WORDINGS: Readonly<Record<Statement['kind'], readonly RegExp[]>> = {
+/** The IDs of the claims that make each statement. */
+const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   // Changes
-  candidacy: [/SERVER (starts? …elections?|became a candidate|compete for|keeps? timing out)/],
-  victory: [/SERVER (is now the leader|was elected|has won)/],
-  stepDown: [/SERVER (sees? … and )?(steps?|stepped) down/],
-  withdrawal: [/SERVER (abandon|became a follower|go back to being followers)/],
-  crash: [/SERVER,? (has |have )?crashed/],
-  restart: [/SERVER (has |have )?restarted/],
-  splitVote: [/split (the )?vote/],
-  catchUp: [/SERVER (receive|delete)…catch(es)? up/],
-  erasure: [/SERVER delete/],
-  commit: [/COMMAND (is|are|was|were) (now )?committed/, /COMMAND succeeded/],
-  duplicate: [/COMMAND …committed (twice|\w+ times)/],
-  loss: [/COMMAND (is|are|was|were) lost/, /lost its command COMMAND/],
-  repeatedElections: [/keeps? timing out/],
+  candidacy: [
+    'startsElection',
+    'startsAnotherElection',
+    'becameCandidate',
+    'becameCandidateAgain',
+    'groupStoodForElection',
+    'keepTimingOut',
+  ],
+  victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers'],
+  stepDown: ['stepsDown', 'steppedDown', 'stepsDownForHigherTerm'],
+  withdrawal: ['abandonsElection', 'abandonedElection', 'groupBecameFollowers'],
+  crash: ['isDown', 'crashed', 'serversCrashed'],
+  restart: ['restarted', 'serversRestarted'],
+  splitVote: ['voteIsSplit', 'voteWasSplit'],
+  catchUp: ['catchesUp', 'groupCaughtUp', 'groupDeletedAndCaughtUp'],
+  erasure: ['deletedEntries', 'groupDeleted', 'groupDeletedAndCaughtUp'],
+  commit: [
+    'commandIsCommitted',
+    'commandsAreCommitted',
+    'commandSucceeded',
+    'commandsSucceeded',
+    'committedAgain',
+    'committedWithoutReply',
+    'commitIsUnknown',
+  ],
+  duplicate: ['committedAgain'],
+  loss: ['commandWasLost', 'commandsWereLost', 'lostWithoutReply'],
+  repeatedElections: ['keepTimingOut'],
 
   // What is unsettled at rest
-  noMajority: [/cannot reach a majority/, /up; a quorum requires/, /no server can reach a majority/],
-  twoLeaders: [/each (act as|think they are the) leader/],
-  missingEntries: [/SERVER lack/],
-  strayEntry: [/COMMAND (is|are) (still )?on …SERVER/],
-  uncommittedEntry: [/COMMAND (is|are) on …but not committed/, /cannot commit …COMMAND/],
-  noReply: [/no reply for …COMMAND/, /COMMAND …has no reply/],
+  noMajority: [
+    'leadsWithoutMajority',
+    'rivalsWithoutMajority',
+    'noLeaderAndNoMajority',
+    'tooFewUp',
+    'noLeaderPossible',
+    'noMajorityUp',
+  ],
+  twoLeaders: ['rivals', 'rivalsWithoutMajority', 'rivalsWithOneMajority'],
+  missingEntries: ['lackCommands'],
+  strayEntry: ['strayCommands', 'uncommittedCommands'],
+  uncommittedEntry: ['uncommittedCommands', 'cannotCommitYet'],
+  noReply: ['noReply', 'noReplyMayRetry', 'committedWithoutReply', 'lostWithoutReply', 'undelivered'],
 
   // Remedies
-  suggestRestart: [/restart(s|ing)?\b/],
-  suggestHeal: [/heal(s|ing)?\b/],
-  suggestSend: [/(next|send a|send another) (new )?command/],
-  suggestRetry: [/retry\b/],
+  suggestRestart: [
+    'restartForMajority',
+    'restartAndHeal',
+    'healAndRestart',
+    'bringBackToCatchUp',
+    'bringBackAndSend',
+  ],
+  suggestHeal: ['restartAndHeal', 'healAndRestart', 'healForMajority', 'healToRejoin'],
+  suggestSend: ['nextCommandReplaces', 'nextCommandCommits', 'nextCommandRevealsCommit', 'bringBackAndSend'],
+  suggestRetry: [
+    'noReplyMayRetry',
+    'mustRetry',
+    'mustRetryLostCommand',
+    'mayWaitOrRetry',
+    'retryWouldDuplicate',
+  ],
 }
 
-const REST_OF_LIST = String.raw`\b(?: \([^)]*\)|(?:,| and) (?:S\d|\w←\d+))*`
+/** Whether one of a caption's claims makes a statement, about its server and its command. */
+export const makesStatement = (claims: readonly Claim[], { kind, server, command }: Statement): boolean =>
+  claims.some(
+    (claim) =>
+      CLAIM_IDS[kind].includes(claim.id) &&
+      (server === undefined || listServers(claim).includes(server)) &&
+      (command === undefined || listCommands(claim).includes(command)),
+  )
 
-/** Returns the pattern of the captions that make a statement. */
-export function buildWordingPattern({ kind, server, command }: Statement): RegExp {
-  const source = WORDINGS[kind]
-    .map((wording) => wording.source)
-    .join('|')
-    .replaceAll('SERVER', `${server}${REST_OF_LIST}`)
-    .replaceAll('COMMAND', `${command}${REST_OF_LIST}`)
-    .replaceAll('…', '[^.]*')
-  return new RegExp(source, 'i')
-}
+const listServers = ({ values }: Claim): string[] =>
+  [values.servers ?? values.server ?? []].flat().map(formatNodeName)
+
+const listCommands = ({ values }: Claim): string[] =>
+  [values.commands ?? values.command ?? []]
+    .flat()
+    .map((item) =>
+      typeof item === 'string' ? item : formatCommandAsInLog('kind' in item ? item : item.command),
+    )

@@ -1,4 +1,5 @@
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -7,7 +8,7 @@ import type { Frame, WorkerRequest } from '#engine/protocol/protocol.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
 import { findCaptionSubject } from '../../caption-subject.ts'
-import { buildCaptionText } from '../../caption-text.ts'
+import { chooseCaption } from '../../caption-text.ts'
 
 /** The time between two samples. It is longer once the cluster has not changed for `QUIET_MS`. */
 const SAMPLE_INTERVAL_MS = { active: 200, quiet: 1000 } as const
@@ -24,7 +25,7 @@ export interface CaptionSample {
   /** The number of events that have happened. */
   readonly eventCount: number
   /** The headline and the detail. Empty before the first key event. */
-  readonly text: string
+  readonly claims: readonly Claim[]
   /** Whether this is the instant just before one of the user's actions takes effect. */
   readonly isInterrupted: boolean
 }
@@ -53,8 +54,8 @@ export class Viewer {
     this.run.state.subscribe((state, before) => {
       if (state.scenario === before.scenario) return
       const eventCount = before.frame?.eventCount ?? 0
-      const text = this.samples.at(-1)?.text ?? ''
-      this.samples.push({ atMs: this.nowMs, durationMs: 0, eventCount, text, isInterrupted: true })
+      const claims = this.samples.at(-1)?.claims ?? []
+      this.samples.push({ atMs: this.nowMs, durationMs: 0, eventCount, claims, isInterrupted: true })
     })
   }
 
@@ -96,7 +97,7 @@ export class Viewer {
       atMs: this.nowMs,
       durationMs,
       eventCount,
-      text: this.readCaption(),
+      claims: this.readCaption(),
       isInterrupted: false,
     })
     this.nowMs += durationMs
@@ -111,13 +112,10 @@ export class Viewer {
     while (player.isSeeking())
   }
 
-  private readCaption(): string {
+  private readCaption(): readonly Claim[] {
     const { moment } = this
     const subject = findCaptionSubject(moment, { schedule: this.run.player.schedule, isPaused: false })
-    if (subject === null) return ''
-    const { headline, detail, isIdle } = buildCaptionText(subject, moment)
-    // In an idle cluster, the first screen shows an invitation in place of the detail.
-    return isIdle ? headline : `${headline} ${detail}`.trim()
+    return subject === null ? [] : chooseCaption(subject, moment).claims
   }
 }
 

@@ -1,0 +1,136 @@
+// Puts the worker's diagnosis of the elections into words.
+
+import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
+import { type StateClaimId, stateClaim } from '#content/narration/facts/state-claims.ts'
+import { millis } from '#core/base/ids.ts'
+import { getLongestLatency } from '#core/simulation/cluster/network.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Problem } from './problem.ts'
+
+const OBSTACLE_CLAIMS: Record<
+  ElectionObstacle['missed'],
+  Partial<Record<ElectionObstacle['kind'], StateClaimId>>
+> = {
+  heartbeats: {
+    Cut: 'heartbeatsCut',
+    Loss: 'heartbeatsLost',
+    Dropped: 'heartbeatsLost',
+    InFlight: 'heartbeatsLate',
+    Delayed: 'heartbeatsLate',
+    Disk: 'heartbeatsAwaitedDisk',
+    Paused: 'wasPaused',
+    RareHeartbeats: 'heartbeatsTooRare',
+    FastClock: 'clockIsFast',
+    SlowClock: 'clockIsSlow',
+  },
+  votes: {
+    Cut: 'votesCut',
+    Loss: 'votesLost',
+    Dropped: 'votesLost',
+    InFlight: 'votesLate',
+    Delayed: 'votesLate',
+    Disk: 'votesAwaitedDisk',
+    Paused: 'wasPaused',
+    RecipientPaused: 'wasPaused',
+  },
+}
+
+/** Election timeouts should be well above the time that heartbeats and replies take (§5.6): this many times. */
+const TIMEOUT_MARGIN = 3
+const SUGGESTED_TIMEOUT_STEP = millis(50)
+/** The most that the settings accept. */
+const MAX_ELECTION_TIMEOUT = millis(60_000)
+const PPM_PER_PERCENT = 10_000
+
+/** Says what led to one election, or returns `null` for a split vote, which has had its own caption. */
+export function describeObstacle({ kind, missed, server, to }: ElectionObstacle): Claim | null {
+  const id = OBSTACLE_CLAIMS[missed][kind]
+  return id === undefined ? null : stateClaim(id, { server: kind === 'RecipientPaused' ? to : server })
+}
+
+/** Names repeated elections, their cause and what would end them. `null` if the cause was a passing one. */
+export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
+  const { kind, server, from, to, link } = cause
+  const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
+  const needsLongerTimeouts = (finding: Claim, lesson: Problem['lesson'] = 'timeout-too-short') => ({
+    ...describeRepetition(finding, suggestTimeouts(cause, frame)),
+    lesson,
+  })
+  switch (kind) {
+    case 'Cut':
+      return describeCutLink(cause, frame)
+    case 'Loss': {
+      const values = { sender: from, recipient: to, percent: link.loss / PPM_PER_PERCENT }
+      const finding = stateClaim(link.loss === loss ? 'networkLoses' : 'linkLoses', values)
+      return link.loss === 0 ? null : describeRepetition(finding, stateClaim('stopLossToSettle'))
+    }
+    case 'InFlight':
+      return needsLongerTimeouts(
+        stateClaim('latencyNearTimeout', { delay: getLongestLatency(link), timeout }),
+      )
+    case 'RareHeartbeats':
+      return needsLongerTimeouts(stateClaim('intervalNearTimeout', { delay: heartbeatInterval, timeout }))
+    case 'Disk': {
+      const delay = frame.servers[from - 1]?.diskLatency ?? diskLatency
+      const isStalled = frame.servers.some(({ stalledUntil }) => stalledUntil !== null)
+      if (isStalled || delay === 0) return null
+      return needsLongerTimeouts(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
+    }
+    case 'SplitVote':
+      return needsLongerTimeouts(stateClaim('votesKeepSplitting'), 'two-ask-at-once')
+    case 'FastClock':
+    case 'SlowClock':
+      return describeRepetition(
+        stateClaim(kind === 'FastClock' ? 'clockIsFast' : 'clockIsSlow', { server }),
+        stateClaim('resetClockToSettle', { server }),
+      )
+    default:
+      return null
+  }
+}
+
+/** Says that the network loses messages, if it does. */
+export const describeLoss = ({ settings: { loss } }: Frame): Claim[] =>
+  loss === 0 ? [] : [stateClaim('networkLoses', { percent: loss / PPM_PER_PERCENT })]
+
+const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
+  headline: stateClaim('electionsRepeat'),
+  findings: [finding],
+  remedy,
+})
+
+function describeCutLink({ from, to, winners }: StandingCause, { cuts }: Frame): Problem | null {
+  const unheard = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
+  if (unheard.length === 0) return null
+  const pair = { servers: [from, to].sort((a, b) => a - b) }
+  const isOnlyLink = cuts.flat().every((id) => pair.servers.includes(id))
+  const isCutBothWays = cuts.some(([sender, recipient]) => sender === to && recipient === from)
+  const takeTurns = new Set(winners).size === 2 && winners.every((id) => pair.servers.includes(id))
+  const remedy = isOnlyLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
+  const problem =
+    isCutBothWays && takeTurns
+      ? {
+          headline: stateClaim('deposeEachOther', pair),
+          findings: [stateClaim('neitherHears', pair)],
+          remedy,
+        }
+      : describeRepetition(
+          stateClaim('cannotHear', { server: to, servers: unheard, count: unheard.length }),
+          remedy,
+        )
+  return { ...problem, lesson: 'partial-connectivity' }
+}
+
+/** Suggests a range that leaves room for a heartbeat interval and for a round trip, or `null` if none can be set. */
+function suggestTimeouts({ link }: StandingCause, { settings, servers }: Frame): Claim | null {
+  const slowestDisk = Math.max(...servers.map(({ diskLatency }) => diskLatency ?? settings.diskLatency))
+  const roundTrip = 2 * (getLongestLatency(link) + slowestDisk)
+  const needed = TIMEOUT_MARGIN * Math.max(roundTrip, settings.heartbeatInterval)
+  const steps = Math.ceil(Math.max(needed, settings.electionTimeoutMax) / SUGGESTED_TIMEOUT_STEP)
+  const timeout = steps * SUGGESTED_TIMEOUT_STEP
+  const longestTimeout = 2 * timeout
+  return longestTimeout > MAX_ELECTION_TIMEOUT
+    ? null
+    : stateClaim('raiseTimeoutsToSettle', { timeout, longestTimeout })
+}
