@@ -185,7 +185,8 @@ function weighLeaderState(
   if (end !== null) return [[end.timeoutCause, end.duration / interval]]
   if (findPeer(hostOf(world, leader).server, follower) === undefined)
     return [[{ kind: 'Removed', leader, follower, event }, duration / interval]]
-  if (electedAt >= 0 && skips.length === 0 && linkFaults.every(({ fate }) => fate === 'InFlight'))
+  const isHeartbeatUnderWay = linkFaults.length > 0 && linkFaults.every(({ fate }) => fate === 'InFlight')
+  if (electedAt >= 0 && skips.length === 0 && isHeartbeatUnderWay)
     return [[{ kind: 'JustElected', leader, event: electedAt }, JUST_ELECTED_WEIGHT]]
   const speed = getClockSpeed(world, leader)
   const timeLost = (1 - speed) * duration
