@@ -6,7 +6,7 @@ import { ServerClocks } from './clocks.ts'
 import { recordCommitments } from './commitments.ts'
 import { findGaps } from './gaps.ts'
 import { inferHabits, type ProgramHabits } from './habits.ts'
-import { findTerm } from './logs.ts'
+import { BEYOND_LOG, findTerm, UNKNOWN_ENTRY_TERM } from './logs.ts'
 import { findLateServers, membershipSeemsToChange } from './membership.ts'
 import { pairRequestsWithReplies } from './replies.ts'
 import { TraceStep } from './step.ts'
@@ -92,12 +92,12 @@ export class TraceHistory {
     return role === 'leader' && entersNewTerm && this.isOnlyVoter(step)
   }
 
-  /** Returns the term of the entry at `index` in a leader's log: 0 if it is unknown, and -1 if there is none. */
+  /** Returns the term of the entry at `index` in a leader's log, or else `UNKNOWN_ENTRY_TERM` or `BEYOND_LOG`. */
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.inTerm(leader, term).leaderLogs
     const log = logs[countLeadingMatches(logs, ({ base }) => base <= index) - 1]
-    if (log === undefined) return 0
-    return index > log.length && log === logs.at(-1) ? -1 : findTerm(log, index)
+    if (log === undefined) return UNKNOWN_ENTRY_TERM
+    return index > log.length && log === logs.at(-1) ? BEYOND_LOG : findTerm(log, index)
   }
 
   /** Returns how far a server's log can have matched that of the leader of `term` by the time of `step`. */

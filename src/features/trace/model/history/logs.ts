@@ -3,13 +3,18 @@
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
 
+/** Stands for the term of an entry where the trace does not show it. */
+export const UNKNOWN_ENTRY_TERM = 0
+/** Stands for the term at an index beyond the end of a leader's log. */
+export const BEYOND_LOG = -1
+
 /** Returns the entry at `index`, or `undefined` if it is compacted or absent. */
 const findEntry = (log: Log, index: number): LogEntry | undefined =>
   index > log.base && index <= log.length ? log.buffer[index - 1 - log.base] : undefined
 
-/** Returns the term of the entry at `index`, or 0 if it is unknown or absent. */
+/** Returns the term of the entry at `index`, or `UNKNOWN_ENTRY_TERM` if it is unknown or absent. */
 export const findTerm = (log: Log, index: number): number =>
-  index === log.base ? log.baseTerm : (findEntry(log, index)?.term ?? 0)
+  index === log.base ? log.baseTerm : (findEntry(log, index)?.term ?? UNKNOWN_ENTRY_TERM)
 
 /** Returns the index and term of the last entry, which may be the snapshot's. */
 export const lastEntryOf = (log: Log): RecordedEntryId => ({

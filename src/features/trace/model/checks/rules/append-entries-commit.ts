@@ -45,7 +45,10 @@ const followerCommitIndex = defineRule({
   },
 })
 
-/** Returns the last index of the snapshot. One from elsewhere is committed, but a new one of its own proves nothing. */
+/**
+ * Returns the index up to which a server's snapshot proves that entries are committed. A snapshot from another
+ * server counts, but one that the server may have taken itself at this step does not.
+ */
 function findTrustedSnapshotIndex(step: TraceStep, history: TraceHistory): number {
   const mayBeOwnSnapshot = isStateLineWithoutInstall(step, history) && !step.event.isLoggedBeforeHandling
   const { snapshot, log } = mayBeOwnSnapshot ? step.before : step.after
@@ -77,13 +80,19 @@ function mayHaveArrivedBy(request: TraceStep, step: TraceStep, history: TraceHis
   return request.event.at - step.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
 }
 
-/** A background thread may act on the leader's last request later, though not while handling a reply. */
+/**
+ * Lists the leader's last request, if any, since a background thread may act on it later. Lists nothing if the
+ * step is handling a reply.
+ */
 function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceStep[] {
   if (received?.kind.endsWith('Reply')) return []
   return lastLeaderContact?.received ? [lastLeaderContact] : []
 }
 
-/** A candidate can win and commit between two lines, and etcd starts with committed entries. */
+/**
+ * Whether commitIndex can rise at a step without a leader's request. A candidate can win and commit between two
+ * lines, and etcd starts with committed entries.
+ */
 function mayCommitWithoutRequest({ oldRole, event }: TraceStep): boolean {
   return oldRole === 'candidate' || event.isLoggedBeforeHandling
 }
@@ -99,7 +108,10 @@ function findCommitLimit({ leaderCommit, received, accepted, entryId: prevLogEnt
   return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
 }
 
-/** A follower may trust leaderCommit as far as earlier requests of the same leader have matched its log. */
+/**
+ * Whether a follower can tell that the entry at its new commitIndex is committed. A follower may trust
+ * leaderCommit as far as earlier requests of the same leader have matched its log.
+ */
 function knowsEntryIsCommitted(
   step: StepWith<'commit'>,
   leaderCommit: number | null,

@@ -45,13 +45,19 @@ const consistencyCheck = defineRule({
   },
 })
 
-/** If a request is logged before it is handled, only a reply in the same term shows the resulting log. */
+/**
+ * Returns the follower's log after it has handled a request, or `null` if that is unknown. If a request is logged
+ * before it is handled, only a reply in the same term shows the resulting log.
+ */
 function findLogAfterHandling({ event, log, replyStep, messageTerm }: TraceStep): Log | null {
   if (!event.isLoggedBeforeHandling) return log
   return replyStep?.term === messageTerm ? replyStep.log : null
 }
 
-/** The previous line may be outdated, or lack a snapshot or a leader's no-op that was added in the background. */
+/**
+ * Whether the follower may have had `prev` although its previous line does not show it. That line may be outdated,
+ * or lack a snapshot or a leader's no-op that was added in the background.
+ */
 function mayHaveGainedPrevUnseen(step: StepWith<'entryId'>, logAfter: Log): boolean {
   const { entryId: prev, event, oldRole, oldTerm } = step
   if (lacksEntry(logAfter, prev)) return false
@@ -99,22 +105,32 @@ const acceptsMatchingEntries = defineRule({
   },
 })
 
-/** Step 1 refuses such a request, whatever the log holds. The reply can show a later term than the line. */
+/**
+ * Whether a request's term is lower than the receiver's, so that step 1 refuses it whatever the log holds. The
+ * reply's term counts too, because it can be later than the one on the request's line.
+ */
 function isFromEarlierTerm({ messageTerm, term, replyStep }: StepWith<'messageTerm'>): boolean {
   return messageTerm < Math.max(term ?? 0, replyStep?.sent?.term ?? 0)
 }
 
-/** Every log matches at index 0. A term of 0 is unknown. */
+/** Whether a log is known to contain `prev`. Every log matches at index 0. */
 function certainlyMatches(log: Log, prev: RecordedEntryId): boolean {
-  return prev.index === 0 || (prev.term > 0 && prev.term === findTerm(log, prev.index))
+  const isTermKnown = prev.term > 0
+  return prev.index === 0 || (isTermKnown && prev.term === findTerm(log, prev.index))
 }
 
-/** Such a request is outdated, so some programs refuse it without looking at their log. */
+/**
+ * Whether a request starts before the follower's last committed entry. Such a request is outdated, so some
+ * programs refuse it without looking at their log.
+ */
 function startsAmongCommitted({ entryId: prev, commit }: StepWith<'entryId'>, log: Log): boolean {
   return prev.index < Math.max(log.base, commit ?? 0)
 }
 
-/** After a snapshot or a restart, a follower may be unable to check an entry that it has acknowledged. */
+/**
+ * Whether the trace has installed snapshots or `start` lines. After a snapshot or a restart, a follower may be
+ * unable to check an entry that it has acknowledged.
+ */
 function mayHaveDroppedAcknowledged({ recordedKinds }: TraceHistory): boolean {
   return recordedKinds.has('recv InstallSnapshot') || recordedKinds.has('start')
 }

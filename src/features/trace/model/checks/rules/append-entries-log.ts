@@ -11,6 +11,7 @@ import {
   lastEntryOf,
   listNamedEntries,
   termsDiffer,
+  UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { namesPreviousEntry } from './append-entries-consistency.ts'
@@ -86,17 +87,20 @@ function followsConflict({ step, first, namedEntries }: Deletion): boolean {
   return namedEntries.some((entry) => entry.index <= first && lacksEntry(step.oldLog, entry))
 }
 
-/** A conflict may not show if the trace omits a request's entries, or the terms of those that were stored. */
+/**
+ * Whether there may be a conflict that the trace does not show, because it omits a request's entries or the terms
+ * of those that were stored.
+ */
 function mayHideConflict({ step, requests, namedEntries }: Deletion): boolean {
   const omitsEntries = requests.some(({ received }) => !Number.isFinite(lastCoveredIndex(received)))
-  const omitsTerms = namedEntries.some(({ index, term }) => index > 0 && term === 0)
+  const omitsTerms = namedEntries.some(({ index, term }) => index > 0 && term === UNKNOWN_ENTRY_TERM)
   const storesOtherEntries = step.log.length > step.unchangedLength
   return omitsEntries || (omitsTerms && storesOtherEntries)
 }
 
 /**
- * A restart that was not logged loses the entries that were not saved yet. Other servers may have committed
- * them, but then the restart also takes commitIndex back below them.
+ * Whether a restart that was not logged can explain a deletion. It would lose the entries that were not saved yet.
+ * Other servers may have committed them, but then the restart also takes commitIndex back below them.
  */
 function mayBeLostInUnloggedRestart(deletion: Deletion, history: TraceHistory): boolean {
   const { step, first, request } = deletion
@@ -112,19 +116,28 @@ function showsAcknowledgments({ recordedKinds, habits }: TraceHistory): boolean 
   return habits.logsReplies && !recordedKinds.has('recv AppendEntriesReply')
 }
 
-/** A leader counts its own entries without acknowledging them, unless it has only just elected itself. */
+/**
+ * Whether no leader can have counted this server's copies of the deleted entries. A leader counts its own entries
+ * without acknowledging them, unless it has only just elected itself.
+ */
 function wereUnacknowledged({ step, first }: Deletion, history: TraceHistory): boolean {
   const countsOwnEntries = step.role === 'leader' && !history.electsItself(step)
   return first > (step.acknowledged?.index ?? 0) && !countsOwnEntries
 }
 
-/** A line other than the request's own may hide a restart, so there the commitIndex after it counts too. */
+/**
+ * Whether the deleted entries were beyond the server's commitIndex before the step. If the step is not the
+ * request's own, it may hide a restart, so being beyond the commitIndex after it is enough.
+ */
 function wereUncommitted({ step, first, request }: Deletion): boolean {
   if (first > (step.oldCommit ?? 0)) return true
   return request !== step && first > (step.commit ?? 0)
 }
 
-/** Whether the entries were uncommitted, and the requesting leader lacks them or, without one, none heard of them. */
+/**
+ * Whether the deleted entries were uncommitted and of no use to a leader: either the leader that sent the request
+ * lacks them or, if there is no request, they were never acknowledged.
+ */
 function deletesUnneededEntries(deletion: Deletion, history: TraceHistory): boolean {
   const { step, first, request } = deletion
   if (!wereUncommitted(deletion)) return false
@@ -210,14 +223,20 @@ const appendsOnlyLeaderEntries = defineRule({
   },
 })
 
-/** A candidate can win, append and step down between two lines. */
+/**
+ * Whether the server may have been the leader of `entryTerm`. A candidate can win, append and step down between
+ * two lines.
+ */
 function mayHaveAppendedAsLeader(step: TraceStep, entryTerm: number, history: TraceHistory): boolean {
   const ledThatTerm = history.inTerm(step.node, entryTerm).hasLed
   const ranInThatTerm = step.oldRole === 'candidate' && step.oldTerm === entryTerm
   return ledThatTerm || ranInThatTerm || history.mayHaveLedUnseen(step)
 }
 
-/** Some programs send snapshots, together with later entries, in an AppendEntries without entries. */
+/**
+ * Whether the new entries may have arrived as part of a snapshot. Some programs send snapshots, together with
+ * later entries, in an AppendEntries without entries.
+ */
 function mayHaveComeWithSnapshot({ log, oldLog, entries }: StepWith<'log' | 'oldLog'>): boolean {
   return log.base > oldLog.length && entries?.length === 0
 }

@@ -16,6 +16,7 @@ interface Neighbors {
   next: TraceStep | null
 }
 
+/** The neighbors of each `apply` step. The steps of one series share the same object. */
 const neighborsOfApplies = oncePerRun(({ steps }) => {
   const neighbors = new Map<TraceStep | null, Neighbors>()
   for (const step of steps.filter(({ event }) => event.kind === 'apply')) {
@@ -34,7 +35,10 @@ function appliesEntry(step: TraceStep): boolean {
   return step.appliedIndex > 0 && !isFromBeforeRestart(step)
 }
 
-/** Applying takes no lock, so a stopped server's last `apply` line can be written after its restart. */
+/**
+ * Whether an `apply` line follows a restart in the trace, but has an earlier timestamp. Applying takes no lock, so
+ * a stopped server's last `apply` line can be written after its restart.
+ */
 function isFromBeforeRestart({ event, previous }: TraceStep): boolean {
   let earlierLine = previous
   for (let i = 0; i < MAX_OVERTAKING_LINES; i++) {
@@ -77,7 +81,10 @@ function isAheadOfCommit({ appliedIndex, commit, after }: TraceStep): boolean {
   return commit !== null && appliedIndex > Math.max(commit, after.snapshot ?? 0)
 }
 
-/** After a crash, a restart or missing lines, the next line says nothing about the earlier commitIndex. */
+/**
+ * Whether the server's next line shows that entry `index` is still uncommitted. After a crash, a restart or
+ * missing lines, the next line says nothing about the earlier commitIndex.
+ */
 function isStillUncommittedAt(next: TraceStep | null, index: number): boolean {
   if (next === null || next.commit === null) return false
   if (next.event.starts || next.event.kind === 'crash' || next.followsGap) return false
@@ -91,7 +98,10 @@ function acceptsAsUncommitted(step: TraceStep | null, index: number): boolean {
   return request.coveredIndex >= index && request.leaderCommit < index
 }
 
-/** A handler that applies entries itself writes their lines just before its own, which shows the commitIndex. */
+/**
+ * Whether the program may apply entries inside its message handlers. Such a handler writes the `apply` lines just
+ * before its own line, which is the first to show the new commitIndex.
+ */
 export const appliesInHandlers = oncePerRun((history) =>
   history.steps.filter(isAheadOfCommit).some((apply) => mayBelongToNextHandler(apply, history)),
 )
@@ -115,7 +125,7 @@ const appliesInOrder = defineRule({
   when: (step) => step.event.starts || appliesEntry(step),
   needs: [],
   check(step, history) {
-    const lastApply = advanceLastApply(step, history)
+    const lastApply = swapLastApply(step, history)
     if (lastApply === undefined || step.appliedIndex === 0) return holds()
     const index = step.appliedIndex
     const lastIndex = lastApply.appliedIndex
@@ -137,7 +147,7 @@ const appliesInOrder = defineRule({
 const lastApplies = oncePerRun((): (TraceStep | undefined)[] => [])
 
 /** Remembers an `apply` step, or forgets the last one at a restart. Returns the one remembered until now. */
-function advanceLastApply(step: TraceStep, history: TraceHistory): TraceStep | undefined {
+function swapLastApply(step: TraceStep, history: TraceHistory): TraceStep | undefined {
   const byServer = lastApplies(history)
   const lastApply = byServer[step.node]
   byServer[step.node] = step.appliedIndex > 0 ? step : undefined
@@ -153,8 +163,9 @@ function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
 }
 
 /**
- * commitIndex is volatile, so it falls at a restart that was not logged. But a restarted server applies its log from
- * the start. One that copies a lower leaderCommit and goes on right after it has only followed the request.
+ * Whether a fall of commitIndex at a step may be due to a restart that was not logged. It is not if the server
+ * copied a lower leaderCommit and then applied the entry right after it, because a restarted server would apply
+ * its log from the start.
  */
 function mayHideRestart({ commit, oldCommit, leaderCommit, log }: TraceStep, appliedIndex: number): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
@@ -185,12 +196,18 @@ function listRestorableSnapshots(
   return [...held, ...received]
 }
 
-/** Applying entries again is safe if the state machine was reset, to its initial state or to a snapshot. */
+/**
+ * Whether `index` is the first of the log, or the first after a snapshot. Applying entries again is safe if the
+ * state machine was reset, to its initial state or to a snapshot.
+ */
 function startsOver(index: number, snapshotIndexes: readonly number[]): boolean {
   return index === 1 || snapshotIndexes.includes(index - 1)
 }
 
-/** A snapshot may cover the skipped entry, and one that no server applies may be a no-op. */
+/**
+ * Whether a correct server may leave out an entry when applying its log. A snapshot may cover the skipped entry,
+ * and one that no server applies may be a no-op.
+ */
 function maySkip(skippedIndex: number, snapshotIndexes: readonly number[], history: TraceHistory): boolean {
   const mayBeInSnapshot =
     history.recordedKinds.has('recv InstallSnapshot') || snapshotIndexes.some((last) => last >= skippedIndex)

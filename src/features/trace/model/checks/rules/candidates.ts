@@ -29,7 +29,10 @@ const electionIncrementsTerm = defineRule({
   },
 })
 
-/** A handler can show its new term on its own line, on a later one, or on a `state` line just before. */
+/**
+ * Whether the handler of a step changes currentTerm. A handler can show its new term on its own line, on a later
+ * one, or on a `state` line just before.
+ */
 function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: StepWith<'term'>): boolean {
   const hasJustChanged = previous?.event.kind === 'state' && previous.oldTerm !== term
   return term !== oldTerm || stateAfterHandler.term !== term || hasJustChanged
@@ -41,7 +44,10 @@ function startsElection({ oldRole, next, event }: TraceStep, history: TraceHisto
   return hasWonPreVote || asksForVotesNext || (event.kind === 'timeout' && timeoutsShowElections(history))
 }
 
-/** With PreVote, or if its line is written before the election begins, a timeout leaves the term alone. */
+/**
+ * Whether this program's `timeout` lines show the state after an election has begun. They do not if it uses
+ * PreVote, or writes the line first.
+ */
 const timeoutsShowElections = oncePerRun(({ recordedKinds, steps }) => {
   if (recordedKinds.has('recv PreVote') || recordedKinds.has('send PreVote')) return false
   return steps.some(
@@ -128,7 +134,10 @@ const electedByMajority = defineRule({
   },
 })
 
-/** A win can be logged before the replies that it counted, unless it is on the line that handles the last one. */
+/**
+ * Whether every vote that a new leader counted must be in the trace by this step. A win can be logged before the
+ * replies that it counted, unless it is on the line that handles the last one.
+ */
 function followsAllCountedVotes(step: TraceStep, history: TraceHistory): boolean {
   const mayLackLines = history.inTerm(step.node, step.term).hasGap
   return receives(step, 'RequestVoteReply') && !step.event.isLoggedBeforeHandling && !mayLackLines
@@ -170,7 +179,10 @@ const candidateStepsDown = defineRule({
   },
 })
 
-/** A higher term in which the server may have voted for itself can also come from an election of its own. */
+/**
+ * Whether the server certainly took its new term from the message. If it may have voted for itself, the term can
+ * also come from an election of its own.
+ */
 function adoptsSendersTerm({ node, term, oldTerm, vote }: StepWith<'term'>): boolean {
   const entersTerm = oldTerm !== null && term > oldTerm
   const mayHaveVotedForItself = vote === null || vote === node

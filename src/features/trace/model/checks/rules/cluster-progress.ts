@@ -13,6 +13,8 @@ import { holds, unchecked, violates } from './rule-result.ts'
 /** Whether a run's cluster was making progress at its last line. */
 export const progressAtEnd = oncePerRun(assessProgress)
 
+const isFirstStepOfRun = ({ place }: TraceStep): boolean => place === 0
+
 /**
  * A cluster is available as long as a majority of its servers are running and can communicate (§2).
  *
@@ -22,7 +24,7 @@ export const progressAtEnd = oncePerRun(assessProgress)
 const clusterMakesProgress = defineRule({
   section: '§5.6',
   severity: 'warning',
-  when: ({ place }) => place === 0,
+  when: isFirstStepOfRun,
   needs: [],
   check(_, history) {
     const progress = progressAtEnd(history)
@@ -37,8 +39,8 @@ const clusterMakesProgress = defineRule({
  * A follower or candidate that hears nothing for an election timeout starts an election.
  *
  * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. If
- * they do not, the rule above reports it. A leader that is cut off has nothing to record, nor has a server with
- * PreVote. So a leader counts only if it fell silent just as it had to step down.
+ * they do not, `ClusterMakesProgress` reports it. A leader that is cut off has nothing to record, nor has a server
+ * with PreVote. So a leader counts only if it fell silent just as it had to step down.
  */
 const serverKeepsRunning = defineRule({
   section: '§5.2',
@@ -65,6 +67,7 @@ function isSentHigherTerm(last: TraceStep, history: TraceHistory): boolean {
   return replies.some(({ sent }) => term !== null && (sent?.term ?? term) > term)
 }
 
+/** How many replies to a server must fail to arrive before it is reported. */
 const MIN_UNHEARD_REPLIES = 10
 
 /**

@@ -33,11 +33,12 @@ const electionsSucceed = defineRule({
     const streak: FailedElection[] = []
     for (let next = failures.get(term); next !== undefined; next = failures.get(term + streak.length))
       streak.push(next)
-    const alike = greatest(group(streak, ({ cause }) => cause).values(), ({ length }) => length) ?? streak
-    if (alike.length < MIN_FAILED_ELECTIONS) return holds()
-    const [{ cause, firstRequest } = failure] = alike
+    const withCommonestCause =
+      greatest(group(streak, ({ cause }) => cause).values(), ({ length }) => length) ?? streak
+    if (withCommonestCause.length < MIN_FAILED_ELECTIONS) return holds()
+    const [{ cause, firstRequest } = failure] = withCommonestCause
     return violates(
-      { cause, term, count: streak.length, countWithCause: alike.length },
+      { cause, term, count: streak.length, countWithCause: withCommonestCause.length },
       { at: firstRequest, server: firstRequest.peer ?? candidate },
     )
   },
@@ -142,7 +143,9 @@ function explainUnusedVotes(
   const arrivals = [...grants].filter(({ node, peer }) => peer !== node)
   const timely = arrivals.filter((step) => step.role === 'candidate' && step.term === term)
   const late = arrivals.filter((step) => step.term !== null && step.term > term)
-  if (!isMajority(1 + timely.length)) return isMajority(1 + timely.length + late.length) ? 'lateVotes' : null
+  const ownVote = 1
+  const timelyCount = ownVote + timely.length
+  if (!isMajority(timelyCount)) return isMajority(timelyCount + late.length) ? 'lateVotes' : null
   const hasEarlierTerm = ({ messageTerm }: TraceStep) =>
     messageTerm !== null && messageTerm > 0 && messageTerm < term
   return timely.some(hasEarlierTerm) ? 'outdatedVotes' : 'majorityIgnored'

@@ -53,8 +53,8 @@ function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boo
 }
 
 /**
- * A timer can fire just as the first heartbeat after a silence arrives. So the leader's requests must reach back a
- * whole interval before the timeout, without a heartbeat missing between them.
+ * Whether the leader's requests reach back a whole heartbeat interval before a timeout, with no heartbeat missing
+ * between them. Otherwise, a correct timer may have fired just as the first heartbeat after a silence arrived.
  */
 function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval: number): boolean {
   let contact = lastContact
@@ -69,9 +69,12 @@ function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval
 }
 
 const MIN_TIMEOUT_SAMPLES = 3
-/** A pattern is this many postponed timeouts, or one that this many refusals postponed very far. */
+/** How many postponed timeouts form a pattern. A single one does if this many refusals postponed it very far. */
 const MIN_POSTPONEMENTS = 3
-/** The samples may miss the longest possible timeout, so a wait must exceed them by these factors. */
+/**
+ * How many times the longest measured timeout a wait must last to count as postponed, or as postponed very far.
+ * The margin is needed because the samples may miss the longest possible timeout.
+ */
 const POSTPONED_FACTOR = 1.4
 const FAR_POSTPONED_FACTOR = 2
 /** Timers are imprecise, so a timeout can lie this fraction outside the measured range. */
@@ -165,14 +168,20 @@ function refusesRequest(step: TraceStep): boolean {
   return isLeaderRequest(received) && messageTerm !== null && term !== null && messageTerm < term
 }
 
-/** Returns `null` if the run has too few undisturbed timeouts, or no timestamps. */
+/**
+ * Measures the waits that ended in a timeout and had no refusals. Returns `null` if the run has too few
+ * undisturbed timeouts, or no timestamps.
+ */
 function measureTimeouts(waits: readonly TimerWait[]): TimeoutRange | null {
   const samples = waits.filter(({ refusals, end }) => refusals.length === 0 && end.event.kind === 'timeout')
   const [shortest = 0, longest = 0] = extent(samples, ({ start, end }) => end.event.at - start.event.at)
   return samples.length >= MIN_TIMEOUT_SAMPLES && longest > 0 ? { shortest, longest } : null
 }
 
-/** Returns `null` unless a wait with refusals lasted too long. A server that is not a voter never times out. */
+/**
+ * Describes a wait with refusals that lasted too long, or returns `null` for any other wait. A server that is not
+ * a voter is exempt, because it never times out.
+ */
 function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeout | null {
   const { start, refusals, end } = wait
   const lastRefusal = refusals.at(-1)
@@ -184,7 +193,10 @@ function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeou
   return { step, micros, count: refusals.length, longest: range.longest }
 }
 
-/** A silence longer than any timeout can mean that the server's process was paused. */
+/**
+ * Whether one of a wait's refusals came after a silence longer than any timeout, which can mean that the server's
+ * process was paused.
+ */
 function mayHaveBeenPaused({ start, refusals }: TimerWait, { longest }: TimeoutRange): boolean {
   return refusals.some(({ event }, i) => event.at - (refusals[i - 1] ?? start).event.at > longest)
 }

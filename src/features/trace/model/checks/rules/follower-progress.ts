@@ -1,6 +1,7 @@
-// Why committed entries do not reach a server's state machine (§5.3). Each rule waits for a pattern that lasts.
+// Rules that find out why committed entries do not reach a server's state machine (§5.3). A single delay proves
+// nothing, so each rule reports only a pattern that lasts.
 
-import { extent, minIndex } from 'd3-array'
+import { extent, least } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'
@@ -9,13 +10,15 @@ import { findUnappliedEntry } from '../../progress/unapplied.ts'
 import { estimateElectionTimeout } from '../../progress/waiting.ts'
 import type { StepWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
-import { defineRule, oncePerRun, receives } from './rule.ts'
+import { comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * If leaderCommit > commitIndex, a follower advances its commitIndex to min(leaderCommit, index of last new entry).
  *
- * Some followers wait for an entry of the current term. A commitIndex is reported once, when it becomes stuck.
+ * The evidence is a series of missed chances: accepted requests that allowed a higher commitIndex, but left it as it
+ * was. Each series is reported once. A request counts only if it would commit an entry of the current term, because
+ * some correct followers wait for one.
  */
 const followerLearnsCommit = defineRule({
   section: '§5.3',
@@ -29,24 +32,31 @@ const followerLearnsCommit = defineRule({
     const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== step.term
     if (mayAwaitCurrentTerm) return holds()
 
-    const missedChances = openMissedChances(step, history)
-    const isAlreadyReported = isStuck(missedChances, MIN_REPEATS, history)
-    missedChances.push(step)
-    if (isAlreadyReported || !isStuck(missedChances, MIN_REPEATS, history)) return holds()
-    return violates({ commit, leaderCommit, count: missedChances.length })
+    const { count, hasJustBecomeStuck } = recordMissedChance(step, history)
+    if (!hasJustBecomeStuck) return holds()
+    return violates({ commit, leaderCommit, count })
   },
 })
 
-const missedChancesByServer = oncePerRun((): TraceStep[][] => [])
+/** For each server, its latest series of missed chances, all at the same commitIndex. */
+const missedChancesByServer = oncePerRun(() => new Map<number, TraceStep[]>())
 
-/** Returns the growing list of requests that allowed a step's server to advance the commitIndex that it still has. */
-function openMissedChances({ node, commit }: StepWith<'commit'>, history: TraceHistory): TraceStep[] {
+/**
+ * Adds a step to its server's series of missed chances, or starts a new series if commitIndex has changed.
+ * @returns The length of the series, and whether this step is the one that makes it count as stuck.
+ */
+function recordMissedChance(step: StepWith<'commit'>, history: TraceHistory) {
   const byServer = missedChancesByServer(history)
-  const earlier = byServer[node]
-  if (earlier?.[0]?.commit === commit) return earlier
-  byServer[node] = []
-  return byServer[node]
+  const earlier = byServer.get(step.node) ?? []
+  const series = earlier[0]?.commit === step.commit ? earlier : []
+  const wasStuck = isStuck(series, MIN_REPEATS, history)
+  series.push(step)
+  byServer.set(step.node, series)
+  return { count: series.length, hasJustBecomeStuck: !wasStuck && isStuck(series, MIN_REPEATS, history) }
 }
+
+/** A delay in applying an entry is unusual once it is this many times the longest that any applied entry had. */
+const UNUSUAL_DELAY_FACTOR = 2
 
 /**
  * If commitIndex > lastApplied, apply the next entry. This is checked when a server stops or the run ends.
@@ -66,13 +76,15 @@ const appliesCommittedEntries = defineRule({
     const { index, stepsWhileDue, mayLackLines, isOverdue } = unapplied
     if (mayLackLines) return unchecked('previousLine')
     const [commitStep = end, ...laterSteps] = stepsWhileDue
-    const isUsualDelay = end.event.at - commitStep.event.at < 2 * history.habits.longestApplyMicros
-    if (isUsualDelay || (!isOverdue && !isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)))
-      return holds()
+    const delayMicros = end.event.at - commitStep.event.at
+    const isUsualDelay = delayMicros < UNUSUAL_DELAY_FACTOR * history.habits.longestApplyMicros
+    if (isUsualDelay) return holds()
+    if (!isOverdue && !isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
     return violates({ index, count: laterSteps.length }, { at: commitStep })
   },
 })
 
+/** How many requests must leave a lagging follower's log unchanged before it counts as stuck. */
 const MIN_FRUITLESS_REQUESTS = 10
 
 /**
@@ -80,7 +92,7 @@ const MIN_FRUITLESS_REQUESTS = 10
  * them (§7).
  *
  * The evidence is a follower that ends the run receiving one request after another, while its log stays the same and
- * lacks a committed entry. A prevLogIndex that keeps reaching new lows is slow, but not stuck.
+ * lacks a committed entry. A leader that is still lowering prevLogIndex is making progress, so it is not reported.
  */
 const followerCatchesUp = defineRule({
   section: '§5.3',
@@ -103,30 +115,42 @@ const followerCatchesUp = defineRule({
 
 /** Lists the leader's requests among a follower's steps since its log last changed or prevLogIndex reached a new low. */
 function listRequestsWithoutProgress(steps: readonly TraceStep[]): TraceStep[] {
-  const lastChange = steps.findLastIndex(
+  const requests = listStepsSinceLogChanged(steps).filter(
+    (step) => isLeaderRequest(step.received) && step.isInOwnTerm,
+  )
+  const lowestRejection = least(requests, ({ accepted, entryId: prev }) =>
+    accepted === false ? prev?.index : undefined,
+  )
+  return lowestRejection === undefined ? requests : requests.slice(requests.indexOf(lowestRejection))
+}
+
+/** Lists a server's steps after the last one that changed its log, or all of them if none did. */
+function listStepsSinceLogChanged(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const lastChange = steps.findLast(
     ({ log, oldLog, unchangedLength }) =>
       log?.length !== oldLog?.length || unchangedLength < (log?.length ?? 0),
   )
-  const requests = steps
-    .slice(lastChange + 1)
-    .filter((step) => isLeaderRequest(step.received) && step.isInOwnTerm)
-  const lowest = minIndex(requests, ({ accepted, entryId }) =>
-    accepted === false ? entryId?.index : undefined,
-  )
-  return requests.slice(Math.max(0, lowest))
+  return lastChange === undefined ? steps : steps.slice(steps.indexOf(lastChange) + 1)
 }
 
-/** Whether a follower lacks the entry at leaderCommit, or the one after its log although that is committed. */
-function lacksCommittedEntry({ log, leaderCommit, place }: TraceStep, { committed }: TraceHistory): boolean {
+/**
+ * Whether a follower lacks an entry that was committed before it received a request. Two entries are tried: the one
+ * at the request's leaderCommit, and the first one beyond the follower's log.
+ */
+function lacksCommittedEntry(request: TraceStep, { committed }: TraceHistory): boolean {
+  const { log, leaderCommit } = request
   if (log === null) return false
   return [leaderCommit ?? 0, log.length + 1].some((index) => {
     const entry = committed.get(index)
-    return entry !== undefined && entry.step.place < place && lacksEntry(log, { index, term: entry.term })
+    return (
+      entry !== undefined && comesBefore(entry.step, request) && lacksEntry(log, { index, term: entry.term })
+    )
   })
 }
 
 type Obstacle = 'snapshotIgnored' | 'snapshotNotSent' | 'rejected' | 'entriesIgnored' | 'entriesNotSent'
 
+/** Names what keeps a follower from catching up, given the requests that made no progress. */
 function nameObstacle(requests: readonly TraceStep[], needsSnapshot: boolean): Obstacle {
   if (requests.some((request) => receives(request, 'InstallSnapshot'))) return 'snapshotIgnored'
   if (needsSnapshot) return 'snapshotNotSent'
@@ -156,14 +180,14 @@ const leaderSendsCommit = defineRule({
       .inTerm(follower, term)
       .steps.filter(
         (step) =>
-          step.place > committed.step.place &&
+          comesBefore(committed.step, step) &&
           step.received !== null &&
           step.isInOwnTerm &&
           step.leaderCommit !== null,
       )
     const [first] = requests
-    if (first === undefined || requests.some(({ leaderCommit }) => (leaderCommit ?? index) >= index))
-      return holds()
+    const wasCommitSent = requests.some(({ leaderCommit }) => leaderCommit !== null && leaderCommit >= index)
+    if (first === undefined || wasCommitSent) return holds()
     if (!isStuck(requests, MIN_REPEATS, history)) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     if (mayBeOneBurst(requests, history)) return holds()
@@ -171,7 +195,10 @@ const leaderSendsCommit = defineRule({
   },
 })
 
-/** Many commands at once can put a long series of outdated requests on their way, but not for a whole timeout. */
+/**
+ * Whether the requests all arrived within one election timeout. They then prove nothing, because a burst of
+ * commands can put many requests in flight that are outdated when they arrive.
+ */
 function mayBeOneBurst(requests: readonly TraceStep[], history: TraceHistory): boolean {
   const [first = 0, last = 0] = extent(requests, ({ event }) => event.at)
   return last - first < estimateElectionTimeout(history)

@@ -2,9 +2,9 @@
 
 import { rollup } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
-import { findTerm, termsDiffer } from '../../history/logs.ts'
+import { findTerm, termsDiffer, UNKNOWN_ENTRY_TERM } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
-import { changes, defineRule, oncePerRun, receives } from './rule.ts'
+import { changes, comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, type RuleResult, violates } from './rule-result.ts'
 
 /** What is wrong with a snapshot. */
@@ -36,10 +36,10 @@ const snapshotIsCommitted = defineRule({
     const request = findSnapshotRequest(step, history)
     const isFromLeader = request !== undefined
 
-    const trueTerm = isFromLeader ? (request.entryId?.term ?? 0) : termInOldLog
+    const trueTerm = isFromLeader ? (request.entryId?.term ?? UNKNOWN_ENTRY_TERM) : termInOldLog
     if (termsDiffer(term, trueTerm)) return violates({ fault: 'wrongTerm', index, term, other: trueTerm })
 
-    // By a later line than the request's, the entries after the snapshot may be new ones.
+    // Check only on the request's own line. On a later one, the entries after the snapshot may be new ones.
     const keepsLaterEntries = request === step && log.length > index
     if (keepsLaterEntries && termsDiffer(term, termInOldLog))
       return violates({ fault: 'keptAfterConflict', index, term, other: termInOldLog })
@@ -58,7 +58,7 @@ export function findSnapshotRequest(step: TraceStep, history: TraceHistory): Tra
   const nearby = step.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))
   if (nearby !== undefined) return nearby
   const first = firstSnapshotRequests(history).get(snapshotKey(step.node, snapshotIndex))
-  return first !== undefined && first.place < step.place ? first : undefined
+  return first !== undefined && comesBefore(first, step) ? first : undefined
 }
 
 /** Whether a step receives a snapshot that ends at `index`, or whose end the trace omits. */

@@ -2,7 +2,7 @@
 
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import { findTerm, listNamedEntries, termsDiffer } from '../../history/logs.ts'
+import { findTerm, listNamedEntries, termsDiffer, UNKNOWN_ENTRY_TERM } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
@@ -19,13 +19,16 @@ const appendsInOwnTerm = defineRule({
     const hasAppendedInThisTerm = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
     if (!hasAppendedInThisTerm) return holds()
     const entryTerm = findTerm(log, log.length)
-    if (entryTerm === 0 && !showsEntryTerms(history)) return unchecked('entries')
+    if (entryTerm === UNKNOWN_ENTRY_TERM && !showsEntryTerms(history)) return unchecked('entries')
     if (entryTerm === term) return holds()
     return violates({ index: log.length, entryTerm, term })
   },
 })
 
-/** Term 0 stands for an unknown term, unless the terms of other entries are understood. */
+/**
+ * Whether the trace shows the term of some log's last entry. If so, a term of 0 is taken to be the program's own
+ * value, and not an unknown term.
+ */
 const showsEntryTerms = oncePerRun(({ steps }) =>
   steps.some(({ log }) => log !== null && findTerm(log, log.length) > 0),
 )
@@ -80,7 +83,7 @@ interface RequestMismatch {
   readonly index: number
   /** The entry's term in the request, or 0 for leaderCommit. */
   readonly value: number
-  /** The entry's term in the leader's log (-1 if there is none), or the leader's highest commitIndex. */
+  /** The entry's term in the leader's log (`BEYOND_LOG` if there is none), or the leader's highest commitIndex. */
   readonly own: number
 }
 
@@ -89,7 +92,7 @@ function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory):
   const { sender: leader, messageTerm: leaderTerm, event } = step
   for (const { index, term } of listNamedEntries(event.message)) {
     const own = history.findLeaderTerm(leader, leaderTerm, index)
-    // The last entries of the leader's own term may have no line.
+    // The leader may have appended entries that none of its lines show, but only with its own term.
     const isBeyondShownLog = own < 0
     if (termsDiffer(term, isBeyondShownLog ? leaderTerm : own))
       return { fault: 'entry', index, value: term, own }
@@ -149,7 +152,10 @@ function commitsAsLeader(step: TraceStep): boolean {
   return commit === null || oldCommit === null || commit > oldCommit
 }
 
-/** Votes and replies carry no leaderCommit, so if one deposes a leader, any new commitIndex is its own. */
+/**
+ * Whether a server that was leader handles a vote request or a reply, which may depose it. These messages carry no
+ * leaderCommit, so any new commitIndex on the line is one that it set as leader.
+ */
 function mayStepDownAfterCommitting({ oldRole, received, event }: TraceStep): boolean {
   if (oldRole !== 'leader' || received === null || event.isLoggedBeforeHandling) return false
   return /Vote|Reply/.test(received.kind)
@@ -164,12 +170,18 @@ function commitsEntryOfOtherTerm(step: StepWith<'commit'>): boolean {
   return step.log !== null && termsDiffer(findTerm(step.log, step.commit), leaderTermOf(step))
 }
 
-/** A snapshot holds only committed entries, so commitIndex may catch up with it at any time. */
+/**
+ * Whether the new commitIndex lies within the server's snapshot. A snapshot holds only committed entries, so
+ * commitIndex may catch up with it at any time.
+ */
 function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
   return commit <= (before.snapshot ?? 0)
 }
 
-/** §5.4.2 allows for committing an older entry that is stored on every server, but the leader has to know that. */
+/**
+ * Whether the leader can know that every voter stores the entry at its commitIndex. In that case, §5.4.2 allows
+ * for committing an entry from an earlier term.
+ */
 function knowsAllStoreEntry(step: StepWith<'commit'>, history: TraceHistory): boolean {
   const voters = history.votersAt(step) ?? history.servers
   const copies = tallyCopies(history, step, { term: leaderTermOf(step), index: step.commit, voters })
@@ -179,7 +191,7 @@ function knowsAllStoreEntry(step: StepWith<'commit'>, history: TraceHistory): bo
 
 /**
  * Set commitIndex = N only if a majority of matchIndex[i] ≥ N. A copy whose acknowledgment is still on its way does
- * not count. An entry of another term is left to the rule above.
+ * not count. An entry of another term is left to `CommitsOwnTerm`.
  */
 const commitsOnMajority = defineRule({
   section: '§5.3',
@@ -222,14 +234,20 @@ function checkCopies(
   return history.hasOrder ? holds() : unchecked('order')
 }
 
-/** A new commitIndex can be logged before the replies that it counted. This tells when it was not. */
+/**
+ * Whether every reply that the leader counted must be in the trace by this step. Some programs log a new
+ * commitIndex before the replies that led to it.
+ */
 function followsAllCountedReplies(step: TraceStep, history: TraceHistory): boolean {
   const mayLackLines = history.inTerm(step.node, step.term).hasGap
   if (step.event.isLoggedBeforeHandling || mayLackLines) return false
   return receives(step, 'AppendEntriesReply', 'InstallSnapshotReply') || isOutsideReplyHandler(step, history)
 }
 
-/** A `state` line that no received message follows closely was not written inside that message's handler. */
+/**
+ * Whether a leader's `state` line was written outside any reply's handler. If it had been inside one, the line
+ * that receives the reply would follow closely.
+ */
 function isOutsideReplyHandler(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
   const { event, oldRole } = step
   if (event.kind !== 'state' || oldRole !== 'leader' || !recordedKinds.has('recv AppendEntriesReply'))

@@ -73,7 +73,10 @@ function sendsOrReceivesLeaderRequest(step: TraceStep): step is StepWith<'entryI
   return isLeaderRequest(step.event.message) && step.entryId !== null
 }
 
-/** A request that matches or backs off ends a mismatch. One that is refused begins or continues one. */
+/**
+ * Updates `mismatches` with a leader's request. A request that matches or backs off ends a mismatch. One that is
+ * refused begins or continues one.
+ */
 function recordRequest(mismatches: Mismatches, step: StepWith<'entryId'>, history: TraceHistory): void {
   const { node, peer, messageTerm, received, entryId: prev } = step
   const key = received ? mismatchKey(peer, node, messageTerm) : mismatchKey(node, peer, messageTerm)
@@ -103,13 +106,19 @@ function backsOff({ event, entryId: prev }: StepWith<'entryId'>, mismatch: Misma
   return event.message?.kind === 'InstallSnapshot' || prev.index < (mismatch?.prevLogIndex ?? 0)
 }
 
-/** A request from another term is refused for its term, not for the log. */
+/**
+ * Whether a step receives an AppendEntries from the server's own term. A request from another term is refused for
+ * its term, not for the log.
+ */
 function receivesCurrentAppendEntries(step: TraceStep): boolean {
   const ownTerm = step.term ?? step.replyStep?.sent?.term
   return receives(step, 'AppendEntries') && step.messageTerm === ownTerm
 }
 
-/** A request may have crossed the latest refusal on its way. If the trace shows no replies, all count as heard. */
+/**
+ * Whether the leader had heard of a refusal when it sent the latest request. The most recent refusal does not
+ * count, since the two may have crossed in flight. If the trace shows no replies, all refusals count as heard.
+ */
 function isInformedRetry({ heardRefusals, informedRetries }: Mismatch, history: TraceHistory): boolean {
   return heardRefusals > informedRetries + 1 || !history.recordedKinds.has('recv AppendEntriesReply')
 }
@@ -218,7 +227,10 @@ function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: T
   return replies
 }
 
-/** Replies can be late, so one covers the entry for sure only once there are more than those that do not. */
+/**
+ * Whether, by this reply, the leader must have heard that the follower stores the entry. Replies can be late, so
+ * that is certain only once it has received more of them than the follower sent without the entry.
+ */
 function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, history: TraceHistory): boolean {
   const { matchAtReplies } = history.inTerm(reply.follower, term)
   const sentWithoutEntry = countLeadingMatches(matchAtReplies, (match) => match < index)

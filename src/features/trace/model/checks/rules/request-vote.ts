@@ -3,10 +3,16 @@
 import { NO_VOTE } from '../../events/event.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import { isLessUpToDate, lastEntryOf, outcomeOf, termsDiffer } from '../../history/logs.ts'
+import {
+  isLessUpToDate,
+  lastEntryOf,
+  outcomeOf,
+  termsDiffer,
+  UNKNOWN_ENTRY_TERM,
+} from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { createRunMemory, defineRule, oncePerRun, receives } from './rule.ts'
+import { comesBefore, createRunMemory, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
@@ -38,7 +44,7 @@ const requestVoteMatchesLog = defineRule({
 /** A step that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
 type VoteRequestStep = StepWith<'messageTerm' | 'entryId'>
 
-/** The candidates that have so far sent a request with each set of arguments. */
+/** Records that a candidate sent a request with certain arguments, and returns those that did so before. */
 const noteRequest = createRunMemory()
 
 /** Returns the step at which a server entered a term as candidate, unless it may have done so twice. */
@@ -56,7 +62,10 @@ function claimsTermForEmptyLog({ entryId: claimed, messageTerm }: VoteRequestSte
   return claimed.index === 0 && claimed.term === messageTerm
 }
 
-/** A thread may build the request late, from whichever log the server has by then. */
+/**
+ * Whether a request names the last entry of any log from which the candidate may have built it. A thread may build
+ * the request late, from whichever log the server has by then.
+ */
 function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory): boolean {
   const { entryId: claimed, sender, messageTerm } = step
   const { steps } = history.inTerm(sender, messageTerm)
@@ -70,7 +79,10 @@ function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory)
   })
 }
 
-/** A wrong claim misleads voters only if it overstates the log. In the first term, all logs are still empty. */
+/**
+ * Whether a wrong lastLogIndex or lastLogTerm is harmless. A wrong claim misleads voters only if it overstates the
+ * log. In the first term, all logs are still empty.
+ */
 function cannotWinExtraVotes(step: VoteRequestStep, own: RecordedEntryId): boolean {
   if (claimsTermForEmptyLog(step)) return step.messageTerm === 1
   return !isLessUpToDate(own, step.entryId)
@@ -118,7 +130,7 @@ interface ShownVote {
   readonly term: number | null
 }
 
-/** The candidates for which each server has voted so far, keyed by voter and term. */
+/** Records a vote under its voter and term, and returns the candidates that were recorded there before. */
 const noteVote = createRunMemory()
 
 /** Returns the vote that a step shows, unless a crash could still undo it because nobody has been told. */
@@ -133,7 +145,10 @@ function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | nu
   return { voter: node, candidate: grantsVoteInOwnTerm(step) ? peer : step.vote, term }
 }
 
-/** Many programs fill in a reply's term before they adopt the request's, so a reply alone may not show it. */
+/**
+ * Returns the vote that a step sends, or `null` if its term is uncertain. Many programs fill in a reply's term
+ * before they adopt the request's, so a reply alone may not show the term of the vote.
+ */
 function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | null {
   const { node, sentVote, requestStep } = step
   const showsTerm = sentVote === node || requestStep !== null || habits.hasExactReplyTerms
@@ -141,7 +156,7 @@ function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | nu
   return { voter: node, candidate: sentVote, term: (requestStep ?? step).messageTerm ?? step.term }
 }
 
-/** If replies are not logged where they are sent, the received ones show the votes of untraced servers. */
+/** Whether a step receives a vote that the voter's own lines do not show, either as a reply or in votedFor. */
 function receivesUntracedVote({ received, peer }: TraceStep, history: TraceHistory): boolean {
   if (received?.kind !== 'RequestVoteReply' || !received.granted) return false
   const votersLastStep = peer === null ? undefined : history.lastSteps[peer]
@@ -163,7 +178,10 @@ function grantsVoteInOwnTerm(step: TraceStep): boolean {
   return receives(step, 'RequestVote') && step.accepted === true && step.isInOwnTerm
 }
 
-/** A server that restarts in a term, or enters it for the second time, may have lost state in between. */
+/**
+ * Whether a server may have lost state during a step's term: lines are missing, it restarts, or it enters the term
+ * for a second time.
+ */
 function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory): boolean {
   const { steps, hasGap } = history.inTerm(node, term)
   return (
@@ -171,12 +189,18 @@ function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory):
   )
 }
 
-/** If only votedFor shows a vote, then missing lines may include a crash that undid the one before. */
+/**
+ * Whether a vote that only votedFor shows comes right after missing lines. Those may include a crash that undid an
+ * earlier vote.
+ */
 function mayFollowUnseenCrash({ followsGap, vote }: TraceStep, { habits }: TraceHistory): boolean {
   return followsGap && !habits.logsReplies && vote !== null && vote !== NO_VOTE
 }
 
-/** A candidate that has given up the term no longer uses its own vote. */
+/**
+ * Whether a server's first vote was for itself, in an election that it has given up. It no longer uses that vote,
+ * so a second one is safe.
+ */
 function replacesUnusedOwnVote({ role }: TraceStep, firstVote: Vote, history: TraceHistory): boolean {
   const { voter, candidate, term } = firstVote
   return candidate === voter && role === 'follower' && !history.inTerm(voter, term).hasLed
@@ -229,15 +253,21 @@ function findCandidatesLastEntry(step: TraceStep, history: TraceHistory): Record
   return lastEntryOf(candidacy.log)
 }
 
-/** An unknown log is at least as up-to-date as the last entry that the server has accepted from a leader. */
+/**
+ * Returns the voter's last entry. If its log is unknown, returns the last entry that it accepted from a leader,
+ * since the log is at least that up-to-date.
+ */
 function findVotersLastEntry({ log, acceptedEntry }: TraceStep): RecordedEntryId | null {
   return log === null ? acceptedEntry : lastEntryOf(log)
 }
 
-/** Repeating a vote is safe even if the log has grown since. */
+/**
+ * Whether the server has already voted for this candidate in this term, and may have been right to. Repeating a
+ * vote is safe even if the log has grown since.
+ */
 function mayRepeatValidVote(step: StepWith<'peer'>, theirs: RecordedEntryId, history: TraceHistory): boolean {
   const firstVote = history.inTerm(step.node, step.messageTerm).votes.get(step.peer)
-  if (firstVote === undefined || firstVote.place >= step.place) return false
+  if (firstVote === undefined || !comesBefore(firstVote, step)) return false
   const ownAtFirstVote = findVotersLastEntry(firstVote)
   return ownAtFirstVote === null || !isLessUpToDate(theirs, ownAtFirstVote)
 }
@@ -281,25 +311,34 @@ const grantsVote = defineRule({
   },
 })
 
-/** Unless one log is empty, the terms of both last entries are needed. Term 0 stands for an unknown one. */
+/**
+ * Whether the trace shows enough to tell which log is more up-to-date. Unless one log is empty, that takes the
+ * terms of both last entries.
+ */
 function canCompareLogs(own: RecordedEntryId, theirs: RecordedEntryId): boolean {
-  const hasUnknownTerm = ({ index, term }: RecordedEntryId) => index > 0 && term === 0
+  const hasUnknownTerm = ({ index, term }: RecordedEntryId) => index > 0 && term === UNKNOWN_ENTRY_TERM
   return own.index <= 0 || !(hasUnknownTerm(own) || hasUnknownTerm(theirs))
 }
 
-/** A server that campaigns or leads itself, or has heard from this term's leader, need not help a candidate. */
+/** Whether a server campaigns or leads itself, or has heard from this term's leader. It then need not vote. */
 function hasNoUseForCandidate({ role, term, lastLeaderContact }: StepWith<'term'>): boolean {
   const mayBeFollower = role === null || role === 'follower'
   return !mayBeFollower || lastLeaderContact?.messageTerm === term
 }
 
-/** With PreVote or Thesis §4.2.3, a server refuses votes for as long as it believes that there is a leader. */
+/**
+ * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses
+ * votes for as long as it believes that there is a leader.
+ */
 function mayWaitForLeader({ term, oldTerm }: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
   const protectsLeaders = habits.ignoresCandidates === 'yes' || recordedKinds.has('recv PreVote')
   return protectsLeaders && oldTerm === term
 }
 
-/** A refusal that is logged neither at the same time nor on the next line may belong to another request. */
+/**
+ * Whether the refusal may belong to another request, because it is logged neither at the same time as this one nor
+ * on the next line.
+ */
 function mayBeReplyToEarlierRequest({ replyStep, event, next }: TraceStep): boolean {
   return replyStep?.event.at !== event.at && replyStep !== next
 }

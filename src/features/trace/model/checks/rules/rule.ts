@@ -18,7 +18,7 @@ export interface TraceRule<Needs extends StepEvidence, Details> {
   check(step: StepWith<Needs>, history: TraceHistory): RuleResult<Details>
 }
 
-/** A `state` line that is written inside a handler is assumed to precede the handler's line by at most this. */
+/** How long a handler is assumed to take at most, from a `state` line that it writes to its own line. */
 export const MAX_HANDLER_MICROS = 1000
 
 /** Infers a rule's types, so that the evidence it needs is not nullable in its check. */
@@ -26,7 +26,10 @@ export const defineRule = <const Needs extends StepEvidence, Details extends obj
   rule: TraceRule<Needs, Details>,
 ) => rule
 
-/** Wraps a function so that it is called once per run. A rule keeps its indexes and its memory this way. */
+/**
+ * Memoizes `create` for each run. Rules use this to compute a lookup table only once, or to keep mutable state
+ * from one step to the next.
+ */
 export function oncePerRun<Value>(
   create: (history: TraceHistory) => Value,
 ): (history: TraceHistory) => Value {
@@ -37,7 +40,10 @@ export function oncePerRun<Value>(
   }
 }
 
-/** Returns a function that adds a value under a key, and returns the distinct values that the run had there before. */
+/**
+ * Creates a function that records a value under a key, separately for each run. That function returns the distinct
+ * values that were recorded under the key before the call.
+ */
 export function createRunMemory(): (history: TraceHistory, key: string, value: number) => readonly number[] {
   const valuesByKey = oncePerRun(() => new Map<string, readonly number[]>())
   return (history, key, value) => {
@@ -46,6 +52,9 @@ export function createRunMemory(): (history: TraceHistory, key: string, value: n
     return earlier
   }
 }
+
+/** Whether step `a` comes before step `b` in the run's causal order. */
+export const comesBefore = (a: TraceStep, b: TraceStep): boolean => a.place < b.place
 
 /** Whether a step receives a message of one of these kinds. */
 export const receives = ({ received }: TraceStep, ...kinds: readonly string[]): boolean =>

@@ -3,10 +3,17 @@
 import { extent } from 'd3-array'
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import { commandOf, countCommonEntries, findTerm, lacksEntry, termsDiffer } from '../../history/logs.ts'
+import {
+  commandOf,
+  countCommonEntries,
+  findTerm,
+  lacksEntry,
+  termsDiffer,
+  UNKNOWN_ENTRY_TERM,
+} from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { becomesLeader, changes, createRunMemory, defineRule, oncePerRun } from './rule.ts'
+import { becomesLeader, changes, comesBefore, createRunMemory, defineRule, oncePerRun } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
@@ -44,7 +51,7 @@ function findLeadership({ event, sender, messageTerm, node, role, term }: TraceS
   return role === 'leader' && term !== null ? { leader: node, term } : null
 }
 
-/** The servers that have led each term so far. */
+/** Records that a server leads a term, and returns the servers that were seen leading it before. */
 const noteLeader = createRunMemory()
 
 /** A leader never overwrites or deletes entries in its log. */
@@ -61,7 +68,10 @@ const leaderAppendOnly = defineRule({
   },
 })
 
-/** The only voter can restart and win a new term between two lines, and lose the entries it had not committed. */
+/**
+ * Whether a restart that was not logged can explain a leader's lost entries. A cluster's only voter can restart
+ * and win a new term between two lines, and lose the entries that it had not committed.
+ */
 function mayHaveRestartedUnseen(step: TraceStep, history: TraceHistory): boolean {
   const keepsCommittedEntries = step.oldCommit !== null && step.unchangedLength >= step.oldCommit
   return history.electsItself(step) && keepsCommittedEntries
@@ -80,7 +90,7 @@ const logMatching = defineRule({
     const { log } = step
     for (let index = noteLog(step, history); index <= log.length; index++) {
       const term = findTerm(log, index)
-      const isTermKnown = term !== 0
+      const isTermKnown = term !== UNKNOWN_ENTRY_TERM
       const firstCopy = noteEntry(step, index, history)
       if (firstCopy === null || !isTermKnown) continue
       const differsBefore = termsDiffer(findTerm(log, index - 1), findTerm(firstCopy.log, index - 1))
@@ -115,7 +125,8 @@ function noteEntry(step: StepWith<'log'>, index: number, history: TraceHistory):
 /** Whether both logs show the command at `index`, and disagree about it. */
 function commandsDiffer(a: Log, b: Log, index: number): boolean {
   const [inA, inB] = [commandOf(a, index), commandOf(b, index)]
-  return inA !== '' && inB !== '' && inA !== inB
+  const areBothShown = inA !== '' && inB !== ''
+  return areBothShown && inA !== inB
 }
 
 /** A committed entry is present in the logs of the leaders for all higher-numbered terms. */
@@ -130,7 +141,7 @@ const leaderCompleteness = defineRule({
     if (isAlreadyChecked) return holds()
     const lacking = [...history.committed].filter(([index, { step: commitStep, term: entryTerm }]) => {
       const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
-      const wasCommittedBefore = isFromEarlierTerm && commitStep.place < step.place
+      const wasCommittedBefore = isFromEarlierTerm && comesBefore(commitStep, step)
       return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
     })
     if (lacking[0] === undefined) return holds()
@@ -140,7 +151,7 @@ const leaderCompleteness = defineRule({
   },
 })
 
-/** The servers that have won each term so far. */
+/** Records that a server has won a term, and returns the servers that were seen winning it before. */
 const noteWinner = createRunMemory()
 
 /** No two servers commit or apply different entries at the same index. */

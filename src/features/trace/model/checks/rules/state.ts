@@ -5,7 +5,7 @@ import { mayKnowLeader } from '../../history/habits.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
-import { changes, defineRule, oncePerRun, receives, restarts } from './rule.ts'
+import { changes, comesBefore, defineRule, oncePerRun, receives, restarts } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
@@ -34,25 +34,31 @@ function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: StepWith<'term'
   return term < announcedTerm && !mayHaveCrashedBeforeSending
 }
 
-/** A correct server may show a term before it has saved it, as long as it has told no other server. */
+/**
+ * Whether a crash may have lost a term that was not saved yet. A correct server may show a term before it has
+ * saved it, as long as it has told no other server.
+ */
 function mayHaveLostUnsavedTerm(step: TraceStep, history: TraceHistory): boolean {
   if (history.habits.savesInBackground || wasUnannouncedCandidate(step, history)) return true
   const wouldShowAnnouncement = history.recordedKinds.has('send')
   return seemsRestarted(step) && wouldShowAnnouncement
 }
 
-/** A candidate that has not asked for votes yet may still be saving its term, however fast others reply. */
+/**
+ * Whether the server was a candidate that had not asked for votes yet. It may then still have been saving its
+ * term, even in a program that replies at once.
+ */
 function wasUnannouncedCandidate(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
   const { oldRole, oldTerm, announcedTerm } = step
   return oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && recordedKinds.has('send RequestVote')
 }
 
-/** Only a restart resets commitIndex, so that shows one even without a `start` line. */
+/** Whether a step is a `start` line or lowers commitIndex, which only a restart should do. */
 function seemsRestarted({ event, commit, oldCommit }: TraceStep): boolean {
   return event.starts || (commit !== null && commit < (oldCommit ?? 0))
 }
 
-/** The missing lines may show a restart that excuses the lower term, or may not. */
+/** Whether the term is lower after a gap in the trace. The missing lines may include a restart that explains it. */
 function fallsAcrossMissingLines({ followsGap, term, previous }: StepWith<'term'>): boolean {
   return followsGap && term < (previous?.term ?? 0)
 }
@@ -77,16 +83,19 @@ const voteIsKept = defineRule({
   },
 })
 
-/** A vote is saved before it is sent. A program that replies at once also saves its own vote at once. */
+/**
+ * Whether the vote for `candidate` had to be on disk before this step. A vote is saved before it is sent. A
+ * program that replies at once also saves its own vote at once.
+ */
 function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
   if (candidate === step.node && history.habits.repliesAtOnce) return true
   const { steps } = history.inTerm(step.node, step.term)
-  return steps.some((other) => other.place < step.place && other.sentVote === candidate && other.isInOwnTerm)
+  return steps.some((other) => comesBefore(other, step) && other.sentVote === candidate && other.isInOwnTerm)
 }
 
 /**
- * A server that leads the term, or has heard from its leader, can refuse candidates for that reason. A candidate that
- * has given up no longer uses its vote.
+ * Whether forgetting a vote can be safe. A server that leads the term, or has heard from its leader, can refuse
+ * candidates for that reason. A candidate that has given up no longer uses its vote.
  */
 function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
   const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
@@ -122,7 +131,10 @@ function keepsVoteIntoNewTerm(step: TraceStep): boolean {
   return vote === before.vote && vote === step.stateAfterHandler.vote && !mayBeNewVote
 }
 
-/** Some programs store the term of a vote instead of clearing it. That shows when a kept vote prevents no new one. */
+/**
+ * Whether the program ignores a votedFor from an earlier term, as shown by a server that keeps one and still votes
+ * for another candidate. Some programs store the term of a vote instead of clearing the vote.
+ */
 const disregardsOldVotes = oncePerRun((history) =>
   history.steps.filter(keepsVoteIntoNewTerm).some(({ node, term, vote }) => {
     const { steps } = history.inTerm(node, term)
@@ -157,13 +169,16 @@ function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: T
   return keptLength < (acknowledged?.index ?? 0)
 }
 
-/** A leader may have counted an acknowledged or committed entry toward a majority. */
+/** Whether a step loses an acknowledged or committed entry, which a leader may have counted toward a majority. */
 function losesCountedEntry(step: TraceStep): boolean {
   const losesCommittedEntry = step.unchangedLength < (step.oldCommit ?? 0)
   return losesAcknowledgedEntry(step) || losesCommittedEntry
 }
 
-/** A server can be stopped after it has logged a change and its message, but before it saves and sends them. */
+/**
+ * Whether the lost vote or entries date from the last step before a restart, whose message never arrived. A server
+ * can be stopped after it has logged a change and its message, but before it saves and sends them.
+ */
 function mayHaveStoppedWhileSaving(restart: TraceStep, lost: 'vote' | 'log', history: TraceHistory): boolean {
   const lastStep = restart.previous
   if (lastStep === null || lastStep.sent === null) return false
@@ -201,7 +216,7 @@ const startsAsFollower = defineRule({
   },
 })
 
-/** commitIndex increases monotonically. It is volatile, so a restart, which is no `change`, may reset it. */
+/** commitIndex increases monotonically. It is volatile, so a restart may reset it: `changes` skips restarts. */
 const commitIndexIncreases = defineRule({
   section: 'Fig. 2',
   severity: 'warning',
@@ -229,8 +244,8 @@ const adoptsHigherTerm = defineRule({
 })
 
 /**
- * A reply may answer a request from an earlier term, unless the program also ignores replies that it awaits. A server
- * that steps down has not dropped the reply.
+ * Whether the server may have dropped a reply because it answers a request from an earlier term. That is ruled out
+ * if the server steps down, or if the program also ignores replies of this kind that it is waiting for.
  */
 function mayDropOutdatedReply({ received, role, oldRole }: TraceStep, { habits }: TraceHistory): boolean {
   const stepsDown = role === 'follower' && (oldRole === 'leader' || oldRole === 'candidate')
@@ -238,13 +253,16 @@ function mayDropOutdatedReply({ received, role, oldRole }: TraceStep, { habits }
   return !habits.ignoredReplyKinds.has(received.kind)
 }
 
-/** A server may ignore RequestVote while it believes that there is a leader (Thesis §4.2.3). */
+/** Whether the server may be ignoring a RequestVote because it believes that there is a leader (Thesis §4.2.3). */
 function mayIgnoreCandidate(step: TraceStep, { habits }: TraceHistory): boolean {
   const withholdsVote = receives(step, 'RequestVote') && !step.accepted
   return withholdsVote && habits.ignoresCandidates !== 'no' && mayKnowLeader(step)
 }
 
-/** Ignoring a message is as safe as losing it. Acting on it in the old term is not. */
+/**
+ * Whether the server neither accepts a message nor changes its vote. Ignoring a message is as safe as losing it.
+ * Acting on it in the old term is not.
+ */
 function isAsIfLost({ accepted, before, vote }: TraceStep): boolean {
   const changesVote = before.vote !== null && before.vote !== vote
   return !accepted && !changesVote
