@@ -36,8 +36,9 @@ export function buildDecisionQuestion(
 }
 
 /**
- * Moves a step that asks for a decision forward to its message, which it highlights unless it has other targets. It
- * also shows the logs' pane, in which the user answers. Returns any other step as it is.
+ * Moves a step that asks for a decision to the moment just before the message in question arrives. The step then
+ * shows the logs, where the user answers. Unless it has highlights of its own, it highlights the message, its
+ * sender and its receiver. Any other step is returned unchanged.
  */
 export function moveStepToDecision(setup: SimulationConfig, step: Step): Step {
   const { question, shows, targets } = step

@@ -23,6 +23,7 @@ export function explainDecision(decision: Decision): string {
   }
 }
 
+/** Explains that a request is from an earlier term, or returns `null` if it is not. */
 function explainOlderRequest(
   decision: Decision,
   rule: 'requestVote.term' | 'appendEntries.term',
@@ -45,7 +46,9 @@ function explainVote(decision: Decision): string {
     })
   const { own, candidate: other } = getRuleValues(decision, 'requestVote.upToDate')
   const compared = { candidate, term: other.term, ownTerm: own.term, index: other.index, ownIndex: own.index }
-  if (other.index === 0 && own.index > 0)
+  const isCandidateLogEmpty = other.index === 0
+  const hasOwnEntries = own.index > 0
+  if (isCandidateLogEmpty && hasOwnEntries)
     return t('{candidate}’s log is empty, so yours is more up-to-date.', compared)
   if (other.term < own.term)
     return t(
@@ -57,18 +60,19 @@ function explainVote(decision: Decision): string {
       'Both logs end in term {term}, so the longer one is more up-to-date. {candidate}’s ends at index {index}, and yours at {ownIndex}.',
       compared,
     )
-  const free = t('You have voted for no one else in term {term}.', { term })
-  if (other.index === 0) return free
+  const voteAvailableText = t('You have voted for no one else in term {term}.', { term })
+  if (isCandidateLogEmpty) return voteAvailableText
   const comparison =
-    other.term > own.term && own.index > 0
+    other.term > own.term && hasOwnEntries
       ? t(
           '{candidate}’s log ends in term {term}, and yours in term {ownTerm}. The later term is more up-to-date, whatever the lengths.',
           compared,
         )
       : t('{candidate}’s log is at least as up-to-date as yours.', compared)
-  return joinSentences(free, comparison)
+  return joinSentences(voteAvailableText, comparison)
 }
 
+/** Explains why an AppendEntries request is rejected, or returns `null` if it is accepted. */
 function explainRejection(decision: Decision): string | null {
   const older = explainOlderRequest(decision, 'appendEntries.term')
   if (older !== null) return older
@@ -86,7 +90,7 @@ function explainRejection(decision: Decision): string | null {
 
 function explainAppend(decision: Decision): string {
   const { erased } = getRuleValues(decision, 'appendEntries.truncate')
-  const passes = t('The request lines up with your log.')
+  const logMatchText = t('The request lines up with your log.')
   const conflict =
     erased === null
       ? t('None of your entries conflicts with an entry in the request, so you keep them all.')
@@ -94,7 +98,7 @@ function explainAppend(decision: Decision): string {
           'The first conflict is at index {index}: your entry is from term {ownTerm}, and the leader’s from term {term}. You erase that entry and all after it.',
           { index: erased.first, ownTerm: erased.ownTerm, term: erased.leaderTerm ?? 0 },
         )
-  return joinSentences(passes, conflict)
+  return joinSentences(logMatchText, conflict)
 }
 
 function explainFollowerCommit(decision: Decision): string {
@@ -112,6 +116,7 @@ function explainFollowerCommit(decision: Decision): string {
       )
 }
 
+/** Explains that a reply answers a request from an earlier term, or returns `null` if it does not. */
 function explainOlderReply(decision: Decision): string | null {
   const stale = findEvaluation(decision, 'server.staleReply')
   if (stale === undefined) return null

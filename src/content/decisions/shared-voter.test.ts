@@ -20,7 +20,7 @@ function listMajorities(servers: number): number[][] {
 test.each([3, 4, 5, 6])('§5.4.3: every step is true for any two majorities of %i servers', (servers) => {
   for (const holders of listMajorities(servers))
     for (const voters of listMajorities(servers)) {
-      const scenario = buildSharedVoterScenario({ servers, holders, voters })
+      const scenario = buildSharedVoterScenario({ serverCount: servers, holders, voters })
       const [shared] = splitPicks([...holders, ...voters], servers).shared
       const world = new World(scenario)
       const facts: Fact[] = []

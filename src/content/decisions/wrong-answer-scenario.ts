@@ -1,5 +1,5 @@
-// A rule's usual demonstration names RPCs, fields and safety properties. A beginner who has met none of them instead
-// sees the lesson's own cluster run with the bug.
+// Shows a learner what a wrong answer leads to, by running the lesson's own cluster with the matching bug.
+// The bug's usual demonstration names RPCs, fields and safety properties that a beginner has not met yet.
 
 import type { DecisionInRun } from '#analysis/decisions/next-decision.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
@@ -46,6 +46,10 @@ export function buildWrongAnswerScenario(
   }
 }
 
+/**
+ * Runs a scenario until just after a decision, and compares the receiver's and the sender's commands at the
+ * highest index that both have committed. Returns `null` if they agree, or if there is no such entry in both logs.
+ */
 function findCommittedConflict(scenario: Scenario, { message, until }: DecisionInRun) {
   const { world } = new WatchedRun(scenario).advanceTo(until)
   const own = world.hostOf(message.to)?.server

@@ -1,3 +1,9 @@
+// Parses lesson files that users have written.
+//
+// Parsing or checking a lesson simulates its scenarios on the page's thread, so a careless or hostile file could
+// freeze the page. Three budgets, counted in simulated events, prevent that: one for reading a lesson, one for reading
+// all the lessons of an assignment, and one for the editor's checks.
+
 import { EventBudgetError, spendEvents, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
@@ -9,20 +15,27 @@ import { describeUnsupportedImage } from '../lessons/markdown/fields.ts'
 import { type FindIncludable, FULL_LECTURE, readIncludeSource } from '../lessons/markdown/include.ts'
 import { type ParsedLesson, parseLesson } from '../lessons/markdown/parse-lesson.ts'
 
-/** How many events checking a user's lesson in the editor may simulate. */
+/** The budget for the editor's search for problems in one step of a lesson. */
 export const MAX_LESSON_EVENTS = 300_000
 
-/** How many events reading a lesson may simulate, which any link can make the page do. The whole course needs 6,000. */
+/**
+ * The budget for reading one lesson. It is the smallest, because merely opening a link can spend it. For
+ * comparison, the whole built-in course needs 6,000 events.
+ */
 const MAX_READING_EVENTS = 100_000
-/** How many characters can be parsed in about the time of one event. */
+
+/** The budget for reading all the lessons of an assignment: enough for three of the most expensive ones. */
+const MAX_ASSIGNMENT_EVENTS = 3 * MAX_READING_EVENTS
+
+/** Converts a text's length to events: parsing this many characters takes about as long as one event. */
 const CHARACTERS_PER_EVENT = 2
 
 /**
- * Calls a function that parses all the lessons of an assignment. Once they have together cost as much as
- * three of the longest, the rest are rejected at once.
+ * Calls `parseAll`, which parses the lessons of an assignment, under one budget for them all. Once that is spent,
+ * each remaining lesson is reported as too long without being parsed.
  */
 export const withSharedLessonBudget = <T>(parseAll: () => T): T =>
-  withEventBudget(3 * MAX_READING_EVENTS, parseAll)
+  withEventBudget(MAX_ASSIGNMENT_EVENTS, parseAll)
 
 /** Says that a lesson exceeds its budget of events. */
 export const describeLongLesson = (): string =>
@@ -41,21 +54,24 @@ export type LessonFileResult =
   ({ readonly ok: true } & ParsedLesson) | ({ readonly ok: false } & LessonMistake)
 
 /**
- * Like `parseLessonFile`, but downloads only the built-in lessons that the file includes. Rejects if that fails.
+ * Downloads the built-in lessons that a file includes, and then parses it with `readLessonFile`. Rejects if a
+ * download fails.
  */
 export async function loadLessonFile(text: string): Promise<LessonFileResult> {
   const toKey = ({ kind, id }: BuiltInId) => `${kind} ${id}`
   const loaded = new Map<string, Lesson | undefined>()
   await Promise.all(
-    listSources(text).map(async (source) => loaded.set(toKey(source), await loadIncludable(source))),
+    listIncludedSources(text).map(async (source) => loaded.set(toKey(source), await loadIncludable(source))),
   )
-  // The lectures share a file, and one of them stands in for the others.
-  if ([...loaded.values()].some((lesson) => lesson?.isDeck))
-    loaded.set(toKey(FULL_LECTURE), await loadIncludable(FULL_LECTURE))
+  // A slide that is missing from an included lecture is looked up in the full lecture, so load that one too.
+  // The lectures are bundled together, so this needs no further download.
+  const includesLecture = [...loaded.values()].some((lesson) => lesson?.isDeck)
+  if (includesLecture) loaded.set(toKey(FULL_LECTURE), await loadIncludable(FULL_LECTURE))
   return readLessonFile(text, (source) => loaded.get(toKey(source)))
 }
 
-function listSources(text: string): BuiltInId[] {
+/** Lists the built-in lessons and scenarios that a file includes, or none if it is too long or malformed. */
+function listIncludedSources(text: string): BuiltInId[] {
   try {
     return text.length > MAX_LESSON_FILE_LENGTH
       ? []
@@ -66,25 +82,33 @@ function listSources(text: string): BuiltInId[] {
   }
 }
 
+/** Downloads a built-in lesson, or a library scenario as a lesson. Returns `undefined` for an unknown ID. */
 async function loadIncludable({ kind, id }: BuiltInId): Promise<Lesson | undefined> {
   if (kind === 'lesson') return loadBuiltInLesson(id)
   return (await import('../built-in/library-lessons.ts')).LIBRARY_LESSONS.find((lesson) => lesson.id === id)
 }
 
-/** Parses an untrusted lesson file. The lesson belongs to no chapter of the course. Mistakes are returned, not thrown. */
+/** Points at the line on which a file passes the length limit, and blames an inline image if that line has one. */
+function explainOversizedFile(text: string): LessonMistake {
+  const linesWithinLimit = text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n')
+  const sentence = linesWithinLimit.at(-1)?.includes('data:image/')
+    ? describeUnsupportedImage()
+    : t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
+  return { line: linesWithinLimit.length, sentence }
+}
+
+/**
+ * Parses an untrusted lesson file. Mistakes are returned, not thrown. `findIncludable` looks up the built-in
+ * lessons that the file includes.
+ */
 export function readLessonFile(text: string, findIncludable: FindIncludable): LessonFileResult {
-  if (text.length > MAX_LESSON_FILE_LENGTH) {
-    const lines = text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n')
-    const sentence = lines.at(-1)?.includes('data:image/')
-      ? describeUnsupportedImage()
-      : t('A lesson can have at most {limit} characters.', { limit: MAX_LESSON_FILE_LENGTH })
-    return { ok: false, line: lines.length, sentence }
-  }
+  if (text.length > MAX_LESSON_FILE_LENGTH) return { ok: false, ...explainOversizedFile(text) }
   try {
-    // This counts only within `withSharedLessonBudget`.
+    // Charge the parsing to the assignment's budget. Outside `withSharedLessonBudget`, this has no effect.
     spendEvents(text.length / CHARACTERS_PER_EVENT)
     const document = parseMarkdownDocument(text)
     const parsed = withEventBudget(MAX_READING_EVENTS, () => parseLesson(document, findIncludable))
+    // A user's lesson belongs to no chapter of the course, and its steps are always treated as a deck of slides.
     return { ok: true, ...parsed, lesson: { ...parsed.lesson, chapter: null, isDeck: true } }
   } catch (error) {
     if (error instanceof MarkdownError) return { ok: false, line: error.line, sentence: error.message }

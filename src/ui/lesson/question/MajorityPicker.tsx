@@ -54,7 +54,8 @@ export function MajorityFollowUps({ question, onFollow }: Props) {
   const run = useRun()
   const { count, isComplete, first, second, shared } = useMajorityPicks()
   if (!isComplete) return null
-  const follow = () => onFollow(buildSharedVoterScenario({ servers: count, holders: first, voters: second }))
+  const follow = () =>
+    onFollow(buildSharedVoterScenario({ serverCount: count, holders: first, voters: second }))
   return (
     <>
       {question.subject === 'entry' && count >= 3 && (
