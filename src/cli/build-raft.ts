@@ -51,7 +51,11 @@ async function checkFile(file: string): Promise<ProgramVerdict> {
   return checkStages(source, createWatchdog(performance.now() + PROGRAM_TIMEOUT_MS))
 }
 
-/** The context serves only for its timeout, which also stops WebAssembly. The sandbox is the interpreter. */
+/**
+ * Creates a watchdog that aborts a test after `TEST_TIMEOUT_MS`, and starts none after `deadline`, a time on the
+ * clock of `performance.now()`. It uses `node:vm` only for its timeout, which can interrupt even WebAssembly. That
+ * is no security boundary: the learner's program is isolated by the interpreter that runs it.
+ */
 const createWatchdog =
   (deadline: number): Watchdog =>
   (runTest) => {
@@ -68,8 +72,10 @@ function formatVerdict(file: string, verdict: ProgramVerdict): string {
   if (verdict.passed)
     return `${file}: All ${verdict.stage} stages passed. ${describePassedRuns(verdict.runs)}`
   const { stage, test, finding } = verdict
-  const where = `Stage ${stage} (${BUILD_RAFT_STAGES[stage - 1]?.title}) failed${test === null ? '' : ` in “${test}”`}.`
-  return `${file}:${finding.line}: ${where} ${finding.sentence} ${finding.section ?? ''}`.trimEnd()
+  const stageTitle = BUILD_RAFT_STAGES[stage - 1]?.title
+  const inTest = test === null ? '' : ` in “${test}”`
+  const summary = `Stage ${stage} (${stageTitle}) failed${inTest}.`
+  return `${file}:${finding.line}: ${summary} ${finding.sentence} ${finding.section ?? ''}`.trimEnd()
 }
 
 runCliCommand(USAGE, main)

@@ -1,10 +1,12 @@
 /** Control characters, lone surrogates, line separators and bidirectional controls. */
 const CONTROLS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 /**
- * Matches control and invisible characters. Default-ignorable code points (`DI`) are allowed after a
- * non-ASCII character, because emoji sequences and Persian text need them.
+ * Matches control and invisible characters. These include U+2800, the blank Braille pattern, which draws nothing
+ * although Unicode classifies it as a symbol. Default-ignorable code points (`DI`) are allowed after a non-ASCII
+ * character, because emoji sequences and Persian text need them.
  */
 const INVISIBLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u2800]|(?<!\P{ASCII})\p{DI}/gu
+/** Matches a text that draws nothing: only whitespace, default-ignorable code points and blank Braille patterns. */
 const BLANK = /^[\s\p{DI}\u2800]*$/u
 
 /** Replaces invisible, control and bidirectional characters with U+FFFD so that they cannot disguise text. */

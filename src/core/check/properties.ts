@@ -76,19 +76,23 @@ export type SafetyViolationDetails =
       /** Set if the terms do not tell the entries apart. */
       readonly commands?: ConflictingCommands
     }
+  /** A server's currentTerm fell from `was` to `term`. */
   | { readonly kind: 'TermsRise'; readonly was: Term; readonly term: Term }
+  /** A server that had voted for `was` in `term` changed its vote to `votedFor`, or cleared it (`null`). */
   | {
       readonly kind: 'OneVote'
       readonly term: Term
       readonly was: ServerId
       readonly votedFor: ServerId | null
     }
+  /** A running server's commitIndex or lastApplied fell from `was` to `index`. */
   | {
       readonly kind: 'CommitRises'
       readonly variable: 'commitIndex' | 'lastApplied'
       readonly was: LogIndex
       readonly index: LogIndex
     }
+  /** A server broke the invariant lastApplied ≤ commitIndex ≤ lastLogIndex. */
   | {
       readonly kind: 'IndexOrder'
       readonly lastApplied: LogIndex

@@ -5,10 +5,16 @@ import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { termAt } from '#core/raft/model/log.ts'
 
-/** Lists the events that led to the safety violation at the given event index, if any. */
+/**
+ * Lists the events that led to a violation at the given event index, or none if there is no violation. Either the
+ * safety checker found it, or a server reported it with an `Impossible` fact.
+ */
 export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return findEventsBehindViolation(history, { ...violation, violation })
+
+  // A server reports `Impossible` when it reaches a state that correct Raft rules out. That halts the run, so the fact
+  // is found at the history's end, and not among the checker's violations.
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
@@ -22,9 +28,11 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
   })
 }
 
+const NO_EVENT = -1
+
 /**
  * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.
- * Returns −1 if the entry is missing or was there from the start. Changes the history's position.
+ * Returns `NO_EVENT` (−1) if the entry is missing or was there from the start. Changes the history's position.
  * @param eventCount The position to search backward from, as a number of processed events.
  */
 export function findEventThatAddedLogEntry(
@@ -35,8 +43,9 @@ export function findEventThatAddedLogEntry(
 ): number {
   history.seek(eventCount)
   const log = history.world.hostOf(server)?.server.log
-  if (log === undefined || index > log.length || index < log.base) return -1
-  if (index === log.base)
+  if (log === undefined || index > log.length || index < log.base) return NO_EVENT
+  const isLastInSnapshot = index === log.base
+  if (isLastInSnapshot)
     return history.findEventThatMadeTrue(eventCount, (hosts) => hosts[server - 1]?.server.log.base === index)
   const entry = { index, term: termAt(log, index) }
   return history.findEventThatMadeTrue(eventCount, (hosts) =>

@@ -13,6 +13,7 @@ import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
+import { clamp } from '#ui/cluster/scene/geometry.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { termColor } from '#ui/components/format.ts'
 import {
@@ -36,6 +37,8 @@ interface Props {
 
 const MAX_TERM_CHOICES = 7
 const MIN_TERM_CHOICES = 5
+/** How many terms beyond the highest one on the board are offered for a server's currentTerm. */
+const EXTRA_CURRENT_TERMS = 3
 
 /** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
@@ -80,13 +83,13 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
 
 /** Returns the terms that the user can pick for an entry: at most `MAX_TERM_CHOICES` values around `term`. */
 function termChoices(board: LogBoardState, term: number): readonly number[] {
-  const latest = Math.min(
-    MAX_LOG_BOARD_TERM,
-    Math.max(MIN_TERM_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
-  )
-  const count = Math.min(latest, MAX_TERM_CHOICES)
-  const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
-  return Array.from({ length: count }, (_, i) => last - count + 1 + i)
+  const nextUnusedTerm = Math.max(0, ...board.flatMap(({ log }) => log)) + 1
+  const highestAllowed = clamp(nextUnusedTerm, MIN_TERM_CHOICES, MAX_LOG_BOARD_TERM)
+  const count = Math.min(highestAllowed, MAX_TERM_CHOICES)
+  // Center the choices on `term`, but keep them all between 1 and `highestAllowed`.
+  const last = clamp(term + Math.floor(count / 2), count, highestAllowed)
+  const first = last - count + 1
+  return Array.from({ length: count }, (_, i) => first + i)
 }
 
 /** Menus for the current leader, its term and the commit index. All three may be left unspecified. */
@@ -154,7 +157,9 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
 
 function listCurrentTermChoices(board: LogBoardState): Term[] {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
-  return Array.from({ length: Math.min(MAX_LOG_BOARD_TERM, latest + 3) }, (_, i) => term(i + 1))
+  return Array.from({ length: Math.min(MAX_LOG_BOARD_TERM, latest + EXTRA_CURRENT_TERMS) }, (_, i) =>
+    term(i + 1),
+  )
 }
 
 /** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */

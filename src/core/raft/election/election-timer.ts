@@ -39,18 +39,23 @@ export function postponeElection(
   report.timerReset(server, peer, cause, context)
 }
 
+type ElectionNotStartedFact = LeaderEligibilityFact & { kind: 'ElectionNotStarted' }
+
+/** A reason not to start an election that follows from the cluster's configuration. */
+type IneligibilityReason = Exclude<ElectionNotStartedFact['why'], 'LeaseMayBeValid'>
+
 /**
  * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
  * until its removal is committed, because the cluster may need it to lead until then (Thesis §4.2.2).
  */
-export function findReasonNotToStartElection(
-  server: Server,
-): Exclude<(LeaderEligibilityFact & { kind: 'ElectionNotStarted' })['why'], 'LeaseMayBeValid'> | null {
+export function findReasonNotToStartElection(server: Server): IneligibilityReason | null {
   const latest = server.configurations[server.configurations.length - 1]
   if (latest === undefined || listVoters(latest.configuration).length === 0) return 'NoConfiguration'
   if (isVotingMember(server)) return null
   if (isLearner(latest.configuration, server.id)) return 'Learner'
-  return latest.index > server.commitIndex && !isFormerOrFutureLearner(server) ? null : 'NotAMember'
+  const isRemovalUncommitted = latest.index > server.commitIndex
+  const mayBeNeededAsLeader = isRemovalUncommitted && !isFormerOrFutureLearner(server)
+  return mayBeNeededAsLeader ? null : 'NotAMember'
 }
 
 /**
@@ -59,6 +64,9 @@ export function findReasonNotToStartElection(
  */
 function isFormerOrFutureLearner({ id, configurations, wasAddedAsLearner }: Server): boolean {
   const previous = configurations.at(-2)?.configuration
-  if (previous === undefined || isVoter(previous, id)) return false
-  return wasAddedAsLearner || configurations.some(({ configuration }) => configuration.learners !== undefined)
+  const wasAlreadyNonVoter = previous !== undefined && !isVoter(previous, id)
+  if (!wasAlreadyNonVoter) return false
+  const clusterUsesLearners =
+    wasAddedAsLearner || configurations.some(({ configuration }) => configuration.learners !== undefined)
+  return clusterUsesLearners
 }

@@ -3,12 +3,19 @@ import { canStartIdling, startIdling, stopIdling } from '#services/lesson-player
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonPlayback } from '#ui/hooks/use-lesson-state.ts'
 
-/** Keeps the heartbeats of an idle cluster going, for as long as its slide is presented and `isVisible`. */
+/**
+ * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This
+ * idling stops when `isVisible` turns false or the component unmounts.
+ */
 export function useIdling(isVisible: boolean): void {
   const run = useRun()
   const canStart = useLessonPlayback(canStartIdling)
   useEffect(() => {
     if (isVisible && canStart) startIdling(run)
   }, [run, isVisible, canStart])
-  useEffect(() => (isVisible ? () => stopIdling(run) : undefined), [run, isVisible])
+  // Stopping needs its own effect. Starting makes `canStart` false, so a cleanup above would stop the idling at once.
+  useEffect(() => {
+    if (!isVisible) return
+    return () => stopIdling(run)
+  }, [run, isVisible])
 }

@@ -106,8 +106,8 @@ export const lineShape = (
 export const fade = (shapes: readonly FigureShape[], opacity: number): FigureShape[] =>
   opacity <= 0 ? [] : shapes.map((shape) => ({ ...shape, opacity: shape.opacity * Math.min(1, opacity) }))
 
-/** Replaces some shapes by others: the old ones fade out, and then the new ones fade in. */
-export const replace = (
+/** Fades `before` out as `progress` goes from 0 to 0.5, and then fades `after` in as it goes on to 1. */
+export const fadeOutThenIn = (
   before: readonly FigureShape[],
   after: readonly FigureShape[],
   progress: number,
@@ -117,14 +117,14 @@ const CURVE_SEGMENTS = 20
 
 /** Returns points along the Bézier curve with the given control points. */
 export function sampleCurve(...controls: readonly Point[]): Point[] {
-  const at = (points: readonly Point[], fraction: number): Point =>
-    points.length === 1
-      ? (points[0] as Point)
-      : at(
-          points.slice(1).map((point, i) => lerpPoint(points[i] as Point, point, fraction)),
-          fraction,
-        )
-  return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, i) => at(controls, i / CURVE_SEGMENTS))
+  return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, i) => pointOnCurve(controls, i / CURVE_SEGMENTS))
+}
+
+/** Evaluates a Bézier curve at `fraction`, from 0 to 1, with De Casteljau's algorithm. */
+function pointOnCurve(controls: readonly Point[], fraction: number): Point {
+  if (controls.length === 1) return controls[0] as Point
+  const interpolated = controls.slice(1).map((point, i) => lerpPoint(controls[i] as Point, point, fraction))
+  return pointOnCurve(interpolated, fraction)
 }
 
 /** Returns the point that lies `fraction` of the way along a line through one or more points. */

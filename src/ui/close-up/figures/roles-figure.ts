@@ -23,11 +23,11 @@ import { colorTermOf, type FigureOptions, type FigureScene, progressOf } from '.
 import {
   type FigureShape,
   fade,
+  fadeOutThenIn,
   LINE_HEIGHT_EM,
   lineShape,
   panelShape,
   pointAlong,
-  replace,
   sampleCurve,
   stackText,
   wrapText,
@@ -103,7 +103,7 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
       ...ROLES.flatMap((role) => buildBox(layout, role)),
       ...arrows,
       ...buildFaults(layout, spots),
-      ...replace(buildResets(layout, previous), buildResets(layout, latest), progress),
+      ...fadeOutThenIn(buildResets(layout, previous), buildResets(layout, latest), progress),
       ...servers.map((server) => serverShape(options, server, spots[server.id - 1] as Spot, true)),
     ],
     description: [
