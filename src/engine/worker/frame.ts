@@ -11,6 +11,7 @@ import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '#core/raf
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { PendingMembershipChange, Server } from '#core/raft/model/server.ts'
 import type { ClientSession } from '#core/raft/model/state-machine.ts'
+import { lastSnapshotIndex } from '#core/raft/model/state-machine.ts'
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import {
@@ -121,7 +122,8 @@ export function buildSimulatedServerViewModel(
     votedFor: server.votedFor,
     ...(server.role === 'candidate' && !server.hasOwnVote && { lacksOwnVote: true }),
     leaderId: server.leaderId,
-    commitIndex: server.commitIndex,
+    // A crash forgets it, but a scenario may give one to a server that starts out crashed.
+    commitIndex: up ? server.commitIndex : lastSnapshotIndex(server),
     lastApplied: server.lastApplied,
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
