@@ -8,16 +8,24 @@ import { formatCommandInSentence } from './sentence.ts'
 const MAX_LISTED_COMMANDS = 5
 
 /**
- * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list names the latest, and counts the rest. A string is
- * printed as it is.
+ * Formats commands as `x←1, y←2 and x←3 (twice)`, and many as `x←7, …, y←30 (24 commands)`. A burst of commands can
+ * span several captions, so a count says where it starts. A string is printed as it is.
  */
 export function formatCommandList(commands: readonly (ClientCommand | string)[]): string {
-  const listed = commands.length > MAX_LISTED_COMMANDS ? commands.slice(1 - MAX_LISTED_COMMANDS) : commands
-  const names = groups(listed, (command) =>
+  const names = commands.map((command) =>
     typeof command === 'string' ? command : formatCommandInSentence(command),
-  ).map(([command, { length: count }]) =>
-    count === 1 ? command : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command }),
   )
-  const count = commands.length - listed.length
-  return formatList(count === 0 ? names : [...names, t('{count} earlier commands', { count })])
+  if (names.length > MAX_LISTED_COMMANDS)
+    return t('{first}, …, {last} ({count} commands)', {
+      first: names[0] as string,
+      last: names.at(-1) as string,
+      count: names.length,
+    })
+  return formatList(
+    groups(names, (name) => name).map(([command, { length: count }]) =>
+      count === 1
+        ? command
+        : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command }),
+    ),
+  )
 }

@@ -50,7 +50,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         storedBy === 'Minority' || lostBy !== undefined
           ? claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index })
           : claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
-        claim('entryIsFromEarlierTerm', 'An entry from an earlier term must wait.'),
+        claim('entryIsFromEarlierTerm', 'Old entries wait for one from term {term}.', { term }),
       ],
       statement: claim(
         'oldEntryIsUncommitted',

@@ -96,8 +96,12 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
       term,
     }),
   }),
-  VoteReplyIgnored: ({ voter, granted, why, rule }, server) => {
+  VoteReplyIgnored: ({ voter, granted, why, rule, isSurplus }, server) => {
     const values = { server, voter }
+    if (isSurplus)
+      return {
+        statement: claim('gotSurplusVote', '{server} got {voter}’s vote after it had already won.', values),
+      }
     const explanation = [IGNORED_VOTE_REASONS[why]]
     if (rule === PRE_VOTE_RULE)
       return {
@@ -170,12 +174,7 @@ function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): 
   const others = voters.filter((voter) => voter !== fact.server)
   const values = { server, term, voters: others, votes: voters.length, total: servers }
   return {
-    summary: [
-      headline,
-      servers === 1 && others.length === 0
-        ? claim('isOnlyMember', 'It is the only voter.')
-        : claim('wasElected', 'It got {votes} of {total} votes.', values),
-    ],
+    summary: [headline, summarizeWinningVotes(fact)],
     statement:
       others.length === 0
         ? claim(
@@ -189,6 +188,16 @@ function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): 
             values,
           ),
   }
+}
+
+/** Says how many votes it took to win, which stays true as more of them arrive. */
+function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'BecameLeader'>): Claim {
+  const votes = voters.length
+  if (!voters.includes(server) || 2 * votes <= total)
+    return claim('wasElected', 'It won with {votes} of {total} votes.', { votes, total })
+  return total === 1
+    ? claim('isOnlyMember', 'It is the only voter.')
+    : claim('wonCountingOwnVote', 'With its own, {votes} votes were enough.', { votes })
 }
 
 function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'BecameCandidate'>): Reason {

@@ -46,6 +46,8 @@ export type ElectionFact =
       readonly voter: ServerId
       readonly granted: boolean
       readonly why: IgnoredVoteReason
+      /** Set for a vote in an election that the server has already won. */
+      readonly isSurplus?: true
     }
   | {
       readonly kind: 'BecameLeader'

@@ -227,7 +227,9 @@ export function voteReplyIgnored(
   staleReply(server, reply, context)
   const { kind, from: voter, voteGranted: granted } = reply
   const rule = kind === 'PreVoteReply' ? 'Thesis §9.6' : '§5.2'
-  context.out.fact({ kind: 'VoteReplyIgnored', server: server.id, rule, voter, granted, why })
+  const isSurplus = granted && why === 'NotCandidate' && server.role === 'leader'
+  const answer = { voter, granted, why, ...(isSurplus && { isSurplus }) }
+  context.out.fact({ kind: 'VoteReplyIgnored', server: server.id, rule, ...answer })
 }
 
 /** The candidate's vote for itself has reached its disk. */

@@ -60,7 +60,6 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 
 const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteRetried',
-  'VoteReplyIgnored',
   'HeartbeatsSent',
   'HeartbeatAccepted',
   'PipelineFull',
@@ -78,6 +77,8 @@ export function factImportance(fact: Fact): FactImportance {
   switch (fact.kind) {
     case 'VoteGranted':
       return fact.again ? 'quiet' : 'notable'
+    case 'VoteReplyIgnored':
+      return fact.isSurplus ? 'minor' : 'quiet'
     case 'TermAdopted':
       return fact.role === 'leader' || fact.role === 'candidate' ? 'notable' : 'minor'
     case 'AppendReplyIgnored':

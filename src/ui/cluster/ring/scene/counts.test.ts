@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRingScene } from './ring-scene.ts'
@@ -56,6 +56,21 @@ describe.for([s1, s2])('with a read sent to S%i', (reader) => {
     expect([shown[0], shown.at(-1)]).toEqual([0, 1])
     expect(getLargestStep(shown)).toBeLessThan(0.35)
   })
+})
+
+test.for([3, 5, 9])('all %i votes of a first election join the tally, under the same words', (servers) => {
+  const moments = playMoments({ ...FRESH_SCENARIO, servers }, { stepMs: 200, until: millis(300) })
+  const victory = Array.from(moments).flatMap((moment) => {
+    const leader = moment.frame.servers.findIndex(({ role }) => role === 'leader')
+    const { status } = buildRingScene(moment, { width: 900, height: 700 }).servers[leader] ?? {}
+    const [dots, words] = status?.label.rows.flat() ?? []
+    return dots?.kind === 'tally' ? { granted: dots.tally.granted, words } : []
+  })
+  const majority = (servers + 1) / 2
+  const words = { text: expect.stringContaining(`${majority}`) }
+  expect(victory[0]).toMatchObject({ granted: majority, words })
+  // The full tally is shown for at least a second.
+  expect(victory.at(-5)).toMatchObject({ granted: servers, words })
 })
 
 const getLargestStep = (values: readonly number[]): number =>

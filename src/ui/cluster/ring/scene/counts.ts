@@ -33,7 +33,7 @@ interface Answers {
 const FADE_MS = 200
 
 /**
- * Counts a candidate's votes, the votes that have just elected a leader, or the replies that confirm a leader's
+ * Counts a candidate's votes, the votes of a newly elected leader, or the replies that confirm a leader's
  * read. A count fades out before the next one fades in, so that two are never seen at once.
  */
 export function countTowardMajority(
@@ -105,12 +105,14 @@ function followLeader({ id, leaderState }: ServerViewModel, own: readonly Recent
 /** After a new entry, the logs count copies, and two tallies at once would be confusing. */
 const endsCount = ({ kind }: Fact): boolean => kind === 'CommandAppended' || kind === 'ConfigurationAppended'
 
-/** Finds the count that a leader has last won, which stays for a while with its majority line crossed. */
+/** Finds the count that a leader has last won. It stays for a while, and later votes join it beyond the majority line. */
 function findFinishedCount(own: readonly RecentFact[]): ShownAnswers {
+  const laterVoters: ServerId[] = []
   for (const { fact, ageMs } of own) {
+    if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) laterVoters.push(fact.voter)
     // A trace may not show who voted.
     if (endsCount(fact) || (fact.kind === 'BecameLeader' && fact.voters.length === 0)) break
-    const answers = getWinningAnswers(fact)
+    const answers = getWinningAnswers(fact, laterVoters)
     if (answers === null) continue
     const leftMs = MARK_DURATION_MS.tally - ageMs
     return { answers: leftMs > 0 ? answers : null, opacity: smoothstep(Math.abs(leftMs) / FADE_MS) }
@@ -118,8 +120,8 @@ function findFinishedCount(own: readonly RecentFact[]): ShownAnswers {
   return { answers: null, opacity: 1 }
 }
 
-function getWinningAnswers(fact: Fact): Answers | null {
-  if (fact.kind === 'BecameLeader') return { of: 'votes', granted: fact.voters }
+function getWinningAnswers(fact: Fact, laterVoters: readonly ServerId[]): Answers | null {
+  if (fact.kind === 'BecameLeader') return { of: 'votes', granted: [...fact.voters, ...laterVoters] }
   if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')
     return { of: 'confirmations', granted: [fact.server, ...fact.way.heard] }
   if (fact.kind === 'ReadIndexGranted' && fact.heard !== undefined)

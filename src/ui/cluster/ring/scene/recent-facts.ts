@@ -31,6 +31,7 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'PreVoteRefused',
   'BecameCandidate',
   'BecameLeader',
+  'VoteReplyIgnored',
   'TermAdopted',
   'SteppedDown',
   'VariableEdited',

@@ -191,6 +191,7 @@ class RingOracle {
     if (isUp && role === 'candidate') expectTallies(hasVoted, 'votes')
     else if (pendingRead !== undefined) expectTallies((voter) => acked(voter) > pendingRead.after, 'read')
     else if (leads && was?.role === 'candidate') expectTallies(hasVoted, 'victory')
+    else if (leads && /votes? wins?/.test(read(status?.label))) expectTallies(hasVoted, 'victory')
     else if (role === 'follower') expect(tallies ?? []).toEqual([])
   }
 

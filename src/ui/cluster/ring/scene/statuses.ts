@@ -89,9 +89,9 @@ function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount):
   if (role !== 'leader' || tally === undefined || tallies.length > 1) return null
   // A faulty program can take the lead without a majority.
   if (tally.granted < tally.needed) return null
-  // Votes that arrive after the majority are not counted, so "3 of 5" would contradict the voters' labels. The words
-  // are no wider than a tally of five, which therefore stays in place as it crosses its line.
-  return [[strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.granted }))]]
+  // The words explain the majority line, so they do not change as later votes arrive.
+  // They are no wider than a tally of five, which therefore stays in place as it crosses its line.
+  return [[strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.needed }))]]
 }
 
 function describeRunning(source: StatusSource): LabelPart[] {

@@ -55,7 +55,8 @@ export const CANDIDATE_ORACLES: Oracles = {
     const { voters, next } = currentConfiguration(e.was)
     return next && { ...tally(e, voters), newVotes: tally(e, next).votes, newNeeded: tally(e, next).needed }
   },
-  ignoredVote: (e) => e.got('RequestVoteReply')?.voteGranted && ignoredReply(e),
+  gotSurplusVote: (e) => isVoteForWinner(e) && ignoredReply(e),
+  ignoredVote: (e) => e.got('RequestVoteReply')?.voteGranted && !isVoteForWinner(e) && ignoredReply(e),
   ignoredVoteRefusal: (e) => e.got('RequestVoteReply')?.voteGranted === false && ignoredReply(e),
   ignoredPreVoteReply: (e) => e.got('PreVoteReply') && ignoredReply(e),
   electionIsOver: (e) => e.is.role !== 'candidate',
@@ -69,6 +70,7 @@ export const CANDIDATE_ORACLES: Oracles = {
   wasElected,
   wasElectedAlone: (e) => listSupporters(e).every((id) => id === e.id) && wasElected(e),
   wasElectedByOthers: (e) => listSupporters(e).some((id) => id !== e.id) && wasElected(e),
+  wonCountingOwnVote: (e) => listSupporters(e).includes(e.id) && wasElected(e),
   isOnlyMember: (e) => `${votersOf(currentConfiguration(e.is))}` === `${e.id}`,
   // With a bug, two servers can lead the latest term.
   isLeader: (e) => isCurrentLeader(e.now, e.id),
@@ -291,6 +293,14 @@ function countedReply(e: Evidence, kind: 'RequestVoteReply' | 'PreVoteReply', is
   if (reply?.voteGranted !== isGranted) return false
   const mayBeLate = kind === 'RequestVoteReply' && isGranted && e.settings.countLateVotes
   return (mayBeLate ? reply.requestTerm <= term : reply.requestTerm === term) && { voter: reply.from, term }
+}
+
+function isVoteForWinner(e: Evidence) {
+  const reply = e.got('RequestVoteReply')
+  const { role, currentTerm } = e.was
+  return (
+    role === 'leader' && reply?.voteGranted && reply.requestTerm === currentTerm && reply.term === currentTerm
+  )
 }
 
 function ignoredReply(e: Evidence) {
