@@ -94,6 +94,7 @@ export class ElectionDiagnoser {
     const sampleEnd = elections[PATTERN_ELECTIONS - 1]?.event ?? 0
     const sample = timeouts.filter(({ event }) => event <= sampleEnd).slice(-MAX_SAMPLED_TIMEOUTS)
     const obstacle = chooseMainObstacle(sample.flatMap((timeout) => this.findObstacle(timeout) ?? []))
+    // The replays have replaced the objects that `cluster` refers to.
     if (obstacle === undefined || isOvercome(obstacle, audible, summarizeCluster(world))) return null
     const winners = facts.flatMap(({ fact }) => (fact.kind === 'BecameLeader' ? fact.server : []))
     return { ...obstacle, link: getLink(world, obstacle), winners: winners.slice(-PATTERN_ELECTIONS) }
@@ -187,7 +188,9 @@ function replayTimeout(history: SimulationHistory<unknown>, event: number): Elec
   history.seek(event + 1)
   const causes = (history.lastEvent && explainTimeout(history, history.lastEvent))?.timeoutCauses ?? []
   const obstacles = causes.flatMap((cause) => toObstacle(cause) ?? [])
-  const main = obstacles.findLast((obstacle) => !isOrdinaryLatency(obstacle, history.world))
+  const main = obstacles.findLast(
+    (obstacle) => !isOrdinaryLatency(obstacle, history.world) && !leavesQuorum(obstacle, history.world),
+  )
   history.seek(eventCount)
   // A leader that has crashed would have sent no heartbeats in any case.
   return causes.at(-1)?.kind === 'Crashed' ? null : (main ?? null)
@@ -223,6 +226,13 @@ function toObstacle(cause: TimeoutCause): ElectionObstacle | null {
     default:
       return null
   }
+}
+
+/** Votes that are out of reach do not explain why a candidate lost, if it could reach enough others. */
+function leavesQuorum({ kind, missed, server }: ElectionObstacle, world: World): boolean {
+  if (missed !== 'votes' || (kind !== 'Cut' && kind !== 'RecipientPaused')) return false
+  const cluster = summarizeCluster(world)
+  return cluster.servers.some((one) => one.id === server && canServerReachQuorum(cluster, one))
 }
 
 /** A request, a vote and the winner's first heartbeat must all arrive before a timer runs out. */

@@ -17,6 +17,7 @@ const STATE_MESSAGES = {
   leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
   leadsWithoutMajority: msg('{server} leads, but it cannot reach a majority.'),
   leadsOneWay: msg(/* id: statusOneWay */ '{server} leads, but it cannot exchange messages with a majority.'),
+  leaderIsPaused: msg('The leader, {server}, is paused.'),
   noLeader: msg('There is no leader.'),
   noLeaderAndNoMajority: msg('There is no leader, and no server can reach a majority.'),
   rivals: msg('{servers} each think they are the leader.'),

@@ -13,6 +13,7 @@ import { type Claim, remark } from '#content/narration/facts/claim.ts'
 import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeLoss, describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
@@ -65,11 +66,12 @@ export function describeRepeatedElections(frame: Frame): Caption | null {
 const doGuaranteesHold = ({ safety }: Frame): boolean =>
   !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
 
-/** Whether a paused leader has no successor yet, or a leader with a quorum is about to be deposed. */
+/** Whether a paused leader is about to be replaced, or a leader with a quorum to be deposed. */
 function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
-  const isAble = (leader: ServerViewModel) => leader.state === 'paused' || canServerReachQuorum(frame, leader)
+  const isChallenged = (leader: ServerViewModel) =>
+    leader.state === 'paused' ? canElectLeader(frame) : canServerReachQuorum(frame, leader)
   return listLeaders(frame.servers).some(
-    (leader) => isAble(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
+    (leader) => isChallenged(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
   )
 }
 

@@ -4,7 +4,9 @@ import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   canServerReachQuorum,
   findRunningVoterShortage,
+  listLeaders,
   listOneWayLinks,
+  type OneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark } from '#content/narration/facts/claim.ts'
@@ -21,6 +23,8 @@ export function describeLeadership(frame: Frame): Claim {
   const leaders = runningLeaders(frame.servers)
   const [leader] = leaders
   if (leader === undefined) {
+    const [paused] = listLeaders(frame.servers)
+    if (paused !== undefined) return stateClaim('leaderIsPaused', { server: paused.id })
     const isPartitioned = findRunningVoterShortage(frame) === null && !canElectLeader(frame)
     return stateClaim(isPartitioned ? 'noLeaderAndNoMajority' : 'noLeader')
   }
@@ -50,25 +54,26 @@ const listLeadersWithoutQuorum = (frame: Frame) =>
 
 function explainLackOfMajority(frame: Frame): Claim[] {
   const running = findRunningVoterShortage(frame)
-  if (running === null) return [...describeOneWayLinks(frame), ...describeLoss(frame)]
+  if (running === null)
+    return [...listOneWayLinks(frame).flatMap(describeOneWayLinks), ...describeLoss(frame)]
   const { count, needed } = running
   return [
     stateClaim('tooFewUp', { members: { ...running, serverCount: frame.servers.length }, count, needed }),
   ]
 }
 
-const describeOneWayLinks = (frame: Frame): Claim[] =>
-  listOneWayLinks(frame).flatMap(({ server, ...peers }) =>
-    (['onlyReaches', 'onlyHears'] as const)
-      .filter((direction) => peers[direction].length > 0)
-      .map((direction) =>
-        stateClaim(direction, { server, peers: peers[direction], count: peers[direction].length }),
-      ),
-  )
+/** Returns a sentence for each direction in which a server has one-way links. */
+export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] =>
+  (['onlyReaches', 'onlyHears'] as const)
+    .filter((direction) => peers[direction].length > 0)
+    .map((direction) =>
+      stateClaim(direction, { server, peers: peers[direction], count: peers[direction].length }),
+    )
 
 function suggestWayToMajority(frame: Frame): Claim | null {
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
+  if (!canElectLeader({ ...frame, cuts: [] })) return stateClaim('stopLossToSettle')
   if (frame.cuts.length > 0 && !canElectLeader(frame)) return suggestHealing(frame)
   const stranded = listLeadersWithoutQuorum(frame)
   if (frame.cuts.length > 0 && stranded.length > 0) return stateClaim('healToRejoin', nameServers(stranded))

@@ -2,6 +2,7 @@
 
 import {
   areConnected,
+  canSendMessage,
   canServerReachQuorum,
   compareLogRecency,
   runningLeaders,
@@ -10,7 +11,12 @@ import { type Claim, remark } from '#content/narration/facts/claim.ts'
 import { stateClaim } from '#content/narration/facts/state-claims.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { describeFutileElections, describeLeadership, suggestHealing } from './leadership.ts'
+import {
+  describeFutileElections,
+  describeLeadership,
+  describeOneWayLinks,
+  suggestHealing,
+} from './leadership.ts'
 import { describeLogs } from './log-differences.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } from './problem.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
@@ -89,6 +95,11 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   const { frame, reference: leader } = cluster
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id }
+  const oneWay = {
+    server: leader.id,
+    onlyReaches: values.servers.filter((id) => canSendMessage(frame, leader.id, id)),
+    onlyHears: values.servers.filter((id) => canSendMessage(frame, id, leader.id)),
+  }
   const hasRival = servers.some((server) => server.role === 'leader' && !canServerReachQuorum(frame, server))
   const logs = describeLogs(servers, cluster, leader.lastIndex)
   return [
@@ -96,7 +107,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
       headline: hasRival
         ? stateClaim('rivalsWithOneMajority', { ...values, ...nameServers(runningLeaders(frame.servers)) })
         : stateClaim('serversCutOff', values),
-      findings: [...describeFutileElections(cluster), ...logs.findings],
+      findings: [...describeOneWayLinks(oneWay), ...describeFutileElections(cluster), ...logs.findings],
       commands: logs.commands,
       remedy: frame.cuts.length === 0 ? null : stateClaim('healToRejoin', values),
       isCutOff: servers.some((server) => server.role !== 'follower' && !canServerReachQuorum(frame, server)),
@@ -104,11 +115,12 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   ]
 }
 
-/** A server that is not running is a problem only if its log differs from the leader's. */
+/** A server that is not running is a problem only if its log differs from the leader's, or if it is a stale leader. */
 function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Problem[] {
   const { members, reference: leader, isSound } = cluster
+  const hasOtherLog = (server: ServerViewModel) => compareLogRecency(server, leader) !== 0
   const servers = members.filter(
-    (server) => server.state === state && compareLogRecency(server, leader) !== 0,
+    (server) => server.state === state && (hasOtherLog(server) || server.role === 'leader'),
   )
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id, state }
@@ -116,7 +128,7 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
     {
       headline: stateClaim('serversStopped', values),
       ...describeLogs(servers, cluster, leader.lastIndex),
-      remedy: isSound ? suggestBringingBack(servers, state, cluster) : null,
+      remedy: isSound && servers.some(hasOtherLog) ? suggestBringingBack(servers, state, cluster) : null,
     },
   ]
 }

@@ -68,7 +68,7 @@ export const SCRIPTED_RUNS = {
   'an isolated follower': run(5, [50, isolate(5), send(1)]),
   'an isolated leader': run(3, [50, isolate(1), send(1)]),
   'an isolated leader with many entries': run(3, [50, isolate(1), ...sendFive(1)]),
-  'a paused leader': run(3, [50, pause(1)], [600, send(2)]),
+  'a paused leader': run(3, [50, pause(1)]),
   'two leaders without a majority': run(3, [50, isolate(1), timeOut(2)], [100, crash(3)]),
   'a leader that hears nobody': run(3, [50, cut(2, 1), cut(3, 1)]),
   'a candidate that reaches nobody': run(3, [50, crash(1), cut(2, 3), cut(2, 1)]),
@@ -104,7 +104,15 @@ export const SCRIPTED_RUNS = {
   'rare heartbeats': run(3, [50, set({ heartbeatInterval: millis(400) })]),
   'equal timeouts': run(3, [50, setTimeouts(150, 150)], [200, crash(1)]),
   'a fast clock': run(3, [50, setClock(2, 20_000)]),
-  'a slow clock': run(3, [50, setClock(1, 100)]),
+  'a slow clock': run(3, [100, setClock(1, 10)]),
+  'short timeouts beside a harmless partition': run(5, [
+    100,
+    { kind: 'Partition', groups: [[1, 2]] },
+    setTimeouts(10, 60),
+  ]),
+  'a link that is cut one way': run(3, [50, cut(2, 1)]),
+  'a paused leader without a successor': run(2, [50, pause(1)]),
+  'total loss': run(3, [50, setLoss(100)]),
 } satisfies Record<string, SimulationConfig>
 
 /** Returns a run of 1 to 9 servers with a few of the actions that a server, link, message or setting offers. */

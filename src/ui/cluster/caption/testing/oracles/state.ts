@@ -14,7 +14,9 @@ const LEADERSHIP_ORACLES = {
   leadsWithoutMajority: ({ server }, run) =>
     dequal(run.leaders, [server]) && run.ids.filter((id) => run.canSend(server, id)).length < run.majority,
   leadsOneWay: ({ server }, run) => dequal(run.leaders, [server]) && !run.hasMajority(server),
-  noLeader: (_, run) => run.leaders.length === 0,
+  leaderIsPaused: ({ server }, run) =>
+    run.leaders.length === 0 && run.listIn('paused').includes(server) && run.server(server).role === 'leader',
+  noLeader: (_, run) => run.ids.every((id) => run.server(id).role !== 'leader'),
   noLeaderAndNoMajority: (_, run) => run.leaders.length === 0 && !run.ids.some((id) => run.hasMajority(id)),
   rivals: areRivals,
   rivalsWithoutMajority: (values, run) =>
