@@ -87,6 +87,11 @@ function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
         claim('groupStoodForElection', '{servers} compete for term {term}.', { servers, term: fact.term }),
         claim('groupStoodForElection', 'Each has voted for itself.'),
       ]
+    case 'PreVoteStarted':
+      return [
+        claim('groupAskedForPreVotes', '{servers} ask whether they could win.', values),
+        remark('A pre-vote changes no term.'),
+      ]
     case 'VoteGranted':
       return [claim('groupVoted', '{servers} vote for {candidate}.', { servers, candidate: fact.candidate })]
     case 'VoteRefused':

@@ -125,6 +125,8 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   SteppedDown: 'stepDown',
   SnapshotInstalled: 'snapshotInstalled',
   BecameLeader: 'newLeader',
+  // Pre-votes repeat within one term, so the term does not identify their round.
+  PreVoteStarted: 'timeout',
   YieldedToLeader: 'concession',
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
@@ -159,7 +161,6 @@ function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
   const { kind } = fact
   switch (kind) {
     case 'BecameCandidate':
-    case 'PreVoteStarted':
       return { topic: 'timeout', kind, term: fact.term }
     case 'VoteSplit':
       return { topic: 'splitVote', kind, term: fact.term }

@@ -108,7 +108,8 @@ function isInTurmoil(run: StateEvidence): boolean {
   const hasLastingLeader = run.leaders.some(
     (id) => run.hasMajority(id) && run.server(id).currentTerm < (terms.at(-4) ?? 0),
   )
-  return new Set(terms).size >= 5 && !hasLastingLeader && run.after().reaches(startsTerm, 2)
+  const isRecent = now - (run.promotions.at(-1)?.at ?? 0) < 5 * settings.electionTimeoutMax
+  return new Set(terms).size >= 5 && isRecent && !hasLastingLeader && run.after().reaches(startsTerm, 2)
 }
 
 const listStateCaptions = (samples: readonly CaptionSample[]): Set<string> =>

@@ -15,6 +15,7 @@ export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
 function getGroupingKey(fact: Fact): readonly unknown[] | null {
   switch (fact.kind) {
     case 'BecameCandidate':
+    case 'PreVoteStarted':
       return [fact.term]
     case 'VoteGranted':
       return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]

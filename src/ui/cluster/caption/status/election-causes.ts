@@ -1,5 +1,6 @@
 // Puts the worker's diagnosis of the elections into words.
 
+import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { type StateClaimId, stateClaim } from '#content/narration/facts/state-claims.ts'
@@ -90,9 +91,14 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
   }
 }
 
-/** Says that the network loses messages, if it does. */
-export const describeLoss = ({ settings: { loss } }: Frame): Claim[] =>
-  loss === 0 ? [] : [stateClaim('networkLoses', { percent: loss / PPM_PER_PERCENT })]
+/** Says that the network loses messages, or else that its worst link does. Empty if none does. */
+export function describeLoss({ settings, links }: Frame): Claim[] {
+  if (settings.loss > 0) return [stateClaim('networkLoses', { percent: settings.loss / PPM_PER_PERCENT })]
+  const worst = greatest(links, (link) => link.settings.loss)
+  if (worst === undefined || worst.settings.loss === 0) return []
+  const percent = worst.settings.loss / PPM_PER_PERCENT
+  return [stateClaim('linkLoses', { sender: worst.from, recipient: worst.to, percent })]
+}
 
 const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
   headline: stateClaim('electionsRepeat'),

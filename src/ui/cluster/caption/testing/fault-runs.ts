@@ -112,6 +112,7 @@ export const SCRIPTED_RUNS = {
   ]),
   'a link that is cut one way': run(3, [50, cut(2, 1)]),
   'a paused leader without a successor': run(2, [50, pause(1)]),
+  'a minority with PreVote': run(5, [50, set({ preVote: true }), { kind: 'Partition', groups: [[4, 5]] }]),
   'total loss': run(3, [50, setLoss(100)]),
 } satisfies Record<string, SimulationConfig>
 

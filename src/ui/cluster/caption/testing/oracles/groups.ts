@@ -11,6 +11,7 @@ import { LEADER_ORACLES } from './replication.ts'
 /** Oracles for the captions that name several servers or commands. Each is asked about every one of them, at its own event. */
 export const GROUP_ORACLES: Oracles = {
   groupStoodForElection: (e) => votedForItself(e) && { term: e.is.currentTerm },
+  groupAskedForPreVotes: (e) => e.sent('PreVote').length > 0 || e.is.role !== 'follower',
   groupVoted: (e) => listVoteReplies(e, true),
   groupRefusedVote: (e) => listVoteReplies(e, false),
   groupWasMoreUpToDate(e) {
