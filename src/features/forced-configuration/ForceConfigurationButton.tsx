@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { listUiCommandStates } from '#ui/extensions/command-table.ts'
+import { useIsCommandOffered } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
 /** Opens the dialog. Renders nothing unless the current view offers it and there is a running server to recover from. */
@@ -9,9 +9,7 @@ export function ForceConfigurationButton() {
   const isPossible = useRunState(
     ({ frame }) => frame?.end === null && frame.servers.some(({ state }) => state === 'up'),
   )
-  const isOffered = listUiCommandStates(run).some(
-    ({ id, isEnabled }) => id === 'dialog.forceConfiguration' && isEnabled,
-  )
+  const isOffered = useIsCommandOffered(run, 'dialog.forceConfiguration')
   if (!isPossible || !isOffered) return null
   return (
     <CommandButton

@@ -1,3 +1,4 @@
+import { createStore, useStore } from 'zustand'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import {
@@ -27,8 +28,11 @@ export function getShortcutHint(id: UiCommandId): string | undefined {
   return shortcut && formatShortcut(shortcut)
 }
 
-let activeScope: ViewCommandOverrides = {}
-let activeRun: Run | null = null
+/** The current view's overrides and run. A view sets them in an effect, after its children have first rendered. */
+const activeViewStore = createStore<{ scope: ViewCommandOverrides; run: Run | null }>(() => ({
+  scope: {},
+  run: null,
+}))
 
 /**
  * Lets the current view change what UI commands do, and records the run that it controls. Returns a function
@@ -38,17 +42,15 @@ export function activateViewCommandOverrides(
   scope: ViewCommandOverrides,
   run: Run | null = null,
 ): () => void {
-  activeScope = scope
-  activeRun = run
+  activeViewStore.setState({ scope, run })
   return () => {
-    if (activeScope !== scope) return
-    activeScope = {}
-    activeRun = null
+    if (activeViewStore.getState().scope === scope)
+      activeViewStore.setState(activeViewStore.getInitialState())
   }
 }
 
 /** Returns the run that the current view controls, or null on a page without one. */
-export const getActiveViewRun = (): Run | null => activeRun
+export const getActiveViewRun = (): Run | null => activeViewStore.getState().run
 
 /** Commands that work on every page. */
 const GLOBAL_COMMANDS: readonly UiCommandId[] = [
@@ -68,10 +70,11 @@ export interface UiCommandState extends Pick<UiCommand, 'id' | 'label'> {
 
 /** Lists the commands that the current view offers by name, once each, and whether they can run now. */
 export function listUiCommandStates(run: Run): UiCommandState[] {
-  const { bindings = [], only } = activeRun === null ? { only: [] } : activeScope
+  const { scope, run: viewRun } = activeViewStore.getState()
+  const { bindings = [], only } = viewRun === null ? { only: [] } : scope
   const offered = only && [...GLOBAL_COMMANDS, ...only, ...bindings.map(({ id }) => id)]
   const table = listUiCommands()
-  const resolved = resolveUiCommandsForView(table, activeScope)
+  const resolved = resolveUiCommandsForView(table, scope)
   return table.flatMap(({ id, label, keywords = [], keyboardOnly }) => {
     const handlers = resolved.filter((command) => command.id === id)
     if (handlers.length === 0 || keyboardOnly || offered?.includes(id) === false) return []
@@ -80,6 +83,12 @@ export function listUiCommandStates(run: Run): UiCommandState[] {
     return [{ id, label, keywords, shortcut: key && formatShortcut(key), isEnabled }]
   })
 }
+
+/** Whether the current view offers a command and it is enabled. Renders again when the view changes. */
+export const useIsCommandOffered = (run: Run, id: UiCommandId): boolean =>
+  useStore(activeViewStore, () =>
+    listUiCommandStates(run).some((command) => command.id === id && command.isEnabled),
+  )
 
 /** Runs a UI command, preferring the current view's override. Does nothing if the command is disabled. */
 export function executeUiCommand(run: Run, id: UiCommandId): void {
@@ -93,7 +102,9 @@ export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
 }
 
 function runFirstEnabled(run: Run, matches: (command: UiCommand) => boolean, shortcut?: Shortcut): boolean {
-  const candidates = resolveUiCommandsForView(listUiCommands(), activeScope).filter(matches)
+  const candidates = resolveUiCommandsForView(listUiCommands(), activeViewStore.getState().scope).filter(
+    matches,
+  )
   candidates.find(({ enabled }) => enabled?.(run) ?? true)?.run?.(run, shortcut)
   return candidates.length > 0
 }
