@@ -20,7 +20,8 @@ import { buildCaptionText, chooseCaption } from './caption-text.ts'
 
 function captionAt(setup: SimulationConfig, ms: number) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
-  playback.frameAt({ kind: 'time', at: millis(ms), skip: null })
+  // As after rewinding, the future is known, and must make no difference.
+  playback.frameAt({ kind: 'time', at: millis(ms + 500), skip: null })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
   const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
@@ -80,6 +81,31 @@ test.for([
       detail: sourceText('duplicateLacksSession'),
       lesson: 'carried-out-twice',
     })
+})
+
+test('a duplicate is not named ahead of time, and does not hide a command that commits with it', () => {
+  const run = shortRun(
+    {},
+    ELECT_S1,
+    [100, send(1, 1), send(1, 2)],
+    [111, crash(1)],
+    [200, timeOut(2)],
+    [1600, send(2, 1)],
+  )
+  const listIdsAt = (ms: number) => captionAt(run, ms).claims.map(({ id }) => id)
+  expect(listIdsAt(1200)[0]).toBe('cannotCommitYet')
+  expect(listIdsAt(1631)).toEqual(expect.arrayContaining(['commandsAreCommitted', 'committedAgain']))
+})
+
+test('a commit mentions fsync while any server has unflushed writes', () => {
+  const flushFirst: Act = { kind: 'Change', settings: { replyBeforeFsync: false } }
+  const run = shortRun(
+    { settings: { replyBeforeFsync: true } },
+    ELECT_S1,
+    [100, crash(3), send(1, 1)],
+    [125, flushFirst],
+  )
+  expect(captionAt(run, 131).claims.at(-1)?.id).toBe('guaranteeAssumesFsync')
 })
 
 test('once a retry is committed, the command is not called lost or uncommitted', () => {

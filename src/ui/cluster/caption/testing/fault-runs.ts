@@ -48,7 +48,7 @@ const lossyLink = (from: number, to: number, percent: number): Act => ({
     reorder: 0,
   },
 })
-const sendFive = (server: number) => [1, 2, 3, 4, 5].map((value) => send(server, value))
+const sendFive = (server: number, first = 1) => [0, 1, 2, 3, 4].map((i) => send(server, first + i))
 /** S1 leads from 21 ms on. */
 const run = (servers: number, ...steps: Step[]) => shortRun({ servers }, ELECT_S1, ...steps)
 
@@ -64,6 +64,19 @@ export const SCRIPTED_RUNS = {
     crash(3),
     send(1),
   ]),
+  'a missed command and a lost disk': run(
+    3,
+    [40, { kind: 'RestartWithout', server: 2, loses: 'disk' }],
+    [50, crash(3), send(1)],
+  ),
+  'a missed command and a one-way cut': run(3, [50, crash(3), cut(3, 1), send(1)]),
+  'a commit that no running server knows of': run(3, [50, send(1)], [81, crash(1), crash(2)]),
+  'a command that was lost long ago': run(
+    3,
+    [50, isolate(1), send(1), timeOut(2)],
+    ...[100, 150, 200, 250].map((ms): Step => [ms, ...sendFive(2, ms)]),
+    [300, HEAL],
+  ),
   'a slow follower': run(3, [50, slowLink(3, 1, 3000), crash(2), send(1)]),
   'an isolated follower': run(5, [50, isolate(5), send(1)]),
   'an isolated leader': run(3, [50, isolate(1), send(1)]),
