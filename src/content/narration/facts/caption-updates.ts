@@ -32,16 +32,13 @@ export const CAPTION_UPDATES = {
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
   leaderLacksMajority: (server: ServerId) =>
-    claim('leaderLacksMajority', 'But {server} cannot exchange messages with a majority.', { server }),
+    claim('leaderLacksMajority', 'But {server} is cut off from a majority.', { server }),
   entryAwaitsDisk: claim('entryAwaitsDisk', 'The entry is waiting to be written to disk.'),
   entryAwaitsStalledDisk: claim(
     'entryAwaitsStalledDisk',
     'The entry is waiting to be written, but the disk has stalled.',
   ),
-  entryNeedsMajority: (server: ServerId) =>
-    claim('entryNeedsMajority', 'It will be committed once {server} knows that a majority has it.', {
-      server,
-    }),
+  entryNeedsMajority: claim('entryNeedsMajority', 'Committing it takes a majority.'),
   entryIsOnMajority: claim('entryIsOnMajority', 'It is now stored on a majority.'),
   entryCanBeLost: claim('entryCanBeLost', 'It can still be lost.'),
   entryIsUncommitted: claim('entryIsUncommitted', 'It is not committed yet.'),

@@ -133,7 +133,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
     return {
       summary: [
         claim('abandonsElection', '{server} abandons its election.', values),
-        claim('heardFromLeader', '{leader} has won the election in term {term}.', values),
+        claim('heardFromLeader', '{leader} has won term {term}.', values),
       ],
       statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
       explanation: [
@@ -205,13 +205,10 @@ function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'B
     case 'TimedOut':
       return again
         ? [
-            claim('lostElection', 'It did not win the previous election.'),
+            claim('lostElection', 'It did not win the last one.'),
             explainLostElection(keepsTerm ? term : term - 1, waited),
           ]
-        : [
-            claim('electionTimerExpired', 'It did not hear from a leader in time.'),
-            explainElectionTimeout(waited),
-          ]
+        : [claim('electionTimerExpired', 'It heard from no leader in time.'), explainElectionTimeout(waited)]
     case 'Forced':
       return simpleReason(claim('wasForcedToTimeOut', 'It was forced to time out.'))
     case 'PreVotes':
@@ -330,12 +327,12 @@ function explainVoteRefusal({
     case 'AlreadyVoted': {
       if (why.votedFor === server)
         return [
-          claim('votedForItself', 'It has already voted for itself.'),
+          claim('votedForItself', 'It voted for itself.'),
           claim('votedForItself', 'It has already voted for itself in term {term}.', { term }),
         ]
       const values = { candidate: why.votedFor, term }
       return [
-        claim('votedForOther', 'It has already voted for {candidate}.', values),
+        claim('votedForOther', 'It voted for {candidate}.', values),
         claim('votedForOther', 'It has already voted for {candidate} in term {term}.', values),
       ]
     }
@@ -462,7 +459,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
 > = {
   PreVoteStarted: (fact, server) => ({
     summary: [
-      claim('asksForPreVotes', '{server} asks whether it could win an election.', { server }),
+      claim('asksForPreVotes', '{server} asks if it could be elected.', { server }),
       claim('keepsTerm', 'Its term stays the same.'),
     ],
     statement: fact.again

@@ -102,13 +102,7 @@ function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
         claim('groupFailedLogCheck', 'Their logs do not match {leader}’s.', values),
       ]
     case 'EntriesAppended':
-      return [
-        claim(
-          'groupCaughtUp',
-          '{servers} receive the entries that they missed and catch up with {leader}.',
-          values,
-        ),
-      ]
+      return [claim('groupCaughtUp', '{servers} receive entries from {leader} and catch up.', values)]
     case 'TermAdopted':
     case 'YieldedToLeader':
       return [
@@ -128,7 +122,7 @@ function summarizeRefusals(
   const reasons = {
     LogBehind: claim('groupWasMoreUpToDate', 'Their logs are more up-to-date.', values),
     LogShorter: claim('hasLongerLog', 'Their logs are longer.', values),
-    AlreadyVoted: claim('groupHadVoted', 'They have already voted in this term.', values),
+    AlreadyVoted: claim('groupHadVoted', 'They already voted.', values),
     StaleTerm: claim('groupHadLaterTerm', 'They are in a later term.', values),
     HearsLeader: claim('groupHeardLeader', 'They believe that there is still a leader.', values),
   }

@@ -80,7 +80,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       return { summary: [headline, reason], statement, explanation: [reason] }
     }
     return {
-      summary: [headline, claim('entryConflicted', 'The leader’s log differs at that point.')],
+      summary: [headline, claim('entryConflicted', 'The leader’s log differs there.')],
       statement,
       explanation: [
         claim(

@@ -52,7 +52,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     }),
   }),
   ServerPaused: (_, server) => {
-    const effect = claim('isPaused', 'Incoming messages are queued until it resumes.')
+    const effect = claim('isPaused', 'Messages wait until it resumes.')
     return {
       summary: [claim('isPaused', '{server} is paused.', { server }), effect],
       statement: claim('isPaused', '{server} <b>paused</b>.', { server }),

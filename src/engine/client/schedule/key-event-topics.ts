@@ -66,6 +66,28 @@ export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 /** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
 
+/**
+ * The viewing time that the usual caption of a topic takes to read, at 20 English characters a second. Any other topic
+ * gets `MIN_SUBJECT_MS`. `reading-times.test.ts` reads the captions of common runs at that speed.
+ */
+export const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
+  serverFault: 2600,
+  environment: 3100,
+  stepDown: 2700,
+  erasure: 3600,
+  newLeader: 2800,
+  splitVote: 3000,
+  timeout: 2900,
+  commit: 2800,
+  catchUp: 2400,
+  commitHeld: 3100,
+  append: 3300,
+  voteRefused: 2300,
+  voteGranted: 2550,
+  concession: 2400,
+  reply: 2300,
+}
+
 /** The topics of an election that has not been won yet. */
 export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
   'timeout',

@@ -10,6 +10,8 @@ const CROSSING_MS = 1200
 const IDLE_TIMEOUT_MS = 1000
 /** The same after a leader has crashed, when the race between the timers decides who takes over. */
 const RACE_TIMEOUT_MS = 2800
+/** The same at the start of a run, so that the opening caption can be read before the first election. */
+const OPENING_TIMEOUT_MS = 2300
 /** Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate steady. */
 const LATENCY_CLASS_RATIO = 2.5
 /** The rate rises by this factor in each step of this much viewing time. It falls at once. */
@@ -29,6 +31,8 @@ export class Pace {
   private settings: PaceSettings
   /** For each rate that some news needs, when the last such message arrives. */
   private readonly limits = new Map<number, number>()
+  /** The simulated time at which the opening ends: at the first hold, or after the shortest election timeout. */
+  private openingEndsAt: number
   private at = 0
   private rate: number
   /** The earliest simulated time at which the rate may rise again. */
@@ -40,6 +44,7 @@ export class Pace {
 
   constructor(settings: PaceSettings) {
     this.settings = settings
+    this.openingEndsAt = settings.electionTimeoutMin
     this.rate = this.idleRate()
   }
 
@@ -61,15 +66,13 @@ export class Pace {
   /** Slows down for the shortest election timeout, so that the followers' timers are seen running out. */
   addTimerRace(): void {
     const { electionTimeoutMin } = this.settings
-    const rate = Math.max(
-      electionTimeoutMin / RACE_TIMEOUT_MS,
-      getAverageLatency(this.settings) / CROSSING_MS,
-    )
+    const rate = this.idleRate(RACE_TIMEOUT_MS)
     this.limits.set(rate, Math.max(this.at + electionTimeoutMin, this.limits.get(rate) ?? 0))
   }
 
   /** Returns to the slow rate for a key event, so that playback eases out of its hold. */
   restartAfterHold(): void {
+    this.openingEndsAt = 0
     this.trafficMs = 0
     this.idleMs = 0
     const slowRate = getAverageLatency(this.settings) / CROSSING_MS
@@ -96,6 +99,7 @@ export class Pace {
   forecast(): Stretch[] {
     const copy = new Pace(this.settings)
     for (const [rate, until] of this.limits) copy.limits.set(rate, until)
+    copy.openingEndsAt = this.openingEndsAt
     copy.at = this.at
     copy.rate = this.rate
     copy.nextRiseAt = this.nextRiseAt
@@ -104,8 +108,9 @@ export class Pace {
 
   /** Sets the rate for the current time, and returns the simulated time until which it applies. */
   private chooseRate(): number {
-    let wanted = this.idleRate()
-    let until = Infinity
+    const isOpening = this.at < this.openingEndsAt
+    let wanted = this.idleRate(isOpening ? OPENING_TIMEOUT_MS : IDLE_TIMEOUT_MS)
+    let until = isOpening ? this.openingEndsAt : Infinity
     for (const [rate, arrivesAt] of this.limits) {
       if (arrivesAt <= this.at) this.limits.delete(rate)
       else {
@@ -127,9 +132,10 @@ export class Pace {
     return 1 + Math.floor(4 * (MAX_SPEEDUP - 1) * share) / 4
   }
 
-  private idleRate(): number {
+  /** Returns the rate at which the shortest election timeout takes `timeoutMs`, unless news would travel faster. */
+  private idleRate(timeoutMs = IDLE_TIMEOUT_MS): number {
     const { settings } = this
-    return Math.max(settings.electionTimeoutMin / IDLE_TIMEOUT_MS, getAverageLatency(settings) / CROSSING_MS)
+    return Math.max(settings.electionTimeoutMin / timeoutMs, getAverageLatency(settings) / CROSSING_MS)
   }
 }
 

@@ -99,7 +99,7 @@ describe('the pace', () => {
     expect(heartbeats).toHaveLength(4)
   })
 
-  test('Figure 7 is repaired in about half a minute, holding at the probes of the worst log', () => {
+  test('Figure 7 is repaired in about 40 seconds, holding at the probes of the worst log', () => {
     const { scenario, until } = LIBRARY_RUNS.find(({ id }) => id === 'figure-7') ?? expect.unreachable()
     const { schedule, records } = simulate(scenario, until)
     const held = records.facts.filter(
@@ -109,7 +109,7 @@ describe('the pace', () => {
     expect(refusers).toEqual([7, 7])
     const catchUps = schedule.keyEventGroups.filter(({ topic }) => topic === 'catchUp')
     expect(catchUps).toHaveLength(2)
-    expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(32_000 + catchUps.length * MIN_SUBJECT_MS)
+    expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(43_000)
   })
 
   test.for([0.1, 1, 15, 40])('news crosses in about a second at a latency of %f ms', (ms) => {

@@ -6,6 +6,7 @@ import {
   getKeyEventTraits,
   isEssentialFact,
   type KeyEventSubject,
+  READING_MS,
 } from './key-event-topics.ts'
 import { Pace, type PaceSettings, type Stretch } from './pace.ts'
 
@@ -16,7 +17,7 @@ export const HOLD_MS = 1200
 /** The least viewing time from the start of one group of key events to the start of the next. */
 export const MIN_SUBJECT_MS = 2000
 /** The least viewing time that a caption stays for each sentence that an event adds to it or changes. */
-const SENTENCE_MS = 1400
+const SENTENCE_MS = 1800
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
 /** How far travel stays short of the segment that follows it, in µs, so that rounding cannot reach its events. */
@@ -168,7 +169,7 @@ export class PlaybackSchedule {
     if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
     if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
     if (!isJoining) this.startGroup(subject, facts)
-    this.allowReadingTime(facts)
+    this.allowReadingTime(subject, facts)
     const holdMs = this.chooseHoldMs(subject, facts, isJoining)
     if (holdMs > 0) this.hold(event, holdMs)
   }
@@ -189,14 +190,17 @@ export class PlaybackSchedule {
     const waitMs = this.getRemainingSubjectMs()
     if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
-    this.subjectEndMs = this.endMs + MIN_SUBJECT_MS
+    this.subjectEndMs = this.endMs + (READING_MS[subject.topic] ?? MIN_SUBJECT_MS)
   }
 
-  private allowReadingTime(facts: readonly FactRecord[]): void {
+  /** An event that must be told rewrites its group's caption, whose time then starts again. */
+  private allowReadingTime({ topic }: KeyEventSubject, facts: readonly FactRecord[]): void {
     // Facts of one kind share a sentence, and so do an erasure and the catch-up that it is part of.
     const kinds = new Set(facts.flatMap(({ fact }) => (isEssentialFact(fact) ? fact.kind : [])))
     if (kinds.has('EntriesErased')) kinds.delete('EntriesAppended')
-    this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + kinds.size * SENTENCE_MS)
+    if (kinds.size === 0) return
+    const readingMs = Math.max(READING_MS[topic] ?? 0, kinds.size * SENTENCE_MS)
+    this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + readingMs)
   }
 
   private getRemainingSubjectMs(): number {

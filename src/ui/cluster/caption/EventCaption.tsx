@@ -9,6 +9,7 @@ import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import type { CaptionText } from './caption-text.ts'
+import { describeOpening } from './opening.ts'
 import type { CaptionLessonId } from './status/problem.ts'
 import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
@@ -100,11 +101,6 @@ function useCaptionOrOpening(): (Omit<CaptionText, 'event'> & { readonly event: 
     const headline = t('{server} leads the cluster.', { server: formatNodeName(leader) })
     return { headline, detail: '', event: null, rule: null }
   }
-  const headline = isRecorded
-    ? t('Play or step through your trace.')
-    : servers === 5
-      ? t('Five servers keep the same log, even when some crash.')
-      : t('The servers keep the same log, even when some crash.')
-  const detail = isRecorded ? '' : t('First, they need a leader.')
-  return { headline, detail, event: null, rule: null }
+  const headline = isRecorded ? t('Play or step through your trace.') : describeOpening(servers)
+  return { headline, detail: '', event: null, rule: null }
 }

@@ -22,7 +22,6 @@ import {
 } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
-import { listCurrentClaims } from './describe-caption.ts'
 import { describeSubject } from './describe-subject.ts'
 import { type Caption, describeClusterStatus, describeRepeatedElections } from './status/cluster-status.ts'
 import { describeObstacle } from './status/election-causes.ts'
@@ -58,8 +57,8 @@ interface RunSource {
   readonly isScripted?: boolean
 }
 
-/** The viewing time after which a caption gives way to the state of the cluster, if it still holds and if not. */
-const LIFETIME_MS = { current: 6000, outdated: 3000 } as const
+/** The viewing time after which a caption gives way to the state of the cluster. It exceeds every `READING_MS`. */
+const LIFETIME_MS = 6000
 /** The same while an election is due, which would interrupt the state of the cluster before it could be read. */
 const LIFETIME_BEFORE_ELECTION_MS = 12_000
 /** If several things are unsettled, they take turns of this much viewing time. */
@@ -160,9 +159,7 @@ function measureRest(
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
-  if (isElectionDue(moment.frame)) return ageMs - LIFETIME_BEFORE_ELECTION_MS
-  const isCurrent = listCurrentClaims(record, moment.frame).length > 0
-  return ageMs - LIFETIME_MS[isCurrent ? 'current' : 'outdated']
+  return ageMs - (isElectionDue(moment.frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS)
 }
 
 /** A lost majority matters more than the reason for an event, but not more than what else happened. */

@@ -10,6 +10,7 @@ import type { BarButton } from '#services/actions/bar-buttons.ts'
 import { listChanges } from './testing/story/changes.ts'
 import { listClusterStates } from './testing/story/cluster-state.ts'
 import { formatOmission, listOmissions } from './testing/story/omissions.ts'
+import { listHurriedCaptions } from './testing/story/reading-times.ts'
 import {
   formatSequence,
   listSequences,
@@ -23,19 +24,32 @@ import type { CaptionSample, Viewing } from './testing/story/viewer.ts'
 const BREADTH = byTestSize({ quick: 1, full: 2, long: Infinity })
 /** A sample leaves out the short sequences, with which its long ones begin. */
 const MIN_PRESSES = byTestSize({ quick: 4, long: 1 })
+/** A few captions are rewritten before they can be read, as when a second server catches up. A viewing has about 17. */
+const HURRIED_CAPTIONS = { perTest: 2, perViewing: 0.5 } as const
+
+/** Commands in quick succession share a caption, and each rewrites it without waiting for the reader. */
+const hasBurstOfCommands = ({ samples }: Viewing): boolean =>
+  samples.some(({ claims }) =>
+    claims.some(({ id }) => id === 'commandsSucceeded' || id === 'commandsWereAppended'),
+  )
 
 describe.each(SERVER_COUNTS)(
-  'with %i servers, the captions tell every change and explain the ending',
+  'with %i servers, the captions tell every change, explain the ending and can be read',
   (servers) => {
     for (const [i, [name, timing]] of Object.entries(TIMINGS).entries())
       test(`moments of the presses: ${name}`, { tags: 'sized' }, async () => {
         const failures: string[] = []
+        const hurried: string[][] = []
         const sequences = await listSequences({ servers, timing, seed: FUZZ_SEED + i, breadth: BREADTH })
         for (const sequence of sequences.filter(({ presses }) => presses.length >= MIN_PRESSES)) {
-          const omissions = listOmissions(await watchSequence(sequence)).map(formatOmission)
+          const viewing = await watchSequence(sequence)
+          if (!hasBurstOfCommands(viewing)) hurried.push(listHurriedCaptions(viewing.samples))
+          const omissions = listOmissions(viewing).map(formatOmission)
           if (omissions.length > 0) failures.push(`${formatSequence(sequence)} omits ${omissions.join(', ')}`)
         }
         expect(failures).toEqual([])
+        const allowance = HURRIED_CAPTIONS.perTest + HURRIED_CAPTIONS.perViewing * hurried.length
+        expect(hurried.flat().length, hurried.flat().join('\n')).toBeLessThanOrEqual(allowance)
       })
   },
 )

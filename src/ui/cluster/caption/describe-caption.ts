@@ -33,7 +33,7 @@ export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Cl
   const update = findUpdatedDetail(fact, frame)
   if (update === null) return summary
   if (fact.kind !== 'CommandAppended' || !isBeingCopied(fact.server, update, frame)) return [headline, update]
-  return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority(fact.server)]
+  return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
 }
 
 /** Whether a leader's new entry, whose state is `progress`, only has to reach a simple majority that is in reach. */

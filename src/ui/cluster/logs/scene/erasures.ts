@@ -3,7 +3,7 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Phase, SceneTiming, Topic } from './timing.ts'
 
 /** How long erased entries stay visible, in milliseconds of viewing time. */
-export const ERASED_LIFETIME_MS = 10_000
+export const ERASED_LIFETIME_MS = 12_000
 /** How long they stay if a later repair needs the room. */
 const CROWDED_LIFETIME_MS = 5000
 /** Erasures that are closer together than this belong to the same story, and stay together. */
