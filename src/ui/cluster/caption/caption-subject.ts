@@ -92,10 +92,14 @@ function listInterruptedFates({ topic, event, at }: KeyEventGroup, { facts }: Pl
 
 /** If the latest key events are all elections that no majority can hear, returns the start of the second one. */
 function findFirstFutileRepeat(frame: Frame, schedule: PlaybackSchedule): KeyEventGroup | undefined {
-  const isFutile = ({ topic, facts: [first] }: KeyEventGroup) => {
-    const server = first && 'server' in first.fact ? frame.servers[first.fact.server - 1] : undefined
-    return ELECTION_TOPICS.includes(topic) && server !== undefined && !canServerReachQuorum(frame, server)
+  const isInMinority = ({ fact }: FactRecord) => {
+    const server = 'server' in fact ? frame.servers[fact.server - 1] : undefined
+    return server !== undefined && !canServerReachQuorum(frame, server)
   }
+  // Candidates of one term share a group, even across a partition.
+  const isFutile = ({ topic, facts }: KeyEventGroup) =>
+    ELECTION_TOPICS.includes(topic) &&
+    facts.filter(({ event, fact }) => event < frame.eventCount && 'server' in fact).every(isInMinority)
   const futile: KeyEventGroup[] = []
   let group = schedule.findKeyEventGroup(frame.eventCount)
   while (group !== null && isFutile(group)) {

@@ -15,6 +15,9 @@ const ENDING_MS = 30_000
 /** What becomes of the user's commands. It must be told even if the user interrupts. */
 const COMMAND_OUTCOMES: readonly Change['kind'][] = ['commit', 'duplicate', 'loss']
 
+/** The steps of an election that has not been won yet. */
+const ELECTION_STEPS: readonly Change['kind'][] = ['candidacy', 'withdrawal', 'splitVote']
+
 /** Something that the captions should have said from `atMs` on. */
 export interface Omission extends Statement {
   readonly atMs: number
@@ -48,12 +51,16 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
   const isInterrupted = timely.some((sample) => sample.isInterrupted)
   if (COMMAND_OUTCOMES.includes(change.kind))
     return isInterrupted && isReadable(change, later) ? [] : [{ ...change, atMs }]
-  if (isCutShort(change, timely, atMs)) return []
+  if (isCutShort(change, timely, atMs) || isSummedUp(change, timely)) return []
   if (change.repeatsEvent === undefined) return [{ ...change, atMs }]
 
   const summary = { kind: 'repeatedElections', atMs } as const
   return isInterrupted || isReadable(summary, listSamplesAfter(change.repeatsEvent, samples)) ? [] : [summary]
 }
+
+/** Whether a step of an election happens under the steady caption that says why elections keep repeating. */
+const isSummedUp = ({ kind }: Change, [first]: readonly CaptionSample[]): boolean =>
+  ELECTION_STEPS.includes(kind) && first?.claims[0]?.id === 'electionsRepeat'
 
 /** Whether the user's next action replaced the caption of a change, or left no time to read one. */
 function isCutShort(change: Change, samples: readonly CaptionSample[], changeMs: number): boolean {
