@@ -48,7 +48,7 @@ export interface ElectionDiagnosis {
   readonly standingCause: StandingCause | null
 }
 
-/** This many elections make a pattern. Auto speed stops holding for them after three. */
+/** This many elections make a pattern. Auto speed stops holding for them after that. */
 const PATTERN_ELECTIONS = 4
 /** How many of the longest election timeouts a pattern may span, and how many without an election end it. */
 const PATTERN_TIMEOUTS = { span: 30, quiet: 5 }

@@ -21,6 +21,8 @@ interface KeyEventTraits {
 
 /** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
 const REPEATABLE = { allowance: 3, renewalMs: 2500 } as const
+/** One more, for the election that a fault interrupts. None may go untold before a caption names their standing cause. */
+const PER_ELECTION = { ...REPEATABLE, allowance: 4 } as const
 const PER_COMMAND = { allowance: 3, renewalMs: 1000 } as const
 const ALWAYS = { allowance: Infinity, renewalMs: 0 } as const
 
@@ -34,8 +36,8 @@ const KEY_EVENT_TOPICS = {
   lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
-  splitVote: { ...REPEATABLE, isEssential: true },
-  timeout: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
+  splitVote: { ...PER_ELECTION, isEssential: true },
+  timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, allowance: 6 },
   transfer: REPEATABLE,
   gaveUp: REPEATABLE,
