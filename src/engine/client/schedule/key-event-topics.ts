@@ -21,6 +21,8 @@ interface KeyEventTraits {
 
 /** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
 const REPEATABLE = { allowance: 3, renewalMs: 2500 } as const
+/** One more, for the election that a fault interrupts. None may go untold before a caption names their standing cause. */
+const PER_ELECTION = { ...REPEATABLE, allowance: 4 } as const
 const PER_COMMAND = { allowance: 3, renewalMs: 1000 } as const
 const ALWAYS = { allowance: Infinity, renewalMs: 0 } as const
 
@@ -34,8 +36,8 @@ const KEY_EVENT_TOPICS = {
   lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
-  splitVote: { ...REPEATABLE, isEssential: true },
-  timeout: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
+  splitVote: { ...PER_ELECTION, isEssential: true },
+  timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, allowance: 6 },
   transfer: REPEATABLE,
   gaveUp: REPEATABLE,
@@ -65,6 +67,28 @@ export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 
 /** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
+
+/**
+ * The viewing time that the usual caption of a topic takes to read, at 20 English characters a second. Any other topic
+ * gets `MIN_SUBJECT_MS`. `reading-times.test.ts` reads the captions of common runs at that speed.
+ */
+export const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
+  serverFault: 2600,
+  environment: 3100,
+  stepDown: 2700,
+  erasure: 3600,
+  newLeader: 2800,
+  splitVote: 3000,
+  timeout: 2900,
+  commit: 2800,
+  catchUp: 2400,
+  commitHeld: 3100,
+  append: 3300,
+  voteRefused: 2300,
+  voteGranted: 2550,
+  concession: 2400,
+  reply: 2300,
+}
 
 /** The topics of an election that has not been won yet. */
 export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
