@@ -93,7 +93,9 @@ export class ElectionDiagnoser {
     // The first elections decide, so that the cause stays the same for as long as the conditions do.
     const sampleEnd = elections[PATTERN_ELECTIONS - 1]?.event ?? 0
     const sample = timeouts.filter(({ event }) => event <= sampleEnd).slice(-MAX_SAMPLED_TIMEOUTS)
-    const obstacle = chooseMainObstacle(sample.flatMap((timeout) => this.findObstacle(timeout) ?? []))
+    const obstacles = sample.flatMap((timeout) => this.findObstacle(timeout) ?? [])
+    // Losing touch with a former leader starts one election, but is not why the next ones fail.
+    const obstacle = chooseMainObstacle(obstacles.filter(({ server }) => audible.includes(server)))
     // The replays have replaced the objects that `cluster` refers to.
     if (obstacle === undefined || isOvercome(obstacle, audible, summarizeCluster(world))) return null
     const winners = facts.flatMap(({ fact }) => (fact.kind === 'BecameLeader' ? fact.server : []))

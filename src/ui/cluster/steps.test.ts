@@ -116,9 +116,10 @@ function* findMissingOnRing(
   if (ring.decisions.some((decision) => !isAnswered || decision.server !== server))
     yield 'a card shows another decision than the one that is asked for'
   // A run does not record a vote that is only repeated, so the board alone explains that one.
-  const last = moment.frame.lastEvent?.facts.find(
-    (fact) => (fact.kind === 'VoteGranted' && !fact.again) || fact.kind === 'VoteRefused',
-  )
+  const last = moment.facts.find(
+    ({ event, fact }) =>
+      event === moment.frame.lastEvent?.event && (fact.kind === 'VoteGranted' || fact.kind === 'VoteRefused'),
+  )?.fact
   if (isAnswered && last !== undefined && !listCards(last).includes(ring.decisions[0]?.label as never))
     yield 'the vote has no card'
 }

@@ -119,6 +119,7 @@ const STATE_MESSAGES = {
   healAndRestart: msg('Heal the network, and restart {servers}.'),
   healForMajority: msg('Heal the network so that a majority can communicate.'),
   healToRejoin: msg(/* id: healToRejoin */ 'Heal the network so that {servers} can rejoin.'),
+  tieWillBreak: msg('Random timeouts will break the tie.'),
   healToSettle: msg('Heal the network to end this.'),
   restoreLinkToSettle: msg('Restore the link to end this.'),
   stopLossToSettle: msg('Set the loss to 0% to end this.'),

@@ -33,7 +33,8 @@ interface OpenGroup {
 export class KeyEventGrouper {
   /** The latest group of each kind and reason, oldest first. The caption is about the last. */
   private open: OpenGroup[] = []
-  private readonly repetitions = new Map<KeyEventTopic, number>()
+  /** How many groups each topic has had, and the highest term among them. */
+  private readonly repetitions = new Map<KeyEventTopic, { count: number; term: number }>()
 
   /**
    * Adds a key event to the group of its round, if there is one. An event that must be told joins only the group
@@ -46,7 +47,7 @@ export class KeyEventGrouper {
     const group = candidates.findLast((other) => belongsToRound(subject, other, travelMs))
     if (group === undefined) return false
     // A second command is a repetition, unlike a second vote.
-    if (subject.topic === 'request') this.countRepetition(subject.topic)
+    if (subject.topic === 'request') this.countRepetition(subject)
     group.facts.push(...facts)
     return true
   }
@@ -63,7 +64,7 @@ export class KeyEventGrouper {
     const isSameElection =
       term !== undefined &&
       this.open.some((other) => isSimilar(other.subject, subject) && other.subject.term === term)
-    const hasWornOff = !isSameElection && this.countRepetition(topic) > getKeyEventTraits(topic).allowance
+    const hasWornOff = !isSameElection && this.countRepetition(subject) > getKeyEventTraits(topic).allowance
     if (hasWornOff && !facts.some(({ fact }) => isUserCommandMilestone(fact))) return false
     this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
     this.open.push({ subject, facts, travelMs })
@@ -77,10 +78,12 @@ export class KeyEventGrouper {
       if (idleMs >= getKeyEventTraits(topic).renewalMs) this.repetitions.delete(topic)
   }
 
-  private countRepetition(topic: KeyEventTopic): number {
-    const count = (this.repetitions.get(topic) ?? 0) + 1
-    this.repetitions.set(topic, count)
-    return count
+  /** Returns the count. A term counts once, so that a minority's elections do not use up the majority's allowance. */
+  private countRepetition({ topic, term }: KeyEventSubject): number {
+    const before = this.repetitions.get(topic) ?? { count: 0, term: -1 }
+    if (term !== undefined && term <= before.term && topic === 'timeout') return before.count
+    this.repetitions.set(topic, { count: before.count + 1, term: term ?? before.term })
+    return before.count + 1
   }
 }
 

@@ -54,9 +54,9 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
   const { kind, server, from, to, link } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
-  const needsLongerTimeouts = (finding: Claim, lesson: Problem['lesson'] = 'timeout-too-short') => ({
+  const needsLongerTimeouts = (finding: Claim): Problem => ({
     ...describeRepetition(finding, suggestTimeouts(cause, frame)),
-    lesson,
+    lesson: 'timeout-too-short',
   })
   switch (kind) {
     case 'Cut':
@@ -79,7 +79,7 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
       return needsLongerTimeouts(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
     }
     case 'SplitVote':
-      return needsLongerTimeouts(stateClaim('votesKeepSplitting'), 'two-ask-at-once')
+      return describeSplitVotes(cause, frame)
     case 'FastClock':
     case 'SlowClock':
       return describeRepetition(
@@ -128,11 +128,24 @@ function describeCutLink({ from, to, winners }: StandingCause, { cuts }: Frame):
   return { ...problem, lesson: 'partial-connectivity' }
 }
 
-/** Suggests a range that leaves room for a heartbeat interval and for a round trip, or `null` if none can be set. */
-function suggestTimeouts({ link }: StandingCause, { settings, servers }: Frame): Claim | null {
+/** If the range of timeouts is wide enough, a series of split votes is mere chance (§5.2). */
+function describeSplitVotes(cause: StandingCause, frame: Frame): Problem {
+  const { electionTimeoutMin, electionTimeoutMax } = frame.settings
+  const isChance = electionTimeoutMax - electionTimeoutMin >= TIMEOUT_MARGIN * getRoundTrip(cause, frame)
+  const remedy = isChance ? stateClaim('tieWillBreak') : suggestTimeouts(cause, frame)
+  return { ...describeRepetition(stateClaim('votesKeepSplitting'), remedy), lesson: 'two-ask-at-once' }
+}
+
+/** Returns the longest time that a request and its reply take, with a disk write before each, in µs. */
+function getRoundTrip({ link }: StandingCause, { settings, servers }: Frame): number {
   const slowestDisk = Math.max(...servers.map(({ diskLatency }) => diskLatency ?? settings.diskLatency))
-  const roundTrip = 2 * (getLongestLatency(link) + slowestDisk)
-  const needed = TIMEOUT_MARGIN * Math.max(roundTrip, settings.heartbeatInterval)
+  return 2 * (getLongestLatency(link) + slowestDisk)
+}
+
+/** Suggests a range that leaves room for a heartbeat interval and for a round trip, or `null` if none can be set. */
+function suggestTimeouts(cause: StandingCause, frame: Frame): Claim | null {
+  const { settings } = frame
+  const needed = TIMEOUT_MARGIN * Math.max(getRoundTrip(cause, frame), settings.heartbeatInterval)
   const steps = Math.ceil(Math.max(needed, settings.electionTimeoutMax) / SUGGESTED_TIMEOUT_STEP)
   const timeout = steps * SUGGESTED_TIMEOUT_STEP
   const longestTimeout = 2 * timeout

@@ -2,6 +2,7 @@
 
 import { millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import {
@@ -126,6 +127,10 @@ export const SCRIPTED_RUNS = {
   'a link that is cut one way': run(3, [50, cut(2, 1)]),
   'a paused leader without a successor': run(2, [50, pause(1)]),
   'a minority with PreVote': run(5, [50, set({ preVote: true }), { kind: 'Partition', groups: [[4, 5]] }]),
+  'split votes by chance': {
+    ...FRESH_SCENARIO,
+    script: [scriptItemAt(701.43, { kind: 'Partition', groups: [[3, 4]] }), scriptItemAt(963.736, crash(3))],
+  },
   'total loss': run(3, [50, setLoss(100)]),
 } satisfies Record<string, SimulationConfig>
 

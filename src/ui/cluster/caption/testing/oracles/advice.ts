@@ -29,6 +29,7 @@ export const ADVICE_ORACLES = {
     const isApart = (id: ServerId) => !run.hasMajority(id) || !run.areConnected(id, findLeader(run) ?? id)
     return servers.every(isApart) && settles(calm(run).after(HEAL))
   },
+  tieWillBreak: (_, run) => run.after().reaches((later) => findLeader(later) !== undefined),
   healToSettle: (_, run) => endsElections(run, 'cut', [HEAL]),
   restoreLinkToSettle: ({ servers: [a = 0, b = 0] }, run) =>
     endsElections(run, 'cut', [restore(a, b), restore(b, a)]),

@@ -10,7 +10,7 @@ const READING_MS = 1000
 /** How soon after a change it must have been told. */
 const DEADLINE_MS = 5000
 /** The last stretch of a viewing, in which the explanations of what is unsettled may take turns. */
-const ENDING_MS = 30_000
+const ENDING_MS = 40_000
 
 /** What becomes of the user's commands. It must be told even if the user interrupts. */
 const COMMAND_OUTCOMES: readonly Change['kind'][] = ['commit', 'duplicate', 'loss']

@@ -14,7 +14,7 @@ import { chooseCaption } from '../../caption-text.ts'
 const SAMPLE_INTERVAL_MS = { active: 200, quiet: 1000 } as const
 const QUIET_MS = 10_000
 /** How long the cluster must stay unchanged for a viewing to end. */
-const REST_MS = 40_000
+const REST_MS = 55_000
 const MAX_VIEWING_MS = 600_000
 
 /** The caption at one moment. Times are milliseconds on the user's clock, which does not jump at an edit. */
