@@ -1,0 +1,151 @@
+// Why a server grants or refuses its vote (§5.2, §5.4.1).
+
+import { unreachable } from '#core/base/assert.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { type BugId, hasBugEffect } from '#core/bugs/bugs.ts'
+import type { VoteRefusalReason } from '#core/raft/model/election-facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
+import { type Claim, claim } from './claim.ts'
+import {
+  describeReplyWaitingForDisk,
+  explainStaleTerm,
+  type FactDescription,
+  type Reason,
+  simpleReason,
+} from './fact-description.ts'
+
+/** Describes a vote, and the conditions that the candidate met. */
+export function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): FactDescription {
+  const values = { server, candidate: fact.candidate, term: fact.term }
+  if (fact.again)
+    return {
+      statement: claim('repeatedVote', '{server} repeated its vote for {candidate} in term {term}.', values),
+      explanation: [describeReplyWaitingForDisk(fact)],
+    }
+  const headline = claim('voted', /* id: votesFor */ '{server} votes for {candidate}.', values)
+  return {
+    summary: ignoredEarlierVote(fact.broke) ? [headline] : [headline, summarizeVoteReason(fact)],
+    statement: claim(
+      'voted',
+      /* id: votedStatement */ '{server} <b>voted for {candidate} in term {term}</b>.',
+      values,
+    ),
+    explanation: [explainVoteGrant(fact), describeReplyWaitingForDisk(fact)],
+  }
+}
+
+/** The comparison of logs is the more telling reason for a vote, unless there is nothing to compare. */
+const summarizeVoteReason = ({ candidate, logs, broke }: FactOfKind<'VoteGranted'>): Claim =>
+  logs !== undefined && logs.theirs.index > 0 && passedLogCheck(broke)
+    ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', { candidate })
+    : claim('votesOnce', 'Each server has one vote per term.')
+
+/** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
+function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): Claim | null {
+  const values = { candidate }
+  if (ignoredEarlierVote(broke))
+    return passedLogCheck(broke)
+      ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', values)
+      : null
+  if (!passedLogCheck(broke))
+    return mayHaveVoted
+      ? claim('hadNoRecordOfVote', 'It had no record of a vote.')
+      : claim('hadNotVoted', 'It had not voted yet.')
+  return mayHaveVoted
+    ? claim(
+        'hadNoRecordAndIsUpToDate',
+        'It had no record of a vote, and {candidate}’s log is at least as up-to-date.',
+        values,
+      )
+    : claim(
+        'hadNotVotedAndIsUpToDate',
+        'It had not voted yet, and {candidate}’s log is at least as up-to-date.',
+        values,
+      )
+}
+
+/** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
+export const passedLogCheck = (broke: readonly BugId[] = []): boolean =>
+  !broke.some((bug) => hasBugEffect(bug, 'votesForOutdatedLog'))
+
+/** Whether a voter that broke the given rules knew that it had voted for another candidate (§5.2). */
+const ignoredEarlierVote = (broke: readonly BugId[] = []): boolean =>
+  broke.some((bug) => hasBugEffect(bug, 'ignoresVotedFor'))
+
+/** Says why a vote or a pre-vote was refused. */
+export function explainVoteRefusal({
+  why,
+  server,
+  candidate,
+  term,
+}: FactOfKind<'VoteRefused' | 'PreVoteRefused'>): Reason {
+  switch (why.kind) {
+    case 'StaleTerm':
+      return [claim('requestTermIsOver', 'Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
+    case 'HearsLeader':
+      if (why.leader === server) return simpleReason(claim('leadsTerm', 'It is the leader itself.'))
+      // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
+      // §6.4.1).
+      return simpleReason(
+        why.leader === null
+          ? claim('mayHaveHeardLeader', 'It may have just heard from a leader.')
+          : claim('justHeardLeader', 'It has just heard from leader {leader}.', { leader: why.leader }),
+      )
+    case 'AlreadyVoted': {
+      if (why.votedFor === server)
+        return [
+          claim('votedForItself', 'It voted for itself.'),
+          claim('votedForItself', 'It has already voted for itself in term {term}.', { term }),
+        ]
+      const values = { candidate: why.votedFor, term }
+      return [
+        claim('votedForOther', 'It voted for {candidate}.', values),
+        claim('votedForOther', 'It has already voted for {candidate} in term {term}.', values),
+      ]
+    }
+    case 'LogBehind':
+      return [
+        claim('hasEntriesCandidateLacks', 'It has entries that {candidate} lacks.', { candidate }),
+        explainLogBehind(why, server, candidate),
+      ]
+    case 'LogShorter':
+      return [
+        claim('hasLongerLog', 'Its log is longer.'),
+        claim('hasLongerLog', '{server}’s log is longer ({length} entries vs. {candidateLength}).', {
+          server,
+          length: why.mine.index,
+          candidateLength: why.theirs.index,
+        }),
+      ]
+    default:
+      return unreachable(why)
+  }
+}
+
+/**
+ * Explains why the candidate's log is less up-to-date than the voter's: by last term, or else by length
+ * (§5.4.1).
+ */
+function explainLogBehind(
+  { mine, theirs }: VoteRefusalReason & { kind: 'LogBehind' },
+  server: ServerId,
+  candidate: ServerId,
+): Claim {
+  if (theirs.index === 0) return claim('candidateLogIsEmpty', '{candidate}’s log is empty.', { candidate })
+  if (mine.term === theirs.term)
+    return claim(
+      'candidateLogIsShorter',
+      'Both logs end in term {term}, but {server}’s is longer ({length} entries vs. {candidateLength}).',
+      {
+        server,
+        term: mine.term,
+        length: mine.index,
+        candidateLength: theirs.index,
+      },
+    )
+  return claim(
+    'candidateLogEndsEarlier',
+    '{server}’s log ends in term {term}, but {candidate}’s ends in term {candidateTerm}.',
+    { server, term: mine.term, candidate, candidateTerm: theirs.term },
+  )
+}
