@@ -69,7 +69,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it @
   await use(page.getByRole('button', { name: 'Share' }))
   await use(button(page, 'Make a lesson from this run'))
   await expect(thumbnails(page).first()).toHaveAccessibleName(/^1\. S3 .*leader/)
-  await expect(field(page, 'Text')).toHaveValue(/3 votes were enough/)
+  await expect(field(page, 'Text')).toHaveValue(sourcePattern('wonCountingOwnVote', { votes: 3 }))
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
     expect.arrayContaining(

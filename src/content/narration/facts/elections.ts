@@ -195,7 +195,7 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
     return claim('wasElected', 'It won with {votes} of {total} votes.', { votes, total })
   return total === 1
     ? claim('isOnlyMember', 'It is the only voter.')
-    : claim('wonCountingOwnVote', 'With its own, {votes} votes were enough.', { votes })
+    : claim('wonCountingOwnVote', 'It took {votes} votes, counting its own.', { votes })
 }
 
 function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'BecameCandidate'>): Reason {

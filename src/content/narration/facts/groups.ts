@@ -90,7 +90,7 @@ function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
     case 'PreVoteStarted':
       return [
         claim('groupAskedForPreVotes', '{servers} ask whether they could win.', values),
-        remark('A pre-vote changes no term.'),
+        remark('A pre-vote starts no new term.'),
       ]
     case 'VoteGranted':
       return [claim('groupVoted', '{servers} vote for {candidate}.', { servers, candidate: fact.candidate })]
