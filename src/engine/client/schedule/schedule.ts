@@ -169,6 +169,7 @@ export class PlaybackSchedule {
     if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
     if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
     if (!isJoining) this.startGroup(subject, facts)
+    else if (this.isFirstRival(subject, event)) this.waitForReader(event)
     this.allowReadingTime(subject, facts)
     const holdMs = this.chooseHoldMs(subject, facts, isJoining)
     if (holdMs > 0) this.hold(event, holdMs)
@@ -186,11 +187,22 @@ export class PlaybackSchedule {
 
   private startGroup(subject: KeyEventSubject, facts: readonly FactRecord[]): void {
     const { event, at } = facts[0] as FactRecord
-    // The previous hold could not know how soon this event would come, so the rest of its time is spent here.
-    const waitMs = this.getRemainingSubjectMs()
-    if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
+    this.waitForReader(event)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
     this.subjectEndMs = this.endMs + (READING_MS[subject.topic] ?? MIN_SUBJECT_MS)
+  }
+
+  /** Whether an event adds a later, second candidate to the latest group, which replaces that group's sentences. */
+  private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
+    const group = this.groups.at(-1)
+    if (topic !== 'timeout' || group === undefined || group.at === this.at) return false
+    return group.facts.every((record) => record.event === group.event || record.event === event)
+  }
+
+  /** The previous hold could not know how soon this event would come, so the rest of its time is spent before it. */
+  private waitForReader(event: number): void {
+    const waitMs = this.getRemainingSubjectMs()
+    if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
   }
 
   /** An event that must be told rewrites its group's caption, whose time then starts again. */

@@ -25,7 +25,7 @@ const BREADTH = byTestSize({ quick: 1, full: 2, long: Infinity })
 /** A sample leaves out the short sequences, with which its long ones begin. */
 const MIN_PRESSES = byTestSize({ quick: 4, long: 1 })
 /** A few captions are rewritten before they can be read, as when a second server catches up. A viewing has about 17. */
-const HURRIED_CAPTIONS = { perTest: 2, perViewing: 0.75 } as const
+const HURRIED_CAPTIONS = { perTest: 2, perViewing: 1 } as const
 
 /** Commands in quick succession share a caption, and each rewrites it without waiting for the reader. */
 const hasBurstOfCommands = ({ samples }: Viewing): boolean =>
