@@ -192,10 +192,14 @@ export class PlaybackSchedule {
     this.subjectEndMs = this.endMs + (READING_MS[subject.topic] ?? MIN_SUBJECT_MS)
   }
 
-  /** Whether an event adds a later, second candidate to the latest group, which replaces that group's sentences. */
+  /**
+   * Whether an event adds a second candidate to a repeated election, which replaces that group's sentences. A first
+   * election does not wait, so that the picture shows its candidates timing out together.
+   */
   private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
     const group = this.groups.at(-1)
-    if (topic !== 'timeout' || group === undefined || group.at === this.at) return false
+    if (topic !== 'timeout' || group === undefined) return false
+    if (!group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)) return false
     return group.facts.every((record) => record.event === group.event || record.event === event)
   }
 
