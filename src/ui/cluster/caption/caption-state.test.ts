@@ -51,6 +51,14 @@ test(`so is each in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
 })
 
 test.for([
+  [764, 'the only server waits for its disk'],
+  [1254, 'a short timer outlives its setting'],
+] as const)('so is each in the run with seed %i, in which %s', { tags: 'slow' }, ([seed]) => {
+  const setup = createRandomRun(seed)
+  expect(listFailures(setup, watchRun(setup))).toEqual([])
+})
+
+test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
   ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],

@@ -56,7 +56,8 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
   const headline = describeLeadership(frame)
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
   // Who has which entry changes too fast to be read.
-  if (isSound) return [{ headline, commands, remedy: stateClaim('stillCopying', { leader: leader.id }) }]
+  const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
+  if (isSound) return [{ headline, commands, remedy }]
   return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
 }
 

@@ -123,8 +123,13 @@ const CAUSE_ORACLES = {
   heartbeatsLate: ({ server }, run) =>
     run.sent.some((flight) => isSlow(flight, run) && isMissedHeartbeat(flight, server, run)),
   heartbeatsAwaitedDisk: ({ server }, run) => hasBeen('leader', server, run) && hasSlowDisk(server, run),
-  heartbeatsTooRare: (_, { world: { settings } }) =>
-    2 * settings.heartbeatInterval > settings.electionTimeoutMin,
+  heartbeatsTooRare(_, { world, acts }) {
+    // The timer may have been set before the settings last changed.
+    const all = [world.setup.settings, ...acts.flatMap((act) => (act.kind === 'Change' ? act.settings : []))]
+    return all.some(
+      ({ electionTimeoutMin = Infinity }) => 2 * world.settings.heartbeatInterval > electionTimeoutMin,
+    )
+  },
   votesCut: ({ server }, run) =>
     run.lost.some((flight) => flight.why === 'Cut' && concernsVoteFor(flight, server)),
   votesLost: ({ server }, run) =>
