@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
-import { afterEach, beforeAll, expect, inject, test } from 'vitest'
+import { afterEach, beforeAll, expect, inject, onTestFinished, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { millis } from '#core/base/ids.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
@@ -257,6 +257,8 @@ test('scales down a dropped image, and keeps it after a reload', async () => {
 })
 
 test('presents a lesson, and Escape closes the QR code before it leaves present mode', async () => {
+  // A retry and the later tests must start without a hosted copy, even if this fails before removing it.
+  onTestFinished(() => driver.executeScript<void>("localStorage.removeItem('whitewater.hosted-address')"))
   await open(`${site}#/learn/two-leaders/1`)
   await expectShown(SERVERS)
   await press('p')
@@ -270,8 +272,9 @@ test('presents a lesson, and Escape closes the QR code before it leaves present 
   const code = await find('.qr-dialog-code').getRect()
   expect(code.height).toBeGreaterThan(500)
   expect(code.y + code.height).toBeLessThanOrEqual((await find('.qr-dialog-url').getRect()).y)
-  // The later tests follow links.
+  await settled()
   await find('.local-link-notice summary').click()
+  await expectShown('.hosted-address-form .quiet')
   await find('.hosted-address-form .quiet').click()
   await expectGone('.qr-dialog-code')
   await press(Key.ESCAPE)
