@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clientId, serverId } from '#core/base/ids.ts'
-import { type ClaimValues, claim, formatClaim } from './claim.ts'
+import { type ClaimValues, formatClaim } from './claim.ts'
 
 // Oracles check a claim's values, so this is what checks that they are printed faithfully.
 test.for<[ClaimValues, readonly string[]]>([
@@ -15,6 +15,6 @@ test.for<[ClaimValues, readonly string[]]>([
   [{ duration: 212_440 }, ['212.4']],
   [{ message: { kind: 'RequestVote', from: serverId(3) } }, ['S3']],
 ])('%j is printed as %j', ([values, expected]) => {
-  const text = formatClaim(claim('sample', `{${Object.keys(values)}}`, values))
+  const text = formatClaim({ id: null, message: `{${Object.keys(values)}}`, values })
   expect(text.match(/[SC]?\d[\d.]*/g) ?? []).toEqual(expected)
 })

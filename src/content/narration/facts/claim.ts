@@ -29,25 +29,40 @@ import {
 } from '../sentence.ts'
 import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
 import { formatSiteLatency } from '../sites.ts'
+import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
+import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
 /** One sentence of a caption, before it is translated. */
 export interface Claim {
   /** Names what the sentence asserts, and so its oracle. `null` for a remark, which is not checked. */
-  readonly id: string | null
+  readonly id: ClaimId | null
   /** The English message, in which `<b>…</b>` marks what happened. */
   readonly message: string
   readonly values: ClaimValues
 }
 
+/** Each kind of ID has a table of oracles, whose type requires one for every ID. */
+export type ClaimId = EventClaimId | ReportClaimId | StateClaimId
+
 /**
- * Declares a sentence about the run: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
- * @param id Sentences that assert the same thing share an ID. Each ID needs an oracle in
- * `src/ui/cluster/caption/testing/oracles`.
+ * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
+ * @param id Sentences that assert the same thing share an ID. Add a new one to `claim-ids.ts`.
  * @param values Raw values, such as server IDs. A placeholder's name decides how its value is printed.
  */
-export const claim = (id: string, message: string, values: ClaimValues = {}): Claim => ({
+export const claim = (
+  id: EventClaimId | ReportClaimId,
+  message: string,
+  values: ClaimValues = {},
+): Claim => ({
   id,
   message,
+  values,
+})
+
+/** Returns a sentence about the state. `values` must include those of its placeholders, and whoever it calls "it". */
+export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim => ({
+  id,
+  message: STATE_MESSAGES[id],
   values,
 })
 

@@ -3,8 +3,7 @@ import {
   findRunningVoterShortage,
   isClusterStuckWithoutLeader,
 } from '#analysis/queries/cluster.ts'
-import type { Claim } from './claim.ts'
-import { stateClaim } from './state-claims.ts'
+import { type Claim, stateClaim } from './claim.ts'
 
 /**
  * Returns a warning that too few members are running, or `null` if there are enough. It says that no leader is

@@ -4,15 +4,11 @@
 import { msg } from '#core/i18n/translate.ts'
 import { ONE_WAY_MESSAGES } from '../one-way-links.ts'
 import { QUORUM_MESSAGES } from '../quorum.ts'
-import { type Claim, type ClaimValues, claim } from './claim.ts'
-
-/** Returns the sentence with an ID. `values` must include those of its placeholders, and whoever it calls "it". */
-export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim =>
-  claim(id, STATE_MESSAGES[id], values)
 
 export type StateClaimId = keyof typeof STATE_MESSAGES
 
-const STATE_MESSAGES = {
+/** The messages of `stateClaim`, by claim ID. */
+export const STATE_MESSAGES = {
   // Who leads
   leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
   leadsWithoutMajority: msg('{server} leads, but it cannot reach a majority.'),

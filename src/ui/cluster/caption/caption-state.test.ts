@@ -32,7 +32,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, 
     )
     .toEqual([])
 
-  const reached = new Set(
+  const reached = new Set<string | null>(
     runs.flatMap(({ samples }) => samples.flatMap(({ claims }) => claims.map(({ id }) => id))),
   )
   // Two leaders of which neither is cut off last only for a round trip.

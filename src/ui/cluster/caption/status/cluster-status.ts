@@ -9,8 +9,7 @@ import {
   listLeaders,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { type Claim, remark } from '#content/narration/facts/claim.ts'
-import { stateClaim } from '#content/narration/facts/state-claims.ts'
+import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'

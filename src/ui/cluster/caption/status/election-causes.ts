@@ -2,8 +2,8 @@
 
 import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
-import type { Claim } from '#content/narration/facts/claim.ts'
-import { type StateClaimId, stateClaim } from '#content/narration/facts/state-claims.ts'
+import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
+import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { millis } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'

@@ -9,8 +9,7 @@ import {
   type OneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { type Claim, remark } from '#content/narration/facts/claim.ts'
-import { stateClaim } from '#content/narration/facts/state-claims.ts'
+import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeLoss } from './election-causes.ts'

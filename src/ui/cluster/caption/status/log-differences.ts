@@ -1,6 +1,5 @@
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
-import type { Claim } from '#content/narration/facts/claim.ts'
-import { stateClaim } from '#content/narration/facts/state-claims.ts'
+import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers } from './problem.ts'
 import { type EntrySet, listExtraEntries, listMissingEntries } from './unsettled.ts'

@@ -7,8 +7,7 @@ import {
   compareLogRecency,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { type Claim, remark } from '#content/narration/facts/claim.ts'
-import { stateClaim } from '#content/narration/facts/state-claims.ts'
+import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import {

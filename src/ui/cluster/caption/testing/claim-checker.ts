@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import { type Claim, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, type ClaimId, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import {
   findFactSubject,
   listClaimsWithoutFacts,
@@ -112,8 +112,8 @@ export class ClaimChecker {
     const { summary = [], statement, explanation = [] } = listFactClaims(fact)
     this.where = JSON.stringify(fact)
     for (const claim of [...summary, statement, ...explanation]) {
-      const oracle = REPORT_ORACLES[claim?.id ?? '']
-      if (claim && oracle) this.checkClaim(claim, oracle(fact), sourceOf(fact))
+      if (claim && isIdIn(REPORT_ORACLES, claim.id))
+        this.checkClaim(claim, REPORT_ORACLES[claim.id](fact), sourceOf(fact))
     }
   }
 
@@ -131,7 +131,7 @@ export class ClaimChecker {
     const servers = [...new Set(members.map(({ id }) => id))]
     for (const claim of summarizeFactGroup(group).filter(({ id }) => id !== null)) {
       const results = members.map((evidence) =>
-        [ORACLES[claim.id ?? '']?.(evidence)]
+        [getEventOracle(claim)(evidence)]
           .flat()
           .flatMap((values): ClaimValues[] => (values ? [values === true ? {} : values] : [])),
       )
@@ -155,9 +155,7 @@ export class ClaimChecker {
     const evidence = new Evidence(event, source.subject ?? serverId(1), now)
     for (const claim of claims) {
       if (claim === null || claim.id === null || claim.id in REPORT_ORACLES) continue
-      const oracle = ORACLES[claim.id]
-      if (oracle === undefined) throw new Error(`The claim ${claim.id} has no oracle.`)
-      this.checkClaim(claim, oracle(evidence), source)
+      this.checkClaim(claim, getEventOracle(claim)(evidence), source)
     }
   }
 
@@ -189,6 +187,14 @@ interface RunLimit {
 interface ClaimSource {
   readonly subject: NodeId | null
   readonly kind?: FactKind
+}
+
+const isIdIn = <Id extends ClaimId>(oracles: Record<Id, unknown>, id: Claim['id']): id is Id =>
+  id !== null && id in oracles
+
+function getEventOracle({ id }: Claim): Oracle {
+  if (!isIdIn(ORACLES, id)) throw new Error(`The claim ${id} is not about an event.`)
+  return ORACLES[id]
 }
 
 const sourceOf = (fact: Fact): ClaimSource => ({ subject: findFactSubject(fact), kind: fact.kind })

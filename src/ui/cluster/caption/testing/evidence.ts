@@ -2,6 +2,7 @@
 // that a caption was made from is not among them, and neither are the cluster queries.
 
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
+import type { EventClaimId } from '#content/narration/facts/claim-ids.ts'
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { isSamePayload } from '#core/raft/model/commands.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
@@ -23,8 +24,8 @@ import type { Intervention } from '#core/simulation/model/script.ts'
  */
 export type Oracle<Input = Evidence> = (input: Input) => OracleResult | readonly OracleResult[]
 export type OracleResult = ClaimValues | boolean | null | undefined
-/** Oracles by claim ID. */
-export type Oracles<Input = Evidence> = Readonly<Record<string, Oracle<Input>>>
+/** The oracles of one topic, by claim ID. */
+export type Oracles = Partial<Record<EventClaimId, Oracle>>
 
 /** One event of a run, as seen from outside the servers. */
 export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {

@@ -8,7 +8,7 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, isMajority, type Oracles, peerOf, range, votersOf } from '../evidence.ts'
 
 /** Oracles for a server that handles commands and sessions. */
-export const COMMAND_ORACLES: Oracles = {
+export const COMMAND_ORACLES = {
   rejectedRequest: (e) => listRejections(e).map(({ to, leader }) => leader === null && { client: to }),
   redirected: (e) =>
     listRejections(e).map(({ to, leader }) => leader !== null && leader !== e.id && { client: to, leader }),
@@ -55,14 +55,14 @@ export const COMMAND_ORACLES: Oracles = {
     ].map(
       ([session, client]) => (!e.is.sessions.has(session) || isReopened(e, session)) && { client, session },
     ),
-}
+} satisfies Oracles
 
 /** Whether the entry that opened a session was applied again, because an edit had lowered lastApplied. */
 const isReopened = (e: Evidence, session: LogEntry['index']) =>
   e.was.sessions.has(session) && session > e.was.lastApplied && session <= e.is.lastApplied
 
 /** Oracles for a client. */
-export const CLIENT_ORACLES: Oracles = {
+export const CLIENT_ORACLES = {
   clientSent: (e) => e.sent('ClientRequest').map(({ to, command }) => ({ server: to, command })),
   clientResent: (e) =>
     e.sent('ClientRequest').map(({ to, command, serial }) => {
@@ -145,10 +145,10 @@ export const CLIENT_ORACLES: Oracles = {
     )
   },
   sentNoCommand: (e) => e.sent().length === 0 && clientIn(e, e.now).open.length > 0,
-}
+} satisfies Oracles
 
 /** Oracles for reads that bypass the log. */
-export const READ_ORACLES: Oracles = {
+export const READ_ORACLES = {
   holdsRead: (e) => [...listReads(e), ...e.current.followerReads].map(({ client, key }) => ({ client, key })),
   holdsReadIndexRequest: (e) => listReads(e).map(({ follower }) => follower && { follower }),
   hasNoOwnCommit(e) {
@@ -230,7 +230,7 @@ export const READ_ORACLES: Oracles = {
           leader,
         },
     ),
-}
+} satisfies Oracles
 
 const listRejections = (e: Evidence) => e.sent('ClientReply').filter(({ result }) => result === null)
 const listApplied = ({ was, is }: Evidence) =>

@@ -6,7 +6,7 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, hostIn, isRunning, type Oracle, type Oracles, votersOf } from '../evidence.ts'
 
 /** Oracles for the captions that sum up several events of one instant. */
-export const COMBINED_ORACLES: Oracles = {
+export const COMBINED_ORACLES = {
   serversCrashed(e) {
     const servers = listCrashed(e).map(({ id }) => id)
     return servers.every((id) => !hostIn(e.now, id).up) && { servers }
@@ -53,7 +53,7 @@ export const COMBINED_ORACLES: Oracles = {
       settings.latencyMax === settings.latencyMin && { sender, recipient, latency: settings.latencyMin }
     )
   },
-}
+} satisfies Oracles
 
 /** Lists a host's states before each event of the instant. */
 const listEarlier = (e: Evidence, id: ServerId): Host[] =>

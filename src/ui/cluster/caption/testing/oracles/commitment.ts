@@ -20,7 +20,7 @@ import {
 import { creditedIndex } from './replication.ts'
 
 /** Oracles for advancing commitIndex and applying entries. */
-export const COMMIT_ORACLES: Oracles = {
+export const COMMIT_ORACLES = {
   committed: (e) =>
     e.was.role === 'leader' || e.is.role === 'leader'
       ? listCommitSteps(e).map((entries) => ({ entries }))
@@ -121,10 +121,10 @@ export const COMMIT_ORACLES: Oracles = {
   guaranteeExcludesUnsafeSettings: (e) => e.event.settingsSoFar.some(isUnsafe),
   guaranteeAssumesDisks: ({ now }) =>
     now.hosts.some(({ diskFailureCount, hasLostLogTail }) => diskFailureCount > 0 || hasLostLogTail),
-}
+} satisfies Oracles
 
 /** Oracles for an entry from an earlier term, which a leader must not commit by counting replicas (Figure 8). */
-export const OLD_ENTRY_ORACLES: Oracles = {
+export const OLD_ENTRY_ORACLES = {
   entryIsFromEarlierTerm: (e) =>
     isOld(e, heldIndex(e)) &&
     e.current.commitIndex < heldIndex(e) && {
@@ -150,10 +150,10 @@ export const OLD_ENTRY_ORACLES: Oracles = {
   },
   oldEntryWasAcknowledged: (e) =>
     listReplicas(e, heldIndex(e)).some(({ faultyServers }) => faultyServers.length > 0),
-}
+} satisfies Oracles
 
 /** Oracles for how far the entry that a leader has just appended has come. */
-export const NEW_ENTRY_ORACLES: Oracles = {
+export const NEW_ENTRY_ORACLES = {
   entryIsUncommitted: (e) => !isNewEntryCommitted(e),
   isCopyingCommand(e) {
     const command = e.got('ClientRequest')?.command
@@ -183,7 +183,7 @@ export const NEW_ENTRY_ORACLES: Oracles = {
   leaderWasSuperseded: (e) =>
     !isCurrentLeader(e.now, e.id) ||
     e.now.hosts.some(({ server }) => lastTerm(server.log) > e.is.currentTerm),
-}
+} satisfies Oracles
 
 /**
  * Lists the ranges by which an index moved in the event. That is a single range unless the server appended a

@@ -9,7 +9,7 @@ import { type Evidence, hostIn, type Oracles, peerOf, serverIn } from '../eviden
 import { findNextIndexAfterRejection } from './replication.ts'
 
 /** Oracles for edits, and for those that have no effect. */
-export const EDIT_ORACLES: Oracles = {
+export const EDIT_ORACLES = {
   // `edits-fuzz.test.ts` checks that the edits that are counted as tolerated are safe.
   editIsTolerated: ({ event }) => countUnsafeEdits(event.after) === countUnsafeEdits(event.before),
   editIsUnsafe: ({ event }) => countUnsafeEdits(event.after) > countUnsafeEdits(event.before),
@@ -102,7 +102,7 @@ export const EDIT_ORACLES: Oracles = {
       (isEcho || !(property in message)) && { message: { kind: message.kind, from: message.from }, field }
     )
   },
-}
+} satisfies Oracles
 
 /** Earlier in the event, the leader may have appended an entry, backtracked, or continued from matchIndex. */
 const listNextIndexesPastLog = (e: Evidence) =>

@@ -18,7 +18,7 @@ import {
 } from '../evidence.ts'
 
 /** Oracles for a server that asks for votes or pre-votes. */
-export const CANDIDATE_ORACLES: Oracles = {
+export const CANDIDATE_ORACLES = {
   startsElection: (e) => votedForItself(e) && isNow(e, 'candidate'),
   startsAnotherElection: (e) => votedForItself(e) && e.was.role === 'candidate' && isNow(e, 'candidate'),
   becameCandidate: (e) => votedForItself(e) && { term: e.is.currentTerm },
@@ -93,10 +93,10 @@ export const CANDIDATE_ORACLES: Oracles = {
   isNotMember: (e) => !votersOf(currentConfiguration(e.current)).includes(e.id),
   isLearner: (e) => currentConfiguration(e.is).learners?.includes(e.id),
   mustRespectLease: (e) => e.settings.reads === 'lease' && heardLeaderRecently(e),
-}
+} satisfies Oracles
 
 /** Oracles for a server that is asked for its vote or pre-vote. */
-export const VOTER_ORACLES: Oracles = {
+export const VOTER_ORACLES = {
   voted: (e) =>
     !hadVotedForSender(e) &&
     (e.is.votedFor === e.got()?.from || e.settings.skipRecordingVote) &&
@@ -147,10 +147,10 @@ export const VOTER_ORACLES: Oracles = {
       request.lastLogTerm < term && { term, candidate: request.from, candidateTerm: request.lastLogTerm }
     )
   },
-}
+} satisfies Oracles
 
 /** Oracles for comparing terms and for stepping down. */
-export const TERM_ORACLES: Oracles = {
+export const TERM_ORACLES = {
   sawHigherTerm(e) {
     const message = e.got()
     if (message === undefined || !('term' in message) || message.term <= e.was.currentTerm) return false
@@ -191,7 +191,7 @@ export const TERM_ORACLES: Oracles = {
   removalIsCommitted: (e) =>
     !votersOf(currentConfiguration(e.is)).includes(e.id) &&
     e.is.configurations.every(({ index }) => index <= e.event.committedAfter),
-}
+} satisfies Oracles
 
 /** Lists each set of rivals in one term who have a majority of the votes between them, but not alone. */
 function listSplitVotes({ hosts }: WorldState) {

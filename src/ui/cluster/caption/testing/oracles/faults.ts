@@ -16,7 +16,7 @@ import {
 } from '../evidence.ts'
 
 /** Oracles for crashes, pauses, disks and settings. */
-export const FAULT_ORACLES: Oracles = {
+export const FAULT_ORACLES = {
   // A server that loses storage crashes and restarts in one event.
   crashed: (e) => e.hostBefore.up && (!e.hostAfter.up || lostStorage(e)),
   isDown: (e) => !e.hostNow.up,
@@ -105,10 +105,10 @@ export const FAULT_ORACLES: Oracles = {
   nothingChanged: ({ event: { before, after, flights } }) =>
     flights.length === 0 &&
     before.hosts.every(({ server }) => dequal(server, hostIn(after, server.id).server)),
-}
+} satisfies Oracles
 
 /** Oracles for an intervention on a server or a client that had no effect. */
-export const NO_EFFECT_ORACLES: Oracles = {
+export const NO_EFFECT_ORACLES = {
   noEffectDown: findTarget(({ up }) => !up),
   noEffectUp: findTarget(({ up }) => up),
   noEffectPaused: findTarget(({ paused }) => paused),
@@ -130,7 +130,7 @@ export const NO_EFFECT_ORACLES: Oracles = {
     const client = e.now.clients.find(({ id }) => id === act?.client)
     return client?.open.every(({ serial }) => serial !== act?.serial) && { client: client.id }
   },
-}
+} satisfies Oracles
 
 const lostStorage = ({ hostBefore, hostAfter }: Evidence) =>
   hostAfter.diskFailureCount > hostBefore.diskFailureCount

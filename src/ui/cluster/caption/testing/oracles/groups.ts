@@ -9,7 +9,7 @@ import { votedForItself } from './elections.ts'
 import { LEADER_ORACLES } from './replication.ts'
 
 /** Oracles for the captions that name several servers or commands. Each is asked about every one of them, at its own event. */
-export const GROUP_ORACLES: Oracles = {
+export const GROUP_ORACLES = {
   groupStoodForElection: (e) => votedForItself(e) && { term: e.is.currentTerm },
   groupAskedForPreVotes: (e) => e.sent('PreVote').length > 0 || e.is.role !== 'follower',
   groupVoted: (e) => listVoteReplies(e, true),
@@ -38,12 +38,12 @@ export const GROUP_ORACLES: Oracles = {
   groupCaughtUp: describeCatchUp,
   commandIsCommitted: listCommittedCommands,
   commandsAreCommitted: listCommittedCommands,
-  commandsWereSent: (e) => CLIENT_ORACLES['clientSent']?.(e),
-  commandsWereAppended: (e) => LEADER_ORACLES['appendedCommand']?.(e),
-  commandsSucceeded: (e) => CLIENT_ORACLES['commandSucceeded']?.(e),
-  commandsWereGivenUp: (e) => CLIENT_ORACLES['clientGaveUp']?.(e),
-  commandsWereLost: (e) => CLIENT_ORACLES['commandWasLost']?.(e),
-}
+  commandsWereSent: CLIENT_ORACLES.clientSent,
+  commandsWereAppended: LEADER_ORACLES.appendedCommand,
+  commandsSucceeded: CLIENT_ORACLES.commandSucceeded,
+  commandsWereGivenUp: CLIENT_ORACLES.clientGaveUp,
+  commandsWereLost: CLIENT_ORACLES.commandWasLost,
+} satisfies Oracles
 
 /** A follower deletes the first entry that conflicts and all that follow it, even one that the same request restores. */
 function describeDeletion(e: Evidence) {

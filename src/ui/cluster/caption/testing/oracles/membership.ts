@@ -4,7 +4,7 @@ import { currentConfiguration } from '#core/raft/model/server.ts'
 import { type Evidence, type Oracle, type OracleResult, type Oracles, peerOf, votersOf } from '../evidence.ts'
 
 /** Oracles for the configuration that a server uses. */
-export const CONFIGURATION_ORACLES: Oracles = {
+export const CONFIGURATION_ORACLES = {
   memberCount: inHeadline(
     ({ voters, next, learners }) => !next && !learners && voters.length > 0 && { count: voters.length },
   ),
@@ -31,10 +31,10 @@ export const CONFIGURATION_ORACLES: Oracles = {
     const latest = was.configurations.at(-1)
     return latest && !is.configurations.includes(latest) && { index: latest.index }
   },
-}
+} satisfies Oracles
 
 /** Oracles for a leader that is asked to change the members, and for the reply. */
-export const MEMBERSHIP_CHANGE_ORACLES: Oracles = {
+export const MEMBERSHIP_CHANGE_ORACLES = {
   postponedChange: (e) => findReply(e)?.result === null && e.is.log.length === e.was.log.length,
   changeAwaitsCatchUp: ({ was }) => was.change !== null,
   changeIsUnderWay: (e) =>
@@ -74,7 +74,7 @@ export const MEMBERSHIP_CHANGE_ORACLES: Oracles = {
   gaveUpCatchUp: (e) =>
     isRefusal('NotCaughtUp')(e) &&
     e.was.change && { learners: e.was.change.learners, count: e.was.change.round },
-}
+} satisfies Oracles
 
 const describeNewTransfer = ({ was, is }: Evidence) =>
   was.transfer === null && is.transfer && { target: is.transfer.to }
@@ -83,7 +83,7 @@ const describeLaggingTarget = ({ is }: Evidence) =>
   is.transfer && (peerOf(is, is.transfer.to)?.matchIndex ?? 0) < is.log.length && { target: is.transfer.to }
 
 /** Oracles for leadership transfer. */
-export const TRANSFER_ORACLES: Oracles = {
+export const TRANSFER_ORACLES = {
   startedTransfer: describeNewTransfer,
   holdsOffCommands: (e) => e.current.transfer !== null,
   isTransferring: ({ current: { transfer } }) => transfer && { target: transfer.to },
@@ -115,7 +115,7 @@ export const TRANSFER_ORACLES: Oracles = {
       request && e.is.currentTerm === Math.max(e.was.currentTerm, request.term) && { leader: request.from }
     )
   },
-}
+} satisfies Oracles
 
 /** Lists the configurations that the server used in the event: any that it rolled back to, and any new ones. */
 function listConfigurations({ was, is }: Evidence): Configuration[] {

@@ -4,7 +4,7 @@ import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { type Evidence, hostIn, isRunning, type Oracle, type Oracles } from '../evidence.ts'
 
 /** Oracles for links and for what becomes of a message. */
-export const NETWORK_ORACLES: Oracles = {
+export const NETWORK_ORACLES = {
   isConnected: ({ now }) => now.hosts.every(isRunning) && countCuts(now) === 0,
   noLinkIsCut: ({ now }) => countCuts(now) === 0,
   isPartitioned(e) {
@@ -76,10 +76,10 @@ export const NETWORK_ORACLES: Oracles = {
       ...describeTargetLink(e),
       count: MAX_MESSAGE_COPIES,
     },
-}
+} satisfies Oracles
 
 /** Oracles for sites and for the places of clients. */
-export const SITE_ORACLES: Oracles = {
+export const SITE_ORACLES = {
   hasNoSites: (e) => listSites(e).length === 0,
   hasSites: (e) =>
     listSites(e).length > 0 && { count: listSites(e).length, sites: listSites(e).map(({ name }) => name) },
@@ -127,7 +127,7 @@ export const SITE_ORACLES: Oracles = {
     const place = findPlace(e)
     return place?.kind === 'server' && { server: place.server }
   },
-}
+} satisfies Oracles
 
 const listLinks = ({ hosts }: WorldState) =>
   hosts.flatMap((a) => hosts.map((b): [NodeId, NodeId] => [a.id, b.id]))

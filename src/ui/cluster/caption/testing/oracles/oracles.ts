@@ -1,4 +1,5 @@
-import type { Oracles } from '../evidence.ts'
+import type { EventClaimId } from '#content/narration/facts/claim-ids.ts'
+import type { Oracle } from '../evidence.ts'
 import { CLIENT_ORACLES, COMMAND_ORACLES, READ_ORACLES } from './clients.ts'
 import { COMBINED_ORACLES } from './combined.ts'
 import { COMMIT_ORACLES, NEW_ENTRY_ORACLES, OLD_ENTRY_ORACLES } from './commitment.ts'
@@ -12,7 +13,7 @@ import { FOLLOWER_ORACLES, LEADER_ORACLES, PERFORMANCE_ORACLES } from './replica
 import { SNAPSHOT_ORACLES } from './snapshots.ts'
 
 /** The oracles that check a claim against the state of a run, by claim ID. */
-export const ORACLES: Oracles = {
+export const ORACLES: Readonly<Record<EventClaimId, Oracle>> = {
   ...CANDIDATE_ORACLES,
   ...VOTER_ORACLES,
   ...TERM_ORACLES,

@@ -7,7 +7,7 @@ import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { commandIn, type Evidence, type Oracles, peerOf, range, serverIn } from '../evidence.ts'
 
 /** Oracles for a leader that appends entries, sends them and handles the replies. */
-export const LEADER_ORACLES: Oracles = {
+export const LEADER_ORACLES = {
   appendedNoOp: (e) => listAppended(e).map(({ index, command }) => command.kind === 'NoOp' && { index }),
   appendedCommand(e) {
     const request = e.got('ClientRequest')
@@ -113,10 +113,10 @@ export const LEADER_ORACLES: Oracles = {
     return reply && peer && reply.prevLogIndex !== peer.nextIndex - 1
   },
   snapshotIsUnderWay: (e) => peerOf(e.was, e.got()?.from)?.mode === 'snapshot',
-}
+} satisfies Oracles
 
 /** Oracles for a server that handles AppendEntries. */
-export const FOLLOWER_ORACLES: Oracles = {
+export const FOLLOWER_ORACLES = {
   gotHeartbeat(e) {
     const request = findAccepted(e)
     return request?.entries.length === 0 && { leader: request.from }
@@ -186,10 +186,10 @@ export const FOLLOWER_ORACLES: Oracles = {
   leaderCountsLostEntries: (e) =>
     (e.hostNow.diskFailureCount > 0 || e.hostNow.hasLostLogTail) && findOvercountingLeader(e),
   replyHeld: (e) => e.held().some(({ to }) => to === e.got()?.from),
-}
+} satisfies Oracles
 
 /** Oracles for batching, pipelining and disk writes. */
-export const PERFORMANCE_ORACLES: Oracles = {
+export const PERFORMANCE_ORACLES = {
   startedBatch: ({ was, is }) => was.batchDue === Infinity && is.batchDue < Infinity,
   finishedBatch: ({ was, is, clock }) =>
     was.batchDue <= clock &&
@@ -214,7 +214,7 @@ export const PERFORMANCE_ORACLES: Oracles = {
   finishedWriting: ({ hostBefore, input }) =>
     hostBefore.writing.content !== null && input?.kind === 'Written',
   logIsOnDisk: ({ hostBefore: { writing } }) => writing.content && { index: writing.content.disk.log.length },
-}
+} satisfies Oracles
 
 const listAppended = ({ was, is }: Evidence) =>
   is.log.buffer.slice(0, is.log.length - is.log.base).filter(({ index }) => index > was.log.length)

@@ -1,17 +1,18 @@
-import { BUG_IDS } from '#core/bugs/bugs.ts'
+import type { ReportClaimId } from '#content/narration/facts/claim-ids.ts'
+import { BUG_IDS, type BugId } from '#core/bugs/bugs.ts'
 import type { InvariantViolation } from '#core/raft/model/facts.ts'
 import type { BrokenAssumption, Fact } from '#core/simulation/model/facts.ts'
-import type { Oracle, OracleResult, Oracles } from '../evidence.ts'
+import type { Oracle, OracleResult } from '../evidence.ts'
 
 /**
  * Oracles that compare a sentence with the fact itself, because a run offers no evidence for it: a server says which
  * rule it broke or what it would have done, the simulator stops short of the case, or the run reaches a limit that no
  * quick test can. That these facts are true is tested where they are emitted.
  */
-export const REPORT_ORACLES: Oracles<Fact> = {
-  ...Object.fromEntries(
+export const REPORT_ORACLES: Readonly<Record<ReportClaimId, Oracle<Fact>>> = {
+  ...(Object.fromEntries(
     BUG_IDS.map((rule) => [rule, (fact: Fact) => fact.kind === 'BugTriggered' && fact.bug === rule]),
-  ),
+  ) as Record<BugId, Oracle<Fact>>),
   twoLeaders: violation('TwoLeaders', ({ term, other }) => ({ term, other })),
   commitMovesBack: violation('CommitMovesBack', ({ from, to }) => ({ from, to })),
   acknowledgedPastLog: violation('AcknowledgedPastLog', ({ follower, acknowledged, lastIndex }) => ({

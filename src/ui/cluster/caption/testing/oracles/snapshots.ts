@@ -3,7 +3,7 @@ import type { InstallSnapshot } from '#core/raft/model/messages.ts'
 import { type Evidence, type Oracles, peerOf } from '../evidence.ts'
 
 /** Oracles for taking, sending and installing snapshots. */
-export const SNAPSHOT_ORACLES: Oracles = {
+export const SNAPSHOT_ORACLES = {
   tookSnapshot: ({ was, is }) =>
     is.snapshot !== was.snapshot && is.snapshot && { index: is.snapshot.lastIncludedIndex },
   compactedLog: ({ was, is: { snapshot, log } }) =>
@@ -101,7 +101,7 @@ export const SNAPSHOT_ORACLES: Oracles = {
       e.was.log.length > e.is.log.length ||
       !e.agree(e.was, e.is, e.is.log.base)),
   keptLogTail: ({ was, is }) => is.log.length > is.log.base && is.log.length === was.log.length,
-}
+} satisfies Oracles
 
 function describeChunk({ to, lastIncludedIndex, offset, bytes, snapshot }: InstallSnapshot) {
   return {

@@ -1,7 +1,7 @@
 // Reads a viewing's captions as one would read subtitles: in order, and at a steady speed.
 
 import { dequal } from 'dequal'
-import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, type ClaimId, formatClaim } from '#content/narration/facts/claim.ts'
 import type { CaptionSample } from './viewer.ts'
 
 /** Twenty characters a second. */
@@ -9,7 +9,7 @@ const CHARACTER_MS = 50
 const MIN_READING_MS = 1000
 
 /** The ID that a sentence has once it gains a second name, if its verb stays the same. */
-const PLURAL_IDS: Readonly<Record<string, string>> = {
+const PLURAL_IDS: Partial<Record<ClaimId, ClaimId>> = {
   voted: 'groupVoted',
   refusedVote: 'groupRefusedVote',
   clientSent: 'commandsWereSent',
@@ -81,7 +81,7 @@ function isContinuedBy(earlier: Claim, later: Claim): boolean {
   if (dequal(earlier, later)) return true
   const [names, laterNames] = [listNames(earlier), listNames(later)]
   return (
-    [earlier.id, PLURAL_IDS[earlier.id ?? '']].includes(later.id) &&
+    [earlier.id, earlier.id && PLURAL_IDS[earlier.id]].includes(later.id) &&
     laterNames.length > names.length &&
     names.every((name) => laterNames.some((other) => dequal(name, other)))
   )
