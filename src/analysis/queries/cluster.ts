@@ -187,7 +187,7 @@ export const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId):
 export const canServerReachQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
-/** The running voters with which a server's messages pass in only one direction. */
+/** The running peers with which a server's messages pass in only one direction. */
 export interface OneWayLinks {
   readonly server: ServerId
   /** They get the server's messages, but it does not get theirs. */
@@ -199,11 +199,22 @@ export interface OneWayLinks {
 /** Returns a server's one-way links if it cannot exchange messages with a quorum. Otherwise, or if it has none, `null`. */
 export function findOneWayLinks(cluster: ClusterSummary, server: ServerLogSummary): OneWayLinks | null {
   if (canServerReachQuorum(cluster, server)) return null
-  const { id, members } = server
-  const unconnected = listVoters(members).filter((voter) => !areConnected(cluster, id, voter))
-  const onlyReaches = unconnected.filter((voter) => canSendMessage(cluster, id, voter))
-  const onlyHears = unconnected.filter((voter) => canSendMessage(cluster, voter, id))
-  return onlyReaches.length + onlyHears.length === 0 ? null : { server: id, onlyReaches, onlyHears }
+  const links = findOneWayLinksTo(cluster, server.id, listVoters(server.members))
+  return links.onlyReaches.length + links.onlyHears.length === 0 ? null : links
+}
+
+/** Returns a server's one-way links to any of `peers`, whether or not it has a quorum. Both lists may be empty. */
+export function findOneWayLinksTo(
+  cluster: ClusterSummary,
+  server: ServerId,
+  peers: readonly ServerId[],
+): OneWayLinks {
+  const unconnected = peers.filter((peer) => !areConnected(cluster, server, peer))
+  return {
+    server,
+    onlyReaches: unconnected.filter((peer) => canSendMessage(cluster, server, peer)),
+    onlyHears: unconnected.filter((peer) => canSendMessage(cluster, peer, server)),
+  }
 }
 
 /** Returns the one-way links of each leader and candidate that they keep from a quorum. */

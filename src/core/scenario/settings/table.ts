@@ -3,6 +3,8 @@ import type { SettingRow } from './definition.ts'
 
 const MS = 1000
 const MINUTE = 60_000 * MS
+/** The longest election timeout that the settings accept, in µs. */
+export const MAX_ELECTION_TIMEOUT = MINUTE
 const time = { kind: 'time', unit: 'ms', min: MS, max: MINUTE } as const
 const toggle = { kind: 'switch', unit: '' } as const
 const chance = { kind: 'chance', unit: '%', min: 0, max: 1_000_000, step: 10_000 } as const
@@ -13,6 +15,7 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     ...time,
     key: 'electionTimeoutMin',
     number: 1,
+    max: MAX_ELECTION_TIMEOUT,
     step: 10 * MS,
     group: msg('Timing'),
     rule: '§5.2',
@@ -21,6 +24,7 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     ...time,
     key: 'electionTimeoutMax',
     number: 2,
+    max: MAX_ELECTION_TIMEOUT,
     step: 10 * MS,
     group: msg('Timing'),
     rule: '§5.2',

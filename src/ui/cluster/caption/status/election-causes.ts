@@ -5,6 +5,7 @@ import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { millis } from '#core/base/ids.ts'
+import { MAX_ELECTION_TIMEOUT } from '#core/scenario/settings/table.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Problem } from './problem.ts'
@@ -40,8 +41,6 @@ const OBSTACLE_CLAIMS: Record<
 /** Election timeouts should be well above the time that heartbeats and replies take (§5.6): this many times. */
 const TIMEOUT_MARGIN = 3
 const SUGGESTED_TIMEOUT_STEP = millis(50)
-/** The most that the settings accept. */
-const MAX_ELECTION_TIMEOUT = millis(60_000)
 const PPM_PER_PERCENT = 10_000
 
 /** Says what led to one election, or returns `null` for a split vote, which has had its own caption. */

@@ -2,9 +2,9 @@
 
 import {
   areConnected,
-  canSendMessage,
   canServerReachQuorum,
   compareLogRecency,
+  findOneWayLinksTo,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
@@ -95,11 +95,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   const { frame, reference: leader } = cluster
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id }
-  const oneWay = {
-    server: leader.id,
-    onlyReaches: values.servers.filter((id) => canSendMessage(frame, leader.id, id)),
-    onlyHears: values.servers.filter((id) => canSendMessage(frame, id, leader.id)),
-  }
+  const oneWay = findOneWayLinksTo(frame, leader.id, values.servers)
   const hasRival = servers.some((server) => server.role === 'leader' && !canServerReachQuorum(frame, server))
   const logs = describeLogs(servers, cluster, leader.lastIndex)
   return [
