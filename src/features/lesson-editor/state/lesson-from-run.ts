@@ -57,7 +57,7 @@ async function narrateInWorker(scene: Scenario, watchedTo: number): Promise<read
           { count: omittedCount },
         ),
       )
-    return steps
+    return steps.map(({ step }) => step)
   } finally {
     replay.close()
   }

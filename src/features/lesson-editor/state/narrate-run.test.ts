@@ -1,8 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
+import { STATE_MESSAGES } from '#content/narration/facts/state-claims.ts'
+import { toTitle } from '#content/narration/split-off-title.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { logIndex, micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
@@ -28,8 +31,9 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { makesStatement, type Statement } from '#ui/cluster/caption/testing/story/statements.ts'
 import { toScene } from './moments.ts'
-import { narrateRun } from './narrate-run.ts'
+import { type NarratedStep, narrateRun } from './narrate-run.ts'
 
 type TimedAct = readonly [ms: number, act: Intervention]
 
@@ -47,7 +51,7 @@ const send = (server: number, value: number): Intervention => ({
 const narrate = (scene: Scenario, watchedMs = 0) =>
   narrateRun(scene, new HeadlessPlayback(scene), millis(watchedMs))
 const listTitles = async (scene: Scenario, watchedMs = 0) =>
-  (await narrate(scene, watchedMs)).steps.map(({ title }) => title)
+  (await narrate(scene, watchedMs)).steps.map(({ step }) => step.title)
 
 test('a commit comes before the split that its reply follows, and the lesson goes on after the healing', async () => {
   const scene = createScene([
@@ -163,14 +167,14 @@ test('a lesson that is cut short still ends on the outcome', async () => {
     createScene([...commands, ...[1, 2, 3].map((id): TimedAct => [2200, crashServer(id)])]),
   )
   expect([steps.length, omittedCount]).toEqual([40, 8])
-  expect(steps.at(-1)?.title).toMatchInlineSnapshot(`"There is no leader"`)
+  expect(steps.at(-1)?.step.title).toMatchInlineSnapshot(`"There is no leader"`)
 })
 
 test.for(splitByTestSize(SCENARIO_LIBRARY, 20))(
   'the lesson about $id can be saved and read back',
   { tags: 'sized' },
   async ({ scenario }) => {
-    const { steps } = await narrate(toScene(scenario))
+    const steps = (await narrate(toScene(scenario))).steps.map(({ step }) => step)
     const saved = parseLessonFile(
       formatLesson({ ...BLANK_LESSON, steps: steps.map((step, i) => ({ ...step, id: `step-${i}` })) }),
     )
@@ -194,43 +198,53 @@ const readServers = ({ hosts }: World) =>
   }))
 type Servers = ReturnType<typeof readServers>
 
-/** Lists the changes of one event that a lesson must tell, each as a pattern for a sentence. */
-function listChanges(before: Servers, after: Servers, committed: Set<string>): string[] {
-  return after.flatMap(({ name, up, leads, log, commitIndex }, i) => {
+/** Lists the changes of one event that a lesson must tell. */
+function listChanges(before: Servers, after: Servers, committed: Set<string>): Statement[] {
+  return after.flatMap(({ name: server, up, leads, log, commitIndex }, i) => {
     const was = before[i] as Servers[number]
     const added = log.filter((command) => !was.log.includes(command))
     const newlyCommitted = log.slice(0, commitIndex).filter((command) => !committed.has(command))
     const hasCaughtUp = added.some((command) => committed.has(command))
     for (const command of newlyCommitted) committed.add(command)
-    return [
-      was.up && !up && `${name}.* crashed`,
-      !was.up && up && `${name}.* restarted`,
-      !was.leads && leads && `${name} is now the leader`,
-      was.leads && up && !leads && `${name}.* steps down`,
-      was.log.some((command) => !log.includes(command)) && `${name}.* delete`,
-      hasCaughtUp && added.length > 1 && `${name}.* catch`,
-      ...added.map((command) => leads && `${name} .*${command}`),
-      ...newlyCommitted.map((command) => `${command}.* committed`),
-    ].filter((pattern) => pattern !== false)
+    const changes: (Statement | false)[] = [
+      was.up && !up && { kind: 'crash', server },
+      !was.up && up && { kind: 'restart', server },
+      !was.leads && leads && { kind: 'victory', server },
+      was.leads && up && !leads && { kind: 'stepDown', server },
+      was.log.some((command) => !log.includes(command)) && { kind: 'erasure', server },
+      hasCaughtUp && added.length > 1 && { kind: 'catchUp', server },
+      ...added.map((command) => leads && { kind: 'append' as const, server, command }),
+      ...newlyCommitted.map((command) => ({ kind: 'commit' as const, command })),
+    ]
+    return changes.filter((change) => change !== false)
   })
 }
 
+const LEADERSHIP_IDS: readonly Claim['id'][] = ['isLeader', 'leads', 'leadsWithoutMajority', 'leadsOneWay']
+
+/** Returns the server that a claim says is leading now. The `leader` of an event may have been deposed since. */
+function findNamedLeader({ id, values }: Claim) {
+  if (LEADERSHIP_IDS.includes(id)) return values.server
+  return id !== null && id in STATE_MESSAGES ? values.leader : undefined
+}
+
 /** Checks that each change is told by the first step that shows it, and that nothing changes after the last. */
-function checkAgainstStates(scene: Scenario, steps: readonly LessonStep[]): void {
+function checkAgainstStates(scene: Scenario, steps: readonly NarratedStep[]): void {
   const world = new World(scene)
   const committed = new Set<string>()
-  for (const { at, skip, title, text } of steps) {
+  for (const { step, claims } of steps) {
+    const { at, skip, title, text } = step
+    for (const claim of claims) expect(`${title} ${text}`).toContain(toTitle(formatClaim(claim)))
     const position = { kind: 'time', at, skip } as const
     expect(hasRunAnyEventAfter(world, position), title).toBe(false)
     while (!hasRunAllEventsBefore(world, position)) {
       const before = readServers(world)
       world.advance()
       for (const change of listChanges(before, readServers(world), committed))
-        expect(`${title}. ${text}`).toMatch(new RegExp(change))
+        expect(makesStatement(claims, change), `${JSON.stringify(change)} in “${title}”`).toBe(true)
     }
-    const [, leader] = /^(S\d) (?:is now the leader|leads)/.exec(title) ?? []
-    if (leader)
-      expect(readServers(world)).toContainEqual(expect.objectContaining({ name: leader, leads: true }))
+    const leader = claims[0] && findNamedLeader(claims[0])
+    if (leader) expect(readServers(world)[leader - 1]?.leads, title).toBe(true)
   }
   const outcome = readServers(world)
   advanceWorldTo(world, micros(world.now + millis(5000)), null)

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
-import { formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import { micros } from '#core/base/ids.ts'
@@ -14,7 +14,7 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
 import { type CaptionSubject, findSubjectOfGroup } from '#ui/cluster/caption/caption-subject.ts'
-import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
+import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
 import { describeClusterStatus } from '#ui/cluster/caption/status/cluster-status.ts'
 import { choosePanes } from './moments.ts'
 import { canAffectOutline, type OutlineItem, outlineRun } from './run-outline.ts'
@@ -23,6 +23,12 @@ import { canAffectOutline, type OutlineItem, outlineRun } from './run-outline.ts
 export interface Simulation {
   readonly records: RunRecordsCache
   frameAt(position: Position): Frame | Promise<Frame>
+}
+
+/** A step, with the claims that its title and text are made of. */
+export interface NarratedStep {
+  readonly step: LessonStep
+  readonly claims: readonly Claim[]
 }
 
 /** Including the outcome. */
@@ -41,24 +47,23 @@ export async function narrateRun(
   scene: Scenario,
   simulation: Simulation,
   watchedTo: number,
-): Promise<{ readonly steps: readonly LessonStep[]; readonly omittedCount: number }> {
+): Promise<{ readonly steps: readonly NarratedStep[]; readonly omittedCount: number }> {
   const scriptEnd = scene.script.at(-1)?.at ?? 0
   const { settings } = await simulation.frameAt(toPosition(scriptEnd))
   const until = Math.max(watchedTo, scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax)
   const outline = outlineRun(await collectFacts(simulation, until))
 
-  const steps: LessonStep[] = []
+  const steps: NarratedStep[] = []
   for (const items of outline.slice(0, MAX_STEPS - 1)) {
     const { event } = (items.at(-1) as OutlineItem).record
     const frame = await simulation.frameAt({ kind: 'events', eventCount: event + 1 })
-    steps.push({ ...createStep(scene, frame), ...describeItems(items, toMoment(frame, simulation.records)) })
+    steps.push(narrateItems(scene, items, toMoment(frame, simulation.records)))
   }
 
   // Replies and commit indexes are still on their way after the last key event.
   const restsAt = Math.max(scriptEnd, outline.flat().at(-1)?.record.at ?? 0) + settings.electionTimeoutMax
   const last = await simulation.frameAt(toPosition(Math.min(restsAt, until)))
-  const outcome = { ...createStep(scene, last), ...describeOutcome(last) }
-  return { steps: [...steps, outcome], omittedCount: outline.length - steps.length }
+  return { steps: [...steps, narrateOutcome(scene, last)], omittedCount: outline.length - steps.length }
 }
 
 const toPosition = (at: number): Position => ({ kind: 'time', at: micros(Math.floor(at)), skip: null })
@@ -97,22 +102,25 @@ const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
 })
 
 /** The caption's headline becomes the title, and its technical line the speaker notes. */
-function describeItems(items: readonly OutlineItem[], moment: PlaybackMoment): Partial<LessonStep> {
-  const captions = items.map((item) => buildCaption(item, moment))
-  return {
-    ...toTitleAndText(captions.flatMap(({ headline, detail }) => [headline, detail])),
-    notes: captions.at(-1)?.event ?? '',
+function narrateItems(scene: Scenario, items: readonly OutlineItem[], moment: PlaybackMoment): NarratedStep {
+  const subjects = items.map((item) => findSubject(item, moment))
+  const claims = subjects.flatMap((subject) => chooseCaption(subject, moment).claims)
+  const step = {
+    ...createStep(scene, moment.frame),
+    ...toTitleAndText(claims.map(formatClaim)),
+    notes: buildCaptionText(subjects.at(-1) as CaptionSubject, moment).event,
     targets: listTargets(items),
   }
+  return { step, claims }
 }
 
-function buildCaption(item: OutlineItem, moment: PlaybackMoment): CaptionText {
+function findSubject(item: OutlineItem, moment: PlaybackMoment): CaptionSubject {
   // A long run records its events again after a seek, and captions compare records by identity.
   const facts = item.facts.map(
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )
   const subject = findSubjectOfGroup({ ...item, facts, event: item.record.event }, moment) as CaptionSubject
-  return buildCaptionText({ ...subject, isStep: true }, moment)
+  return { ...subject, isStep: true }
 }
 
 function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
@@ -127,16 +135,17 @@ function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
  * A run ends with the violation that halts it, or else with who leads or what is still unsettled. A slide has room to
  * explain one problem, so it only names the others, and the speaker notes explain them.
  */
-function describeOutcome(frame: Frame): Partial<LessonStep> {
-  if (frame.violation !== null) return toTitleAndText(describeSafetyViolation(frame.violation))
+function narrateOutcome(scene: Scenario, frame: Frame): NarratedStep {
+  const step = createStep(scene, frame)
+  if (frame.violation !== null)
+    return { step: { ...step, ...toTitleAndText(describeSafetyViolation(frame.violation)) }, claims: [] }
   const [main, ...others] = describeClusterStatus(frame).map(({ claims, isIdle }) =>
-    (isIdle ? claims.slice(0, 1) : claims).map(formatClaim),
+    isIdle ? claims.slice(0, 1) : claims,
   )
-  if (main === undefined) return { title: t('The outcome') }
-  return {
-    ...toTitleAndText([...main, ...others.map(([headline = '']) => headline)]),
-    notes: joinSentences(...others.flat()),
-  }
+  if (main === undefined) return { step: { ...step, title: t('The outcome') }, claims: [] }
+  const claims = [...main, ...others.flatMap((other) => other.slice(0, 1))]
+  const notes = joinSentences(...others.flat().map(formatClaim))
+  return { step: { ...step, ...toTitleAndText(claims.map(formatClaim)), notes }, claims }
 }
 
 function toTitleAndText(sentences: readonly string[]): Pick<LessonStep, 'title' | 'text'> {

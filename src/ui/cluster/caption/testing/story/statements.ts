@@ -6,7 +6,7 @@ import type { Remedy, Unsettled } from './unsettled.ts'
 
 /** Something that a caption can say, with the server and the command that it is about. */
 export interface Statement {
-  readonly kind: Change['kind'] | 'repeatedElections' | Unsettled['kind'] | Remedy
+  readonly kind: Change['kind'] | 'append' | 'repeatedElections' | Unsettled['kind'] | Remedy
   readonly server?: string
   readonly command?: string
 }
@@ -28,6 +28,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   crash: ['isDown', 'crashed', 'serversCrashed'],
   restart: ['restarted', 'serversRestarted'],
   splitVote: ['voteIsSplit', 'voteWasSplit'],
+  append: ['appendedCommand', 'commandsWereAppended', 'isCopyingCommand'],
   catchUp: ['catchesUp', 'groupCaughtUp', 'groupDeletedAndCaughtUp'],
   erasure: ['deletedEntries', 'groupDeleted', 'groupDeletedAndCaughtUp'],
   commit: [
