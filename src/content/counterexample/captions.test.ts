@@ -58,7 +58,11 @@ const NULL_CHECKER = {
 }
 
 const CANDIDACY = anyOf(sourcePattern('becameCandidate'), sourcePattern('becameCandidateAgain'))
-const ELECTION = anyOf(sourcePattern('wasElectedByOthers'), sourcePattern('wasElectedAlone'))
+const ELECTION = anyOf(
+  sourcePattern('wasElectedByOthers'),
+  sourcePattern('wasElectedWithoutOwnVote'),
+  sourcePattern('wasElectedAlone'),
+)
 const COMMIT = sourcePattern('committedEntries')
 const COMMAND_APPENDED = anyOf(
   sourcePattern('appendedRequest', { command: /\w+←.*/ }),

@@ -3,6 +3,7 @@ import { summarizeCluster } from '#analysis/queries/world.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { findNoQuorumWarning } from './facts/quorum-warning.ts'
+import { describeRunningVoterShortage } from './quorum.ts'
 
 /** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
 function cluster(states: string, countMinority = false) {
@@ -31,4 +32,17 @@ test.for([
 
 test('reports no quorum loss if a bug lets a minority decide', () => {
   expect(findNoQuorumWarning(cluster('uuddd', true))).toBeNull()
+})
+
+const describeShortage = (count: number, size: number) =>
+  describeRunningVoterShortage({ set: 'only', count, size, needed: (size + 1) / 2 }, size)
+
+test('the verb is singular if either number is 1', () => {
+  expect([describeShortage(0, 1), describeShortage(0, 3), describeShortage(1, 3)]).toMatchInlineSnapshot(`
+    [
+      "0 of 1 server is up; a quorum requires 1.",
+      "0 of 3 servers are up; a quorum requires 2.",
+      "1 of 3 servers is up; a quorum requires 2.",
+    ]
+  `)
 })

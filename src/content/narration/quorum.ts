@@ -7,7 +7,7 @@ export const QUORUM_MESSAGES = {
   noLeaderPossible: msg(/* id: noLeaderPossible */ 'No leader possible: {shortage}'),
   noMajorityUp: msg(/* id: noMajorityUp */ 'No majority: {shortage}'),
   tooFewUp: msg(
-    /* id: tooFewUp */ '{members} {count, plural, one {is} other {are}} up; a quorum requires {needed}.',
+    /* id: tooFewUp */ '{members} {total, plural, one {is} other {{count, plural, one {is} other {are}}}} up; a quorum requires {needed}.',
   ),
 }
 
@@ -16,8 +16,8 @@ export const QUORUM_MESSAGES = {
  * of servers, including non-members.
  */
 export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
-  const { count, needed } = running
-  return t(QUORUM_MESSAGES.tooFewUp, { members: describeQuorumCount(running, servers), count, needed })
+  const { count, size: total, needed } = running
+  return t(QUORUM_MESSAGES.tooFewUp, { members: describeQuorumCount(running, servers), count, total, needed })
 }
 
 /**

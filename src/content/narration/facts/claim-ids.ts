@@ -90,6 +90,7 @@ export type EventClaimId =
   | 'wasElected'
   | 'wasElectedAlone'
   | 'wasElectedByOthers'
+  | 'wasElectedWithoutOwnVote'
   | 'wasForcedToTimeOut'
   | 'wonCountingOwnVote'
   | 'wonPreVote'

@@ -161,7 +161,7 @@ function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): 
 }
 
 function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): FactDescription {
-  const { term, voters, servers } = fact
+  const { term, voters } = fact
   const headline = claim('isLeader', /* id: isNowLeader */ '{server} is now the leader.', { server })
   // An imported trace may not record the votes.
   if (voters.length === 0)
@@ -169,23 +169,30 @@ function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): 
       summary: [headline],
       statement: claim('wasElected', '{server} <b>was elected leader of term {term}</b>.', { server, term }),
     }
-  const others = voters.filter((voter) => voter !== fact.server)
+  return { summary: [headline, summarizeWinningVotes(fact)], statement: describeWinningVoters(fact) }
+}
+
+/** Names the voters. A bug or a change of membership can make a server win without its own vote. */
+function describeWinningVoters({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): Claim {
+  const others = voters.filter((voter) => voter !== server)
   const values = { server, term, voters: others, votes: voters.length, total: servers }
-  return {
-    summary: [headline, summarizeWinningVotes(fact)],
-    statement:
-      others.length === 0
-        ? claim(
-            'wasElectedAlone',
-            '{server} <b>was elected leader of term {term}</b> with its own vote ({votes} of {total}).',
-            values,
-          )
-        : claim(
-            'wasElectedByOthers',
-            '{server} <b>was elected leader of term {term}</b> with votes from {voters} ({votes} of {total}).',
-            values,
-          ),
-  }
+  if (others.length === 0)
+    return claim(
+      'wasElectedAlone',
+      '{server} <b>was elected leader of term {term}</b> with its own vote ({votes} of {total}).',
+      values,
+    )
+  return voters.includes(server)
+    ? claim(
+        'wasElectedByOthers',
+        '{server} <b>was elected leader of term {term}</b> with votes from {voters} ({votes} of {total}, counting its own).',
+        values,
+      )
+    : claim(
+        'wasElectedWithoutOwnVote',
+        '{server} <b>was elected leader of term {term}</b> with votes from {voters} ({votes} of {total}).',
+        values,
+      )
 }
 
 /** Says how many votes it took to win, which stays true as more of them arrive. */

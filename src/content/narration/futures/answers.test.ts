@@ -122,7 +122,7 @@ test('counts the running and required servers when there is no majority', () => 
     tried: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(
-    `Not now. ${sourceText('tooFewUp', { members: '2 of 5 servers', count: 2, needed: 3 })} One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2`,
+    `Not now. ${sourceText('tooFewUp', { members: '2 of 5 servers', count: 2, total: 5, needed: 3 })} One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2`,
   )
 })
 

@@ -222,7 +222,12 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
 
 function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
   const { stored, servers, obstacles, leader } = commit
-  const copies = { members: describeQuorumCount(stored, servers), count: stored.count, needed: stored.needed }
+  const copies = {
+    members: describeQuorumCount(stored, servers),
+    count: stored.count,
+    total: stored.size,
+    needed: stored.needed,
+  }
   return [
     stored.count * 2 > stored.size
       ? t(
@@ -230,7 +235,7 @@ function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
           copies,
         )
       : t(
-          /* id: shortOfQuorumOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk; a quorum requires {needed}.',
+          /* id: shortOfQuorumOnDisk */ '{members} {total, plural, one {has} other {{count, plural, one {has} other {have}}}} it on disk; a quorum requires {needed}.',
           copies,
         ),
     ...(needsLaterEntry(commit)

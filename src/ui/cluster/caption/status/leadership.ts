@@ -55,10 +55,9 @@ function explainLackOfMajority(frame: Frame): Claim[] {
   const running = findRunningVoterShortage(frame)
   if (running === null)
     return [...listOneWayLinks(frame).flatMap(describeOneWayLinks), ...describeLoss(frame)]
-  const { count, needed } = running
-  return [
-    stateClaim('tooFewUp', { members: { ...running, serverCount: frame.servers.length }, count, needed }),
-  ]
+  const { count, size: total, needed } = running
+  const members = { ...running, serverCount: frame.servers.length }
+  return [stateClaim('tooFewUp', { members, count, total, needed })]
 }
 
 /** Returns a sentence for each direction in which a server has one-way links. */

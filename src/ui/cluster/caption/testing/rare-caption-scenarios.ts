@@ -54,6 +54,7 @@ const ELECTIONS = {
     { logs: ['11', '1', '11'], settings: { voteTwice: true, voteWithoutComparing: true } },
     [1, timeOut(1), timeOut(2)],
   ),
+  'a winner that did not vote for itself': shortRun({ settings: { skipOwnVote: true } }, ELECT_S1),
   'a vote for a shorter log': shortRun(
     { logs: ['1', '11', '11'], settings: { voteWithoutComparing: true, preVote: true } },
     ELECT_S1,

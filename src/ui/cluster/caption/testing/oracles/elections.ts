@@ -69,7 +69,9 @@ export const CANDIDATE_ORACLES = {
 
   wasElected,
   wasElectedAlone: (e) => listSupporters(e).every((id) => id === e.id) && wasElected(e),
-  wasElectedByOthers: (e) => listSupporters(e).some((id) => id !== e.id) && wasElected(e),
+  wasElectedByOthers: (e) =>
+    listSupporters(e).includes(e.id) && listSupporters(e).some((id) => id !== e.id) && wasElected(e),
+  wasElectedWithoutOwnVote: (e) => !listSupporters(e).includes(e.id) && wasElected(e),
   wonCountingOwnVote: (e) => listSupporters(e).includes(e.id) && wasElected(e),
   isOnlyMember: (e) => `${votersOf(currentConfiguration(e.is))}` === `${e.id}`,
   // With a bug, two servers can lead the latest term.

@@ -36,8 +36,8 @@ const LEADERSHIP_ORACLES = {
   noLeaderPossible: ({ shortage }, run) =>
     isShortage(shortage, run) && !run.after().reaches(({ leaders }) => leaders.length > 0, 2),
   noMajorityUp: ({ shortage }, run) => isShortage(shortage, run),
-  tooFewUp: ({ members, count, needed }, run) =>
-    isShortage(members, run) && isShortage({ ...members, count, needed }, run),
+  tooFewUp: ({ members, count, total, needed }, run) =>
+    isShortage(members, run) && isShortage({ ...members, count, size: total, needed }, run),
   serversCutOff: ({ leader, servers }, run) =>
     isWorking(leader, run) &&
     dequal(

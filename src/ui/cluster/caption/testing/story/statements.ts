@@ -22,7 +22,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
     'groupStoodForElection',
     'keepTimingOut',
   ],
-  victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers'],
+  victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers', 'wasElectedWithoutOwnVote'],
   stepDown: ['stepsDown', 'steppedDown', 'stepsDownForHigherTerm'],
   withdrawal: ['abandonsElection', 'abandonedElection', 'groupBecameFollowers'],
   crash: ['isDown', 'crashed', 'serversCrashed'],
