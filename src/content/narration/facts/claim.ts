@@ -16,6 +16,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
 import { describeMessageKind } from '../messages.ts'
+import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import {
   describeDuration,
@@ -42,7 +43,7 @@ export interface Claim {
 }
 
 /** Each kind of ID has a table of oracles, whose type requires one for every ID. */
-export type ClaimId = EventClaimId | ReportClaimId | StateClaimId
+export type ClaimId = EventClaimId | ReportClaimId | StateClaimId | OpeningClaimId
 
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.

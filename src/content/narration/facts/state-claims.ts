@@ -3,6 +3,7 @@
 
 import { msg } from '#core/i18n/translate.ts'
 import { ONE_WAY_MESSAGES } from '../one-way-links.ts'
+import { OPENING_MESSAGES } from '../opening.ts'
 import { QUORUM_MESSAGES } from '../quorum.ts'
 
 export type StateClaimId = keyof typeof STATE_MESSAGES
@@ -10,7 +11,7 @@ export type StateClaimId = keyof typeof STATE_MESSAGES
 /** The messages of `stateClaim`, by claim ID. */
 export const STATE_MESSAGES = {
   // Who leads
-  leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
+  leads: OPENING_MESSAGES.leads,
   leadsWithoutMajority: msg('{server} leads, but it cannot reach a majority.'),
   leadsOneWay: msg(/* id: statusOneWay */ '{server} leads, but it cannot exchange messages with a majority.'),
   leaderIsPaused: msg('The leader, {server}, is paused.'),

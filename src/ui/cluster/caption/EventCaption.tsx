@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
-import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
@@ -9,7 +8,7 @@ import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import type { CaptionText } from './caption-text.ts'
-import { describeOpening } from './opening.ts'
+import { chooseOpening, formatOpening } from './opening.ts'
 import type { CaptionLessonId } from './status/problem.ts'
 import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
@@ -96,11 +95,8 @@ function useCaptionOrOpening(): (Omit<CaptionText, 'event'> & { readonly event: 
   const servers = useRunState(({ scenario }) => scenario.servers)
   const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
   if (record !== null || (!isAtStart && isLoading)) return text
-  if (leader !== undefined && !isRecorded) {
-    // A scenario can start with a leader, which no event has made one.
-    const headline = t('{server} leads the cluster.', { server: formatNodeName(leader) })
-    return { headline, detail: '', event: null, rule: null }
-  }
-  const headline = isRecorded ? t('Play or step through your trace.') : describeOpening(servers)
+  const headline = isRecorded
+    ? t('Play or step through your trace.')
+    : formatOpening(chooseOpening(servers, leader))
   return { headline, detail: '', event: null, rule: null }
 }

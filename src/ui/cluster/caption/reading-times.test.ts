@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { type Claim, claim, remark } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { describeOpening } from './opening.ts'
+import { chooseOpening } from './opening.ts'
 import { SCRIPTED_RUNS } from './testing/fault-runs.ts'
 import { listHurriedCaptions, listReadings } from './testing/story/reading-times.ts'
 import { watchSequence } from './testing/story/sequences.ts'
@@ -14,7 +14,7 @@ const [s1, s2, s3] = [serverId(1), serverId(2), serverId(3)]
 
 test('the opening and the first election can be read, with a candidate within three seconds', () => {
   const samples = watchRun(FRESH_SCENARIO, { viewingMs: 10_000, stepMs: 50 })
-  const opening = [remark(describeOpening(FRESH_SCENARIO.servers))]
+  const opening = [chooseOpening(FRESH_SCENARIO.servers)]
   const shown = samples.map((sample) => (sample.claims.length > 0 ? sample : { ...sample, claims: opening }))
   expect(listHurriedCaptions(shown)).toEqual([])
   expect(samples.find(({ claims }) => claims[0]?.id === 'startsElection')?.atMs).toBeLessThan(3000)
