@@ -6,10 +6,10 @@ import { type EntryId, findTermAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Act } from '#core/simulation/testing/short-scripts.ts'
 import { World } from '#core/simulation/world.ts'
+import { TimerLog } from './timer-log.ts'
 
 /** Returns whether a sentence with these values is true of a run. */
 export type StateOracle = (values: StatedValues, run: StateEvidence) => boolean
@@ -23,15 +23,16 @@ type NamedServers = Record<'server' | 'leader' | 'sender' | 'recipient', ServerI
 export class StateEvidence {
   readonly world: World
   readonly sent: InFlightMessage[] = []
-  readonly lost: (InFlightMessage & { why: MessageLossReason })[] = []
   /** Each time that a server became a candidate or a leader. `at` is in µs. */
   readonly promotions: { id: ServerId; role: Server['role']; term: number; at: number }[] = []
+  readonly timers: TimerLog
 
   constructor(setup: SimulationConfig) {
     this.world = new World(setup)
+    this.timers = new TimerLog(this.world)
     this.world.observer = {
       sent: (flight) => this.sent.push(flight),
-      ended: (flight, why) => why !== null && this.lost.push({ ...flight, why }),
+      ended: (flight, why) => this.timers.recordFlight({ ...flight, why }),
     }
   }
 
@@ -123,6 +124,7 @@ export class StateEvidence {
     const { world } = this
     const before = world.hosts.map(({ server: { role, electionDue } }) => ({ role, electionDue }))
     if (!world.advance()) return false
+    this.timers.recordEvent()
     for (const [i, { id, server }] of world.hosts.entries()) {
       const { role, electionDue, currentTerm: term } = server
       const isNewAttempt = role !== before[i]?.role || electionDue !== before[i].electionDue

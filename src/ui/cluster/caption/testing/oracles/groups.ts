@@ -5,13 +5,13 @@ import { entryAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import { type Evidence, isUpToDate, type Oracles, range, serverIn } from '../evidence.ts'
 import { CLIENT_ORACLES } from './clients.ts'
-import { votedForItself } from './elections.ts'
+import { CANDIDATE_ORACLES, votedForItself } from './elections.ts'
 import { LEADER_ORACLES } from './replication.ts'
 
 /** Oracles for the captions that name several servers or commands. Each is asked about every one of them, at its own event. */
 export const GROUP_ORACLES = {
   groupStoodForElection: (e) => votedForItself(e) && { term: e.is.currentTerm },
-  groupAskedForPreVotes: (e) => e.sent('PreVote').length > 0 || e.is.role !== 'follower',
+  groupAskedForPreVotes: CANDIDATE_ORACLES.startedPreVote,
   groupVoted: (e) => listVoteReplies(e, true),
   groupRefusedVote: (e) => listVoteReplies(e, false),
   groupWasMoreUpToDate(e) {

@@ -5,8 +5,9 @@ import type { LoggedCommand } from '#content/narration/command-list.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
-import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Message } from '#core/raft/model/messages.ts'
 import type { StatedValues, StateEvidence, StateOracle } from '../state-evidence.ts'
+import type { Flight } from '../timer-log.ts'
 import { ADVICE_ORACLES } from './advice.ts'
 
 const LEADERSHIP_ORACLES = {
@@ -116,34 +117,27 @@ const CLIENT_ORACLES = {
 } satisfies Record<string, StateOracle>
 
 const CAUSE_ORACLES = {
-  heartbeatsCut: ({ server }, run) =>
-    run.lost.some((flight) => flight.why === 'Cut' && isMissedHeartbeat(flight, server, run)),
-  heartbeatsLost: ({ server }, run) =>
-    run.lost.some((flight) => isLostOnOpenLink(flight) && isMissedHeartbeat(flight, server, run)),
-  heartbeatsLate: ({ server }, run) =>
-    run.sent.some((flight) => isSlow(flight, run) && isMissedHeartbeat(flight, server, run)),
-  heartbeatsAwaitedDisk: ({ server }, run) => hasBeen('leader', server, run) && hasSlowDisk(server, run),
-  heartbeatsTooRare(_, { world, acts }) {
-    // The timer may have been set before the settings last changed.
-    const all = [world.setup.settings, ...acts.flatMap((act) => (act.kind === 'Change' ? act.settings : []))]
-    return all.some(
-      ({ electionTimeoutMin = Infinity }) => 2 * world.settings.heartbeatInterval > electionTimeoutMin,
-    )
-  },
-  votesCut: ({ server }, run) =>
-    run.lost.some((flight) => flight.why === 'Cut' && concernsVoteFor(flight, server)),
-  votesLost: ({ server }, run) =>
-    run.lost.some((flight) => isLostOnOpenLink(flight) && concernsVoteFor(flight, server)),
-  votesLate: ({ server }, run) =>
-    run.sent.some((flight) => isSlow(flight, run) && concernsVoteFor(flight, server)),
-  votesAwaitedDisk: ({ server }, run) =>
-    run.promotions.some(({ id }) => id === server) && run.ids.some((id) => hasSlowDisk(id, run)),
-  wasPaused: ({ server }, run) => run.acts.some((act) => act.kind === 'Pause' && act.server === server),
+  heartbeatsCut: ({ server }, run) => listHeartbeats(server, run).some(({ why }) => why === 'Cut'),
+  heartbeatsLost: ({ server }, run) => listHeartbeats(server, run).some(isLostOnOpenLink),
+  heartbeatsLate: ({ server }, run) => listHeartbeats(server, run).some((flight) => isSlow(flight, run)),
+  heartbeatsAwaitedDisk: ({ server }, { timers }) =>
+    timers.latest.some((timer) =>
+      [...timer.held].some((message) => isHeartbeat(message, server, timer.server)),
+    ),
+  heartbeatsTooRare: (_, { timers, world }) =>
+    timers.latest.some(({ setAt, due }) => due - setAt < 2 * world.settings.heartbeatInterval),
+  votesCut: ({ server }, run) => listVoteMessages(server, run).some(({ why }) => why === 'Cut'),
+  votesLost: ({ server }, run) => listVoteMessages(server, run).some(isLostOnOpenLink),
+  votesLate: ({ server }, run) => listVoteMessages(server, run).some((flight) => isSlow(flight, run)),
+  votesAwaitedDisk: ({ server }, { timers }) =>
+    timers.latest.some(({ held }) => [...held].some((message) => concernsVoteFor(message, server))),
+  wasPaused: ({ server }, { timers }) => timers.latest.some(({ paused }) => paused.has(server)),
   clockIsFast: ({ server }, run) => run.host(server).clock.rate > 1000,
   clockIsSlow: ({ server }, run) => run.host(server).clock.rate < 1000,
 
-  electionsRepeat(_, { promotions, world }) {
-    const candidacies = promotions.filter(({ role }) => role !== 'leader')
+  electionsRepeat(_, run) {
+    const { world } = run
+    const candidacies = listCandidacies(run)
     return (
       candidacies.length >= 4 &&
       world.now - (candidacies.at(-1)?.at ?? 0) < 6 * world.settings.electionTimeoutMax
@@ -165,15 +159,20 @@ const CAUSE_ORACLES = {
   latencyNearTimeout: (values, run) =>
     isNearTimeout(values, run) &&
     run.sent.some(
-      ({ sentAt, arrivesAt }) => arrivesAt - sentAt > values.delay / 2 && arrivesAt - sentAt <= values.delay,
+      ({ sentAt, arrivesAt }) =>
+        arrivesAt >= findLastChange(run) &&
+        arrivesAt - sentAt > values.delay / 2 &&
+        arrivesAt - sentAt <= values.delay,
     ),
   diskNearTimeout: (values, run) =>
     isNearTimeout(values, run) &&
     values.delay === (run.host(values.server).writing.latency ?? run.world.settings.diskLatency),
   intervalNearTimeout: (values, run) =>
     isNearTimeout(values, run) && values.delay === run.world.settings.heartbeatInterval,
-  votesKeepSplitting: (_, { promotions }) =>
-    promotions.some((a) => promotions.some((b) => a.term === b.term && a.id !== b.id)),
+  votesKeepSplitting(_, run) {
+    const candidacies = listCandidacies(run)
+    return candidacies.some((a) => candidacies.some((b) => a.term === b.term && a.id !== b.id))
+  },
 } satisfies Record<string, StateOracle>
 
 /** The type requires an oracle for every sentence. */
@@ -267,28 +266,34 @@ function areCommitted({ commands }: StatedValues, run: StateEvidence): boolean {
   return each(commands, (command) => listCopies(command, run).some((entry) => run.isCommitted(entry)))
 }
 
-/** Whether a leader sent this to a server that went on to time out. */
-const isMissedHeartbeat = ({ message, sentAt }: InFlightMessage, leader: ServerId, run: StateEvidence) =>
-  message.kind === 'AppendEntries' &&
-  message.from === leader &&
-  run.promotions.some(({ id, at }) => id === message.to && at >= sentAt)
+/** Returns the time of the latest intervention other than a command, in µs. A pattern must have formed since. */
+const findLastChange = ({ world: { setup, scriptDone } }: StateEvidence): number =>
+  setup.script.slice(0, scriptDone).findLast(({ act }) => act.kind !== 'Command')?.at ?? 0
 
-const concernsVoteFor = ({ message: { kind, from, to } }: InFlightMessage, candidate: ServerId) =>
+const listCandidacies = (run: StateEvidence) =>
+  run.promotions.filter(({ role, at }) => role !== 'leader' && at >= findLastChange(run))
+
+/** Lists a leader's heartbeats to the servers that started the latest election, while they waited for one. */
+const listHeartbeats = (leader: ServerId, { timers }: StateEvidence) =>
+  timers.latest.flatMap(({ server, flights }) =>
+    flights.filter(({ message }) => isHeartbeat(message, leader, server)),
+  )
+
+/** Lists a candidate's requests and their replies, during the wait that led to the latest election. */
+const listVoteMessages = (candidate: ServerId, { timers }: StateEvidence) =>
+  timers.latest.flatMap(({ flights }) => flights.filter(({ message }) => concernsVoteFor(message, candidate)))
+
+const isHeartbeat = ({ kind, from, to }: Message, leader: ServerId, follower: ServerId) =>
+  kind === 'AppendEntries' && from === leader && to === follower
+
+const concernsVoteFor = ({ kind, from, to }: Message, candidate: ServerId) =>
   kind.includes('Vote') && candidate === (kind.endsWith('Reply') ? to : from)
 
-const isLostOnOpenLink = ({ why }: { why: string }) => why === 'Loss' || why === 'Dropped'
+const isLostOnOpenLink = ({ why }: Flight) => why === 'Loss' || why === 'Dropped'
 
 /** §5.6 wants an order of magnitude between the two. */
-const isSlow = ({ sentAt, arrivesAt }: InFlightMessage, run: StateEvidence) =>
-  10 * (arrivesAt - sentAt) > run.world.settings.electionTimeoutMin ||
-  run.acts.some(({ kind }) => kind === 'Delay')
+const isSlow = ({ sentAt, arrivesAt }: Flight, run: StateEvidence) =>
+  10 * (arrivesAt - sentAt) > run.world.settings.electionTimeoutMin
 
 const isNearTimeout = ({ delay, timeout }: StatedValues, run: StateEvidence) =>
   timeout === run.world.settings.electionTimeoutMin && 10 * delay > timeout
-
-const hasBeen = (role: string, server: ServerId, run: StateEvidence) =>
-  run.promotions.some((one) => one.id === server && one.role === role)
-
-const hasSlowDisk = (server: ServerId, run: StateEvidence) =>
-  run.world.settings.diskLatency > 0 ||
-  run.acts.some((act) => (act.kind === 'SetDisk' || act.kind === 'StallDisk') && act.server === server)
