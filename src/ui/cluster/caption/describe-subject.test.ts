@@ -1,6 +1,7 @@
 // Examples of what a caption must not leave out.
 
 import { expect, test } from 'vitest'
+import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -93,8 +94,8 @@ test('a duplicate is not named ahead of time, and does not hide a command that c
     [1600, send(2, 1)],
   )
   const listIdsAt = (ms: number) => captionAt(run, ms).claims.map(({ id }) => id)
-  expect(listIdsAt(1200)[0]).toBe('cannotCommitYet')
-  expect(listIdsAt(1631)).toEqual(expect.arrayContaining(['commandsAreCommitted', 'committedAgain']))
+  expect(listIdsAt(1200)[0]).toBe<ClaimId>('cannotCommitYet')
+  expect(listIdsAt(1631)).toEqual(expect.arrayContaining<ClaimId>(['commandsAreCommitted', 'committedAgain']))
 })
 
 test('a commit mentions fsync while any server has unflushed writes', () => {
@@ -105,7 +106,7 @@ test('a commit mentions fsync while any server has unflushed writes', () => {
     [100, crash(3), send(1, 1)],
     [125, flushFirst],
   )
-  expect(captionAt(run, 131).claims.at(-1)?.id).toBe('guaranteeAssumesFsync')
+  expect(captionAt(run, 131).claims.at(-1)?.id).toBe<ClaimId>('guaranteeAssumesFsync')
 })
 
 test('once a retry is committed, the command is not called lost or uncommitted', () => {
@@ -131,7 +132,7 @@ test('a command whose retry went astray is still known to be committed', () => {
     [130, send(1, 1), timeOut(2)],
     [300, restart(1)],
   )
-  expect(captionAt(run, 2000).claims[0]?.id).toBe('committedWithoutReply')
+  expect(captionAt(run, 2000).claims[0]?.id).toBe<ClaimId>('committedWithoutReply')
 })
 
 test('an equal command that follows the reply is no duplicate', () => {
@@ -175,19 +176,22 @@ test('a commit is still told if the user acts at that very moment', () => {
 test('a stray entry is explained at rest', () => {
   const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, send(1, 1), timeOut(2)], [200, { kind: 'Heal' }])
   expect(captionAt(run, 1200).claims).toMatchObject([
-    { id: 'strayCommands', values: { leader: 2, servers: [1], count: 1 } },
+    { id: 'strayCommands' satisfies ClaimId, values: { leader: 2, servers: [1], count: 1 } },
     { id: null },
-    { id: 'nextCommandReplaces' },
+    { id: 'nextCommandReplaces' satisfies ClaimId },
   ])
 })
 
 test('a server that is down and cut off needs more than a restart', () => {
   const run = shortRun({}, ELECT_S1, [50, ISOLATE_S1, crash(1), timeOut(2)], [100, send(2, 1)])
-  expect(captionAt(run, 2000).claims.at(-1)).toMatchObject({ id: 'healAndRestart', values: { servers: [1] } })
+  expect(captionAt(run, 2000).claims.at(-1)).toMatchObject({
+    id: 'healAndRestart' satisfies ClaimId,
+    values: { servers: [1] },
+  })
 })
 
 test('steady load is summarized, but a command of the user’s is still followed to its commit', () => {
   const run = shortRun({ settings: { clientRate: 20 } }, ELECT_S1, [2025, send(1, 77)])
-  for (const ms of [1500, 1725, 1910]) expect(captionAt(run, ms).claims[0]?.id).toBe('workload')
+  for (const ms of [1500, 1725, 1910]) expect(captionAt(run, ms).claims[0]?.id).toBe<ClaimId>('workload')
   expect(captionAt(run, 2056).headline).toBe(sourceText('commandIsCommitted', { command: 'x←77' }))
 })
