@@ -75,8 +75,9 @@ export class ElectionDiagnoser {
     const latest = recent.at(-1)
     if (latest === undefined) return null
     // Several candidates of one term share a caption, whose reason should not change as they join.
+    // Rounds of pre-votes all have the same term, so only timeouts since the latest timer was set count.
     const { term } = latest.fact
-    const first = recent.find(({ fact }) => fact.term === term) ?? latest
+    const first = recent.find(({ fact, event }) => fact.term === term && event > latest.cause) ?? latest
     return { term, obstacle: this.findObstacle(first), standingCause: this.findStandingCause() }
   }
 

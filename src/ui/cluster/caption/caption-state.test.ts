@@ -53,6 +53,7 @@ test(`so is each in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
 test.for([
   [764, 'the only server waits for its disk'],
   [1254, 'a short timer outlives its setting'],
+  [1525, 'pre-votes go on after a cut link is restored'],
 ] as const)('so is each in the run with seed %i, in which %s', { tags: 'slow' }, ([seed]) => {
   const setup = createRandomRun(seed)
   expect(listFailures(setup, watchRun(setup))).toEqual([])

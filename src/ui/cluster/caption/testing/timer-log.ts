@@ -12,6 +12,8 @@ export type Flight = InFlightMessage & { readonly why: MessageLossReason | null 
 /** One election timer of `server`, and what happened anywhere in the cluster while it ran. */
 export interface Timer {
   readonly server: ServerId
+  /** The timers of other servers that ran out meanwhile. */
+  readonly others: ExpiredTimer[]
   /** In µs on the server's own clock, as is `due`. */
   readonly setAt: number
   readonly due: number
@@ -21,21 +23,19 @@ export interface Timer {
   readonly paused: Set<ServerId>
 }
 
+/** `term` is the one that the server then sought. */
+type ExpiredTimer = Timer & { readonly term: number }
+
 /** Follows the election timers of a run, since only what happens while one runs can be why it runs out. */
 export class TimerLog {
   private readonly world: World
   private readonly running: Timer[]
-  /** `term` is the one that the server then sought. */
-  private readonly expired: (Timer & { readonly term: number })[] = []
+  /** The timers that started the latest election, or the latest round of pre-votes. */
+  latest: readonly Timer[] = []
 
   constructor(world: World) {
     this.world = world
     this.running = world.hosts.map(({ server }) => startTimer(server))
-  }
-
-  /** The timers that started the latest election. */
-  get latest(): Timer[] {
-    return this.expired.filter(({ term }) => term === this.expired.at(-1)?.term)
   }
 
   /** Call this when a message arrives or is lost. */
@@ -69,12 +69,15 @@ export class TimerLog {
 
   private expire(timer: Timer, { role, currentTerm }: Server): void {
     for (const flight of this.world.network.inFlight.all()) timer.flights.push({ ...flight, why: null })
-    this.expired.push({ ...timer, term: role === 'pre-candidate' ? currentTerm + 1 : currentTerm })
+    const term = role === 'pre-candidate' ? currentTerm + 1 : currentTerm
+    this.latest = [...timer.others.filter((other) => other.term === term), timer]
+    for (const running of this.running) if (running !== timer) running.others.push({ ...timer, term })
   }
 }
 
 const startTimer = ({ id, electionSetAt, electionDue }: Server, flights: Flight[] = []): Timer => ({
   server: id,
+  others: [],
   setAt: electionSetAt,
   due: electionDue,
   flights,
