@@ -84,6 +84,7 @@ test('a command is appended before it is deleted, and a retry explains why it co
     [600, send(5, 3)],
     [620, HEAL_NETWORK],
   ])
+  checkAgainstStates(scene, (await narrate(scene)).steps)
   expect(await listTitles(scene)).toMatchInlineSnapshot(`
     [
       "S3 is now the leader",
