@@ -65,6 +65,9 @@ export type ElectionFact =
     }
   | { readonly kind: 'YieldedToLeader'; readonly leader: ServerId; readonly term: Term }
 
+/** The rule that a fact cites if it is about a pre-vote, as opposed to a real election. */
+export const PRE_VOTE_RULE = 'Thesis §9.6'
+
 /**
  * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
  * - `Forced`: the user fired its election timer.

@@ -1,11 +1,12 @@
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import {
+  findKeyEventSubject,
   getKeyEventTraits,
-  isEssentialFact,
   isFaultTopic,
   isUserCommandMilestone,
   type KeyEventSubject,
   type KeyEventTopic,
+  mustBeTold,
 } from './key-event-topics.ts'
 
 /** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
@@ -22,6 +23,9 @@ export interface KeyEventGroup extends KeyEventSubject {
 
 /** How long a round lasts, in milliseconds of travel. It is shorter than the fastest round trip. */
 const ROUND_MS = 1400
+
+/** The ways in which an election ends for a candidate. */
+const ELECTION_ENDINGS: readonly KeyEventTopic[] = ['newLeader', 'splitVote', 'concession']
 
 interface OpenGroup {
   readonly subject: KeyEventSubject
@@ -42,8 +46,7 @@ export class KeyEventGrouper {
    * @param travelMs The viewing time so far, not counting holds.
    */
   join(subject: KeyEventSubject, facts: readonly FactRecord[], travelMs: number): boolean {
-    const mustBeTold = isFaultTopic(subject.topic) || facts.some(({ fact }) => isEssentialFact(fact))
-    const candidates = mustBeTold ? this.open.slice(-1) : this.open
+    const candidates = mustBeTold(subject, facts) ? this.open.slice(-1) : this.open
     const group = candidates.findLast((other) => belongsToRound(subject, other, travelMs))
     if (group === undefined) return false
     // A second command is a repetition, unlike a second vote.
@@ -64,8 +67,9 @@ export class KeyEventGrouper {
     const isSameElection =
       term !== undefined &&
       this.open.some((other) => isSimilar(other.subject, subject) && other.subject.term === term)
-    const hasWornOff = !isSameElection && this.countRepetition(subject) > getKeyEventTraits(topic).allowance
-    if (hasWornOff && !facts.some(({ fact }) => isUserCommandMilestone(fact))) return false
+    if (!isSameElection) this.countRepetition(subject)
+    if (!isSameElection && this.hasWornOff(topic) && !facts.some((record) => this.isStillNews(record)))
+      return false
     this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
     this.open.push({ subject, facts, travelMs })
     return true
@@ -78,12 +82,22 @@ export class KeyEventGrouper {
       if (idleMs >= getKeyEventTraits(topic).renewalMs) this.repetitions.delete(topic)
   }
 
-  /** Returns the count. A term counts once, so that a minority's elections do not use up the majority's allowance. */
-  private countRepetition({ topic, term }: KeyEventSubject): number {
+  /** A term counts once, so that a minority's elections do not use up the majority's allowance. */
+  private countRepetition({ topic, term }: KeyEventSubject): void {
     const before = this.repetitions.get(topic) ?? { count: 0, term: -1 }
-    if (term !== undefined && term <= before.term && topic === 'timeout') return before.count
+    if (topic === 'timeout' && term !== undefined && term <= before.term) return
     this.repetitions.set(topic, { count: before.count + 1, term: term ?? before.term })
-    return before.count + 1
+  }
+
+  private hasWornOff(topic: KeyEventTopic): boolean {
+    return (this.repetitions.get(topic)?.count ?? 0) > getKeyEventTraits(topic).allowance
+  }
+
+  /** The user's commands are always news, and an election whose start has been shown is shown to its end. */
+  private isStillNews(record: FactRecord): boolean {
+    if (isUserCommandMilestone(record.fact)) return true
+    const subject = findKeyEventSubject([record])
+    return subject !== null && ELECTION_ENDINGS.includes(subject.topic) && !this.hasWornOff('timeout')
   }
 }
 

@@ -1,5 +1,6 @@
 // Key events are those that Auto speed slows down for and that get a caption. This file says which they are.
 
+import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
@@ -36,8 +37,9 @@ const KEY_EVENT_TOPICS = {
   lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
-  splitVote: { ...PER_ELECTION, isEssential: true },
+  splitVote: { ...REPEATABLE, isEssential: true },
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
+  preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, allowance: 6 },
   transfer: REPEATABLE,
   gaveUp: REPEATABLE,
@@ -52,6 +54,7 @@ const KEY_EVENT_TOPICS = {
   voteGranted: REPEATABLE,
   appendRefused: { ...REPEATABLE, allowance: 8 },
   concession: { ...REPEATABLE, isBrief: true, isEssential: true },
+  preVoteAbandoned: { ...REPEATABLE, isBrief: true, isEssential: true },
   snapshotSent: REPEATABLE,
   snapshotTaken: { ...REPEATABLE, allowance: 2 },
   reply: { ...PER_COMMAND, isBrief: true },
@@ -68,34 +71,14 @@ export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
 /** Returns how playback treats the key events of a topic. */
 export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
 
-/**
- * The viewing time that the usual caption of a topic takes to read, at 20 English characters a second. Any other topic
- * gets `MIN_SUBJECT_MS`. `reading-times.test.ts` reads the captions of common runs at that speed.
- */
-export const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
-  serverFault: 2600,
-  environment: 3100,
-  stepDown: 2700,
-  erasure: 3600,
-  newLeader: 2800,
-  splitVote: 3000,
-  timeout: 2900,
-  commit: 2800,
-  catchUp: 2400,
-  commitHeld: 3100,
-  append: 3300,
-  voteRefused: 2300,
-  voteGranted: 2550,
-  concession: 2400,
-  reply: 2300,
-}
-
 /** The topics of an election that has not been won yet. */
 export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
+  'preVote',
   'timeout',
   'voteGranted',
   'voteRefused',
   'concession',
+  'preVoteAbandoned',
   'splitVote',
 ]
 
@@ -150,8 +133,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   SnapshotInstalled: 'snapshotInstalled',
   BecameLeader: 'newLeader',
   // Pre-votes repeat within one term, so the term does not identify their round.
-  PreVoteStarted: 'timeout',
-  YieldedToLeader: 'concession',
+  PreVoteStarted: 'preVote',
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
   CatchUpGivenUp: 'configuration',
@@ -211,6 +193,8 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
     case 'TermAdopted':
       if (fact.role === 'candidate') return 'concession'
       return fact.role === 'leader' ? 'stepDown' : null
+    case 'YieldedToLeader':
+      return fact.rule === PRE_VOTE_RULE ? 'preVoteAbandoned' : 'concession'
     case 'EntriesAppended':
       return fact.catchUp === 'complete' ? 'catchUp' : null
     case 'EntriesKnown':
@@ -236,6 +220,10 @@ export function isEssentialFact(fact: Fact): boolean {
   const subject = findSubjectOfFact(fact)
   return subject !== null && (getKeyEventTraits(subject.topic).isEssential ?? isUserCommandMilestone(fact))
 }
+
+/** Whether a key event needs the caption: it is a fault, or one of its facts is essential. */
+export const mustBeTold = ({ topic }: KeyEventSubject, facts: readonly { readonly fact: Fact }[]): boolean =>
+  isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
 
 /** Whether a fact reports that one of the user's own commands was sent, appended or met its fate. These never wear off. */
 export function isUserCommandMilestone(fact: Fact): boolean {

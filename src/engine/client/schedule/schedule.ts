@@ -4,20 +4,16 @@ import { type KeyEventGroup, KeyEventGrouper } from './key-event-groups.ts'
 import {
   findKeyEventSubject,
   getKeyEventTraits,
-  isEssentialFact,
   type KeyEventSubject,
-  READING_MS,
+  mustBeTold,
 } from './key-event-topics.ts'
 import { Pace, type PaceSettings, type Stretch } from './pace.ts'
+import { estimateReadingMs } from './reading-time.ts'
 
 /** The viewing time in which the transition into a key event runs from 0 to 1, at the start of its hold. */
 export const TRANSITION_MS = 600
 /** The viewing time for which simulated time stands still at the first event of a group. */
 export const HOLD_MS = 1200
-/** The least viewing time from the start of one group of key events to the start of the next. */
-export const MIN_SUBJECT_MS = 2000
-/** The least viewing time that a caption stays for each sentence that an event adds to it or changes. */
-const SENTENCE_MS = 1800
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
 /** How far travel stays short of the segment that follows it, in µs, so that rounding cannot reach its events. */
@@ -169,8 +165,9 @@ export class PlaybackSchedule {
     if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
     if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
     if (!isJoining) this.startGroup(subject, facts)
-    else if (this.isFirstRival(subject, event)) this.waitForReader(event)
-    this.allowReadingTime(subject, facts)
+    // An event that must be told adds to its group's caption, whose time then starts again.
+    if (!isJoining || mustBeTold(subject, facts))
+      this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + estimateReadingMs(subject.topic, facts))
     const holdMs = this.chooseHoldMs(subject, facts, isJoining)
     if (holdMs > 0) this.hold(event, holdMs)
   }
@@ -189,34 +186,12 @@ export class PlaybackSchedule {
     const { event, at } = facts[0] as FactRecord
     this.waitForReader(event)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
-    this.subjectEndMs = this.endMs + (READING_MS[subject.topic] ?? MIN_SUBJECT_MS)
-  }
-
-  /**
-   * Whether an event adds a second candidate to a repeated election, which replaces that group's sentences. A first
-   * election does not wait, so that the picture shows its candidates timing out together.
-   */
-  private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
-    const group = this.groups.at(-1)
-    if (topic !== 'timeout' || group === undefined) return false
-    if (!group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)) return false
-    return group.facts.every((record) => record.event === group.event || record.event === event)
   }
 
   /** The previous hold could not know how soon this event would come, so the rest of its time is spent before it. */
   private waitForReader(event: number): void {
     const waitMs = this.getRemainingSubjectMs()
     if (waitMs > 0) this.standStill({ eventCount: event, isHold: false }, waitMs)
-  }
-
-  /** An event that must be told rewrites its group's caption, whose time then starts again. */
-  private allowReadingTime({ topic }: KeyEventSubject, facts: readonly FactRecord[]): void {
-    // Facts of one kind share a sentence, and so do an erasure and the catch-up that it is part of.
-    const kinds = new Set(facts.flatMap(({ fact }) => (isEssentialFact(fact) ? fact.kind : [])))
-    if (kinds.has('EntriesErased')) kinds.delete('EntriesAppended')
-    if (kinds.size === 0) return
-    const readingMs = Math.max(READING_MS[topic] ?? 0, kinds.size * SENTENCE_MS)
-    this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + readingMs)
   }
 
   private getRemainingSubjectMs(): number {

@@ -27,6 +27,7 @@ export interface OutlineItem extends KeyEventSubject {
 const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'voteGranted',
   'concession',
+  'preVoteAbandoned',
   'appendRefused',
   'staleTerm',
   'snapshotSent',
@@ -36,6 +37,7 @@ const OMITTED_TOPICS: readonly KeyEventTopic[] = [
 
 /** These can go on forever, so only the first of each kind since the latest fault gets a step. */
 const REPETITIVE_TOPICS: readonly KeyEventTopic[] = [
+  'preVote',
   'timeout',
   'voteRefused',
   'splitVote',
