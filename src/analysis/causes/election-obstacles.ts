@@ -4,6 +4,7 @@
 import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId, Term } from '#core/base/ids.ts'
+import { listMembers } from '#core/raft/model/configuration.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -14,6 +15,7 @@ import {
   type ClusterSummary,
   canSendMessage,
   canServerReachQuorum,
+  clusterConfiguration,
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
@@ -24,7 +26,7 @@ import { explainTimeout } from './timeouts.ts'
 export interface ElectionObstacle {
   readonly kind: TimeoutCause['kind']
   readonly missed: 'heartbeats' | 'votes'
-  /** The leader or the candidate. For a clock, the server that has it. */
+  /** The leader or the candidate. For a clock or a removal, the server concerned. */
   readonly server: ServerId
   /** The direction in which messages were missed. Both are `server` if the obstacle is not on a link. */
   readonly from: ServerId
@@ -85,7 +87,11 @@ export class ElectionDiagnoser {
     const { world } = this.history
     const cluster = summarizeCluster(world)
     const lastChange = findLastChangeOfConditions(this.history)
-    const facts = this.listFactsAfter(({ event }) => event <= lastChange)
+    const sinceChange = this.listFactsAfter(({ event }) => event <= lastChange)
+    // The end of a disk stall is the one change of conditions that comes by itself.
+    const facts = sinceChange.slice(
+      sinceChange.findLastIndex(({ fact }) => fact.kind === 'DiskRecovered') + 1,
+    )
     const audible = listServersThatQuorumHears(cluster)
     const timeouts = facts.filter(isTimeout).filter(({ fact }) => audible.includes(fact.server))
     const elections = listElectionStarts(timeouts, cluster)
@@ -110,10 +116,11 @@ export class ElectionDiagnoser {
     return recording.facts.slice(countLeadingMatches(recording.facts, isEarlier), end)
   }
 
-  private findObstacle({ event }: Timeout): ElectionObstacle | null {
+  private findObstacle(timeout: Timeout): ElectionObstacle | null {
+    const { event } = timeout
     const { history, obstaclesByEvent } = this
     if (obstaclesByEvent.size > MAX_CACHED_TIMEOUTS) obstaclesByEvent.clear()
-    if (!obstaclesByEvent.has(event)) obstaclesByEvent.set(event, replayTimeout(history, event))
+    if (!obstaclesByEvent.has(event)) obstaclesByEvent.set(event, replayTimeout(history, timeout))
     return obstaclesByEvent.get(event) ?? null
   }
 }
@@ -185,10 +192,14 @@ function isOvercome(
 const findLeaderWithQuorum = (cluster: ClusterSummary) =>
   runningLeaders(cluster.servers).find((leader) => canServerReachQuorum(cluster, leader))
 
-/** Asks *Why?* for the main obstacle behind the timeout at an event, and returns to the history's position. */
-function replayTimeout(history: SimulationHistory<unknown>, event: number): ElectionObstacle | null {
+/** Asks *Why?* for the main obstacle behind a timeout, and returns to the history's position. */
+function replayTimeout(
+  history: SimulationHistory<unknown>,
+  { event, fact }: Timeout,
+): ElectionObstacle | null {
   const { eventCount } = history.world
   history.seek(event + 1)
+  const removal = findRemoval(fact.server, history.world)
   const causes = (history.lastEvent && explainTimeout(history, history.lastEvent))?.timeoutCauses ?? []
   const obstacles = causes.flatMap((cause) => toObstacle(cause) ?? [])
   const main = obstacles.findLast(
@@ -196,7 +207,15 @@ function replayTimeout(history: SimulationHistory<unknown>, event: number): Elec
   )
   history.seek(eventCount)
   // A leader that has crashed would have sent no heartbeats in any case.
-  return causes.at(-1)?.kind === 'Crashed' ? null : (main ?? null)
+  return removal ?? (causes.at(-1)?.kind === 'Crashed' ? null : (main ?? null))
+}
+
+/** A removed server times out whatever became of its last election, because no leader sends it anything (§6). */
+function findRemoval(server: ServerId, world: World): ElectionObstacle | null {
+  const members = listMembers(clusterConfiguration(summarizeCluster(world).servers))
+  return members.includes(server)
+    ? null
+    : { kind: 'Removed', missed: 'heartbeats', server, from: server, to: server }
 }
 
 function toObstacle(cause: TimeoutCause): ElectionObstacle | null {

@@ -32,7 +32,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandRedirected: ({ client, leader }, server) => {
     const names = { server, client }
     if (leader === null) {
-      const reason = claim('knowsNoLeader', 'It is not the leader and knows of no leader.')
+      const reason = claim('knowsNoLeader', 'It knows of no leader.')
       return {
         summary: [claim('rejectedRequest', '{server} rejects {client}’s request.', names), reason],
         statement: claim('rejectedRequest', '{server} <b>rejected {client}’s request</b>.', names),
@@ -139,7 +139,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
         command.kind === 'ChangeMembers'
           ? claim(
               'clientSent',
-              /* id: clientAsksForChange */ '{client} asks {server} for the membership change {command}.',
+              /* id: clientAsksForChange */ '{client} asks {server} for the change {command}.',
               values,
             )
           : claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values),

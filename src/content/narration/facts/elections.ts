@@ -6,6 +6,7 @@ import type {
   PreVoteFact,
   VoteTally,
 } from '#core/raft/model/election-facts.ts'
+import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 import {
@@ -16,9 +17,6 @@ import {
   simpleReason,
 } from './fact-description.ts'
 import { describeVoteGrant, explainVoteRefusal, passedLogCheck } from './votes.ts'
-
-/** The citation that marks a fact as being about a pre-vote instead of a vote. */
-const PRE_VOTE_RULE = 'Thesis §9.6'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'VoteSplit'> = {
@@ -145,11 +143,18 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
   },
 }
 
+/** A longer score, such as "1 to 1 to 3 to 2", is easier to take from the picture. */
+const MAX_SPOKEN_TALLIES = 3
+
 function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): FactDescription {
   const values = { term, tallies, needed, servers: tallies.map(({ candidate }) => candidate) }
   const reason = claim('voteWasSplit', /* id: votesNeeded */ 'It takes {needed} votes to win.', values)
+  const headline =
+    tallies.length > MAX_SPOKEN_TALLIES
+      ? claim('voteIsSplit', '{servers} split the vote.', values)
+      : claim('voteIsSplit', '{servers} split the vote, {tallies}.', values)
   return {
-    summary: [claim('voteIsSplit', '{servers} split the vote, {tallies}.', values), reason],
+    summary: [headline, reason],
     statement: claim(
       'voteWasSplit',
       '<b>Split vote</b> in term {term} between {servers}: {tallies}.',

@@ -1,5 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 
@@ -7,6 +8,8 @@ import { type Claim, claim, remark } from './claim.ts'
 export interface FactGroup {
   /** One of the facts. */
   readonly fact: Fact
+  /** All of them. */
+  readonly records: readonly { readonly fact: Fact }[]
   readonly servers: readonly ServerId[]
   /** The commands that the facts are about, or none if they are unknown. A trace has only their text. */
   readonly commands: readonly (ClientCommand | string)[]
@@ -78,18 +81,19 @@ function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonl
   }
 }
 
-function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
+/** Each sentence is the plural of the one that it replaces, so that a reader can read on as servers join. */
+function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim[] {
   const values = { servers, ...('leader' in fact && fact.leader !== null && { leader: fact.leader }) }
   if (servers.length === 1) return []
   switch (fact.kind) {
     case 'BecameCandidate':
       return [
         claim('groupStoodForElection', '{servers} compete for term {term}.', { servers, term: fact.term }),
-        claim('groupStoodForElection', 'Each has voted for itself.'),
+        explainCandidacies(records, servers),
       ]
     case 'PreVoteStarted':
       return [
-        claim('groupAskedForPreVotes', '{servers} ask whether they could win.', values),
+        claim('groupAskedForPreVotes', '{servers} ask if they could be elected.', values),
         remark('A pre-vote starts no new term.'),
       ]
     case 'VoteGranted':
@@ -104,14 +108,27 @@ function summarizeServers({ fact, servers }: FactGroup): readonly Claim[] {
     case 'EntriesAppended':
       return [claim('groupCaughtUp', '{servers} receive entries from {leader} and catch up.', values)]
     case 'TermAdopted':
-    case 'YieldedToLeader':
       return [
-        claim('groupBecameFollowers', '{servers} go back to being followers.', values),
-        remark('A candidate gives way to a leader or a higher term.'),
+        claim('groupBecameFollowers', '{servers} abandon their elections.', values),
+        claim('sawHigherTerm', 'They have seen a higher term, {term}.', { servers, term: fact.term }),
       ]
+    case 'YieldedToLeader':
+      return fact.rule === PRE_VOTE_RULE
+        ? [claim('groupBecameFollowers', '{servers} abandon their pre-votes.', values)]
+        : [claim('groupBecameFollowers', '{servers} abandon their elections.', values)]
     default:
       return []
   }
+}
+
+function explainCandidacies(records: FactGroup['records'], servers: readonly ServerId[]): Claim {
+  const timeouts = records.flatMap(({ fact }) =>
+    fact.kind === 'BecameCandidate' && fact.why === 'TimedOut' ? fact : [],
+  )
+  if (timeouts.length < records.length) return claim('groupStoodForElection', 'Each has voted for itself.')
+  return timeouts.every(({ again }) => again)
+    ? claim('lostElection', 'They did not win the last election.', { servers })
+    : claim('electionTimerExpired', 'They heard from no leader in time.', { servers })
 }
 
 function summarizeRefusals(

@@ -33,6 +33,13 @@ export const STATE_MESSAGES = {
   keepTimingOut: msg('{servers} {count, plural, one {keeps} other {keep}} timing out.'),
   ...ONE_WAY_MESSAGES,
 
+  // Faults that the cluster copes with
+  majorityRemains: msg('A majority is still running.'),
+  networkIsSlow: msg('The network’s latency is up to {delay}.'),
+  networkReorders: msg('The network delays some messages, so others can overtake them.'),
+  linkIsSlow: msg('The latency from {sender} to {recipient} is up to {delay}.'),
+  diskIsSlow: msg('A disk write on {server} takes {delay}.'),
+
   // How the logs differ
   stillCopying: msg('{leader} is still copying entries to its followers.'),
   logsDiffer: msg('The log on {servers} differs from {server}’s.'),
@@ -81,6 +88,7 @@ export const STATE_MESSAGES = {
   votesLate: msg('Votes for {server} did not arrive in time.'),
   votesAwaitedDisk: msg('A slow disk held up votes for {server}.'),
   wasPaused: msg('{server} was paused and sent nothing.'),
+  wasLeftOut: msg('{server} was removed, so it gets no heartbeats.'),
   clockIsFast: msg('{server}’s clock runs fast.'),
   clockIsSlow: msg('{server}’s clock runs slow.'),
 
@@ -120,6 +128,7 @@ export const STATE_MESSAGES = {
   healToSettle: msg('Heal the network to end this.'),
   restoreLinkToSettle: msg('Restore the link to end this.'),
   stopLossToSettle: msg('Set the loss to 0% to end this.'),
+  usePreVoteToSettle: msg('Turn on PreVote to end this.'),
   resetClockToSettle: msg('Set its speed to 100% to end this.'),
   raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
 }

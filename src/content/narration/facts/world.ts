@@ -142,12 +142,12 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
     const assumption = remark('Raft assumes this never happens.')
     if (what === 'vote')
       return {
-        summary: [claim('lostVote', '{server}’s disk lost its vote.', { server }), assumption],
+        summary: [claim('lostVote', '{server} restarts without its vote.', { server }), assumption],
         statement: claim('lostVote', '{server} <b>lost its vote</b>.', { server }),
         explanation: [assumption],
       }
     return {
-      summary: [claim('lostDisk', '{server}’s disk lost everything.', { server }), assumption],
+      summary: [claim('lostDisk', '{server} restarts with an empty disk.', { server }), assumption],
       statement: claim('lostDisk', /* id: diskWiped */ '{server} <b>lost everything on its disk</b>.', {
         server,
       }),
@@ -158,7 +158,7 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
     const values = { server, entries: { first, last } }
     return {
       summary: [
-        claim('lostLogTail', '{server}’s disk lost {entries}.', values),
+        claim('lostLogTail', '{server} restarts without {entries}.', values),
         remark('Raft assumes this never happens.'),
       ],
       statement: claim(

@@ -1,20 +1,36 @@
 // Watches runs with faults at Auto speed. Every sentence about the state of the cluster must be true, its advice must
-// work, and elections that keep repeating must be explained.
+// work, every change must be told, and elections that keep repeating must be explained.
 
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
-import type { SimulationConfig } from '#core/simulation/model/script.ts'
+import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
 import { ADVICE_ORACLES } from './testing/oracles/advice.ts'
 import { hasBugOrLostDisk, PREDICTIONS, STATE_ORACLES } from './testing/oracles/state.ts'
 import { type StatedValues, StateEvidence } from './testing/state-evidence.ts'
+import { type Change, listChanges } from './testing/story/changes.ts'
+import { type ClusterState, canReachMajority, listClusterStates } from './testing/story/cluster-state.ts'
+import { formatOmission, listUntoldChanges } from './testing/story/omissions.ts'
+import { listReadings, type Reading } from './testing/story/reading-times.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
 import { watchRun } from './testing/watch-run.ts'
 
 const RUN_COUNT = byTestSize({ quick: 5, full: 150, long: 2000 })
+/** A later event of a group can still rewrite its caption before that has been read. */
+const HURRIED_CAPTIONS = { perTest: 3, share: 0.06 }
+const DELAYING_ACTS: readonly Intervention['kind'][] = ['Change', 'SetLink', 'Delay', 'SetDisk', 'StallDisk']
+const FAULTS: readonly Intervention['kind'][] = [
+  'Crash',
+  'Pause',
+  'Cut',
+  'Isolate',
+  'Partition',
+  'Change',
+  'SetLink',
+]
 const ENDING_MS = 10_000
 const PATTERNS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther']
 
@@ -42,21 +58,21 @@ test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, 
   await expect(`${transcript.join('\n\n')}\n`).toMatchFileSnapshot('testing/state-captions.txt')
 })
 
-test(`so is each in ${RUN_COUNT} random runs`, { tags: 'sized' }, () => {
-  const failures = range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT).flatMap((seed) => {
+test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, { tags: 'sized' }, () => {
+  const failures: string[] = []
+  const readings: Reading[] = []
+  for (const seed of range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT)) {
     const setup = createRandomRun(seed)
-    return listFailures(setup, watchRun(setup, { stepMs: 500 })).map((text) => `seed ${seed}: ${text}`)
-  })
+    const samples = watchRun(setup, { stepMs: 400 })
+    const found = [...listFailures(setup, samples), ...listOmittedChanges(setup, samples)]
+    failures.push(...found.map((text) => `seed ${seed}: ${text}`))
+    readings.push(...listReadings(samples))
+  }
   expect(failures).toEqual([])
-})
-
-test.for([
-  [764, 'the only server waits for its disk'],
-  [1254, 'a short timer outlives its setting'],
-  [1525, 'pre-votes go on after a cut link is restored'],
-] as const)('so is each in the run with seed %i, in which %s', { tags: 'slow' }, ([seed]) => {
-  const setup = createRandomRun(seed)
-  expect(listFailures(setup, watchRun(setup))).toEqual([])
+  const hurried = readings.filter(({ missingMs }) => missingMs > 0)
+  expect(hurried.length).toBeLessThanOrEqual(
+    HURRIED_CAPTIONS.perTest + HURRIED_CAPTIONS.share * readings.length,
+  )
 })
 
 test.for([
@@ -97,6 +113,39 @@ function listFailures(setup: SimulationConfig, samples: readonly CaptionSample[]
   ]
 }
 
+function listOmittedChanges(setup: SimulationConfig, samples: readonly CaptionSample[]): string[] {
+  const states = listClusterStates(setup, samples.at(-1)?.eventCount ?? 0)
+  // Where messages are slow, an entry that arrives late need not have been missed.
+  const hasDelays = setup.script.some(({ act }) => DELAYING_ACTS.includes(act.kind))
+  const changes = listChanges(states, hasDelays ? Infinity : setup.settings.latencyMax)
+  // After a lost disk, the simulator vouches neither for a tie nor for a commit.
+  const hasLostDisk = setup.script.some(({ act }) => act.kind.startsWith('RestartWithout'))
+  return listUntoldChanges(
+    changes.filter((change) => !isRepetition(change, setup, states)),
+    samples,
+  )
+    .filter(({ kind }) => !(hasLostDisk && (kind === 'splitVote' || kind === 'commit')))
+    .map((omission) => `omits ${formatOmission(omission)}`)
+}
+
+/**
+ * Whether a change is a step of an election that need not be told: a minority's second one, one without any majority, or any from the fourth term
+ * since the last fault. `listFailures` checks that those are explained as a whole.
+ */
+function isRepetition(
+  { kind, event, repeatsEvent }: Change,
+  { script }: SimulationConfig,
+  states: readonly ClusterState[],
+): boolean {
+  if (kind !== 'candidacy' && kind !== 'withdrawal' && kind !== 'splitVote') return false
+  const state = states[event + 1] as ClusterState
+  const faultAt = script.findLast(({ at, act }) => at <= state.at && FAULTS.includes(act.kind))?.at ?? 0
+  const atFault = states.find(({ at }) => at >= faultAt) as ClusterState
+  const highestTerm = ({ servers }: ClusterState) => Math.max(...servers.map(({ term }) => term))
+  const isFutile = repeatsEvent !== undefined || !state.servers.some(canReachMajority)
+  return isFutile || highestTerm(state) - highestTerm(atFault) >= 4
+}
+
 const isStateClaim = (claim: Claim): claim is Claim & { id: StateClaimId } =>
   claim.id !== null && claim.id in STATE_ORACLES
 
@@ -108,7 +157,10 @@ function isTrue({ id, values }: Claim & { id: StateClaimId }, run: StateEvidence
 /** Whether servers that can reach a majority have begun five terms since the last intervention, and keep doing so. */
 function isInTurmoil(run: StateEvidence): boolean {
   const { now, settings, setup, scriptDone } = run.world
-  const since = Math.max(setup.script[scriptDone - 1]?.at ?? 0, now - 20 * settings.electionTimeoutMax)
+  const changeTimes = setup.script
+    .slice(0, scriptDone)
+    .map(({ at, act }) => at + (act.kind === 'StallDisk' ? act.duration : 0))
+  const since = Math.max(...changeTimes, now - 20 * settings.electionTimeoutMax)
   const terms = run.promotions
     .filter(({ id, role, at }) => role === 'candidate' && at > since && run.hasMajority(id))
     .map(({ term }) => term)

@@ -20,6 +20,7 @@ import {
   isUserCommandMilestone,
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
+import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeSubject } from './describe-subject.ts'
@@ -57,12 +58,12 @@ interface RunSource {
   readonly isScripted?: boolean
 }
 
-/** The viewing time after which a caption gives way to the state of the cluster. It exceeds every `READING_MS`. */
-const LIFETIME_MS = 6000
+/** The viewing time after which a caption gives way to the state of the cluster. */
+const LIFETIME_MS = MAX_READING_MS
 /** The same while an election is due, which would interrupt the state of the cluster before it could be read. */
 const LIFETIME_BEFORE_ELECTION_MS = 12_000
 /** If several things are unsettled, they take turns of this much viewing time. */
-const STATUS_TURN_MS = 8000
+const STATUS_TURN_MS = 7000
 /** How many facts back to look for the latest commit. */
 const MAX_LOOKBACK = 100
 /** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */

@@ -19,7 +19,7 @@ export function groupSimilarFacts(
   record: FactRecord,
   neighbors: readonly FactRecord[],
   facts: readonly FactRecord[],
-): FactGroup & { readonly records: readonly FactRecord[] } {
+): Omit<FactGroup, 'records'> & { readonly records: readonly FactRecord[] } {
   const records = [...new Set([...neighbors, record])].filter((other) => canShareSentence(other, record))
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
   const lists = records.map((member) => listCommands(member, facts))

@@ -1,4 +1,4 @@
-// If a caption lacks time, shorten it. Failing that, raise its topic's `READING_MS` in `key-event-topics.ts`.
+// If a caption lacks time, shorten it. Failing that, raise its topic's `READING_MS` in `reading-time.ts`.
 
 import { describe, expect, test } from 'vitest'
 import { type Claim, claim, remark } from '#content/narration/facts/claim.ts'

@@ -30,7 +30,7 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'TermAdopted':
       return fact.role === 'candidate' ? [fact.term] : null
     case 'YieldedToLeader':
-      return [fact.leader, fact.term]
+      return [fact.leader, fact.term, fact.rule]
     default:
       return getCommandGroupingKey(fact)
   }

@@ -42,7 +42,7 @@ export const SAMPLE_GROUP_SUMMARIES: readonly (readonly Claim[])[] = SAMPLE_FACT
   [[2], [2, 3, 4]].flatMap((ids) =>
     [[], ['x←3'], ['x←3', 'y←4']].flatMap((commands) =>
       [false, true].map((hasCaughtUp) =>
-        summarizeFactGroup({ fact, servers: ids.map(serverId), commands, hasCaughtUp }),
+        summarizeFactGroup({ fact, records: [{ fact }], servers: ids.map(serverId), commands, hasCaughtUp }),
       ),
     ),
   ),

@@ -13,11 +13,12 @@ import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.t
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
-import { describeLoss, describeStandingCause } from './election-causes.ts'
+import { describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
-import type { Cluster, Problem } from './problem.ts'
+import { type Cluster, nameServers, type Problem } from './problem.ts'
 import { listProblemsUnderLeader } from './replication.ts'
+import { listToleratedFaults } from './tolerated-faults.ts'
 
 /** The sentences of one caption. */
 export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
@@ -52,13 +53,16 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
     leader ? listProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],
     cluster,
   )
-  return problems.length === 0 ? [describeQuietCluster(cluster)] : problems.flatMap(splitIntoCaptions)
+  return problems.length === 0 ? describeQuietCluster(cluster) : problems.flatMap(splitIntoCaptions)
 }
 
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
 export function describeRepeatedElections(frame: Frame): Caption | null {
   const cause = frame.diagnosis?.standingCause
-  const problem = cause && doGuaranteesHold(frame) ? describeStandingCause(cause, frame) : null
+  const problem =
+    cause && !frame.safety.hasHadUnsafeSetting && !frame.safety.hasUnsafeEdit
+      ? describeStandingCause(cause, frame)
+      : null
   return problem && (splitIntoCaptions(problem)[0] ?? null)
 }
 
@@ -74,15 +78,30 @@ function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undef
   )
 }
 
-function describeQuietCluster({ frame, members }: Cluster): Caption {
-  const headline = describeLeadership(frame)
-  const loss = describeLoss(frame)
-  if (loss.length > 0 || runningLeaders(frame.servers).length > 1) return { claims: [headline, ...loss] }
-  const explanation = stateClaim(
-    members.length === 1 ? 'isOwnMajority' : 'heartbeatsResetTimers',
-    headline.values,
-  )
-  return { claims: [headline, explanation, remark('Try sending a command.')], isIdle: true }
+/** Says who leads, and with which faults the cluster is coping. */
+function describeQuietCluster(cluster: Cluster): Caption[] {
+  const { frame, members, reference: leader } = cluster
+  const leadership = describeLeadership(frame)
+  if (runningLeaders(frame.servers).length > 1) return [{ claims: [leadership] }]
+  const absence = describeStoppedMembers(cluster)
+  const faults = listToleratedFaults(cluster)
+  if (faults.length > 0) return faults.map((claims) => ({ claims: [absence ?? leadership, ...claims] }))
+  const explanation = stateClaim(members.length === 1 ? 'isOwnMajority' : 'heartbeatsResetTimers', {
+    server: leader.id,
+  })
+  const claims = absence
+    ? [absence, stateClaim('majorityRemains', { leader: leader.id })]
+    : [leadership, explanation]
+  return [{ claims: [...claims, remark('Try sending a command.')], isIdle: true }]
+}
+
+/** Says who leads and who is paused, or else who is down. `null` if every member is running. */
+function describeStoppedMembers({ members, reference: leader }: Cluster): Claim | null {
+  const state = members.some((server) => server.state === 'paused') ? 'paused' : 'down'
+  const servers = members.filter((server) => server.state === state)
+  return servers.length === 0
+    ? null
+    : stateClaim('serversStopped', { ...nameServers(servers), leader: leader.id, state })
 }
 
 /** Returns the leader that can reach a quorum, unless it is about to be deposed. */

@@ -23,6 +23,7 @@ const OBSTACLE_CLAIMS: Record<
     Disk: 'heartbeatsAwaitedDisk',
     Paused: 'wasPaused',
     RareHeartbeats: 'heartbeatsTooRare',
+    Removed: 'wasLeftOut',
     FastClock: 'clockIsFast',
     SlowClock: 'clockIsSlow',
   },
@@ -79,6 +80,11 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
     }
     case 'SplitVote':
       return describeSplitVotes(cause, frame)
+    case 'Removed':
+      return describeRepetition(
+        stateClaim('wasLeftOut', { server }),
+        frame.settings.preVote ? null : stateClaim('usePreVoteToSettle'),
+      )
     case 'FastClock':
     case 'SlowClock':
       return describeRepetition(

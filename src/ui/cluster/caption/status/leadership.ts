@@ -95,7 +95,14 @@ export function suggestHealing({ servers }: Frame): Claim {
 
 /** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */
 export function describeFutileElections({ frame }: Cluster): Claim[] {
-  const stranded = listVotersWithoutLeader(frame).filter((server) => !canServerReachQuorum(frame, server))
+  // With CheckQuorum or PreVote, the followers of a working leader refuse every candidate.
+  const { checkQuorum, preVote } = frame.settings
+  const isLeaderKept =
+    (checkQuorum || preVote) &&
+    runningLeaders(frame.servers).some((leader) => canServerReachQuorum(frame, leader))
+  const stranded = listVotersWithoutLeader(frame).filter(
+    (server) => isLeaderKept || !canServerReachQuorum(frame, server),
+  )
   return stranded.every(({ role }) => role === 'follower')
     ? []
     : [stateClaim('keepTimingOut', nameServers(stranded))]

@@ -56,6 +56,9 @@ const run = (servers: number, ...steps: Step[]) => shortRun({ servers }, ELECT_S
 /** Between them, these reach every sentence about the state of a cluster. */
 export const SCRIPTED_RUNS = {
   'one server': run(1),
+  'no fault': run(3),
+  'a removed server': run(4, [50, send(1)], [100, { kind: 'ChangeMembers', add: [], remove: [4] }]),
+  'one cut link with CheckQuorum': run(3, [50, set({ checkQuorum: true }), cut(1, 2), cut(2, 1)]),
   'a follower that is down': run(3, [50, crash(3)]),
   'a workload': run(3, [50, set({ clientRate: 20 })]),
   'a follower that misses a command': run(3, [50, crash(3), send(1)]),
@@ -131,6 +134,30 @@ export const SCRIPTED_RUNS = {
     ...FRESH_SCENARIO,
     script: [scriptItemAt(701.43, { kind: 'Partition', groups: [[3, 4]] }), scriptItemAt(963.736, crash(3))],
   },
+  'harmless faults': run(3, [
+    50,
+    cut(2, 3),
+    slowLink(3, 2, 90),
+    disk(3, 5),
+    setClock(2, 500),
+    set({ reorder: 10_000 }),
+  ]),
+  'a bearable latency': run(3, [50, setLatency(60, 65)]),
+  'the only server waits for its disk': run(1, [135, disk(1, 200), setTimeouts(10, 40)], [670, send(1)]),
+  'a short timer that outlives its setting': shortRun(
+    { seed: 1254, servers: 2, settings: { latencyMax: millis(15), noOp: true } },
+    ELECT_S1,
+    [100, setTimeouts(40, 40)],
+    [600, setTimeouts(150, 150)],
+  ),
+  'pre-votes after a link is restored': shortRun(
+    { seed: 1525, servers: 4, settings: { latencyMax: millis(15), preVote: true } },
+    ELECT_S1,
+    [100, cut(1, 2), cut(2, 1)],
+    [115, { kind: 'Partition', groups: [[1, 2]] }],
+    [150, setTimeouts(40, 40)],
+    [160, HEAL],
+  ),
   'total loss': run(3, [50, setLoss(100)]),
 } satisfies Record<string, SimulationConfig>
 
@@ -160,7 +187,7 @@ function listActions(world: World, random: RandomSequence): Act[][] {
   const server = random.chance(50) ? leader : random.pick(ids)
   const peer = (server % ids.length) + 1
   const command = [send(leader, world.scriptDone)]
-  const onServer = [
+  const onServer: Act[] = [
     crash(server),
     restart(server),
     pause(server),
@@ -169,6 +196,16 @@ function listActions(world: World, random: RandomSequence): Act[][] {
     isolate(server),
     setClock(server, random.pick([250, 500, 2000, 4000])),
     disk(server, random.pick([20, 200])),
+    send(server, world.scriptDone),
+    { kind: 'Command', server, command: { kind: 'Get', key: 'x' } },
+    { kind: 'Heartbeat', server: leader },
+    { kind: 'Transfer', server: leader, to: peer },
+    { kind: 'StallDisk', server, duration: millis(1000) },
+    { kind: 'RestartWithout', server, loses: random.pick(['vote', 'disk'] as const) },
+    { kind: 'RestartWithoutTail', server, count: 1 },
+    { kind: 'ChangeMembers', add: [], remove: [server] },
+    { kind: 'ChangeMembers', add: [server], remove: [] },
+    { kind: 'AddLearner', server },
   ]
   const onCluster = [
     HEAL,
@@ -183,6 +220,7 @@ function listActions(world: World, random: RandomSequence): Act[][] {
     [cut(server, peer)],
     [cut(peer, server)],
     [cut(server, peer), cut(peer, server)],
+    [{ kind: 'Mend', from: server, to: peer }],
     [slowLink(server, peer, 300)],
     [lossyLink(server, peer, 70)],
     [{ kind: 'Partition', groups: [[server, peer]] }],
@@ -190,8 +228,9 @@ function listActions(world: World, random: RandomSequence): Act[][] {
   const onMessage = world.network.inFlight.first(1).flatMap(({ name: message }): Act[] => [
     { kind: 'Drop', message },
     { kind: 'Duplicate', message },
+    { kind: 'Deliver', message },
     { kind: 'Delay', message, by: millis(200) },
   ])
   const single = [...onServer, ...onCluster, ...onMessage].map((act) => [act])
-  return [...single, ...(ids.length > 1 ? onLink : []), ...Array<Act[]>(6).fill(command)]
+  return [...single, ...(ids.length > 1 ? onLink : []), ...Array<Act[]>(9).fill(command)]
 }

@@ -1,9 +1,11 @@
 // What the oracles of state claims see: the simulator's raw state and messages, but neither facts nor frames.
 
+import { greatest } from 'd3-array'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import { micros, type ServerId } from '#core/base/ids.ts'
-import { type EntryId, findTermAt } from '#core/raft/model/log.ts'
-import type { Server } from '#core/raft/model/server.ts'
+import { type Configuration, listMembers } from '#core/raft/model/configuration.ts'
+import { type EntryId, findTermAt, lastTerm } from '#core/raft/model/log.ts'
+import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
@@ -19,7 +21,7 @@ export type StatedValues = Omit<Required<ClaimValues>, keyof NamedServers> & Nam
 type NamedServers = Record<'server' | 'leader' | 'sender' | 'recipient', ServerId> &
   Record<'servers' | 'peers', readonly ServerId[]>
 
-/** A run that moves only forward, and remembers a little of its past. Its membership must not change. */
+/** A run that moves only forward, and remembers a little of its past. Its membership may change one server at a time. */
 export class StateEvidence {
   readonly world: World
   readonly sent: InFlightMessage[] = []
@@ -62,16 +64,28 @@ export class StateEvidence {
     return this.world.setup.script.slice(0, this.world.scriptDone).map(({ act }) => act)
   }
 
+  /** The latest configuration of the most up-to-date log. */
+  get configuration(): Configuration {
+    const servers = this.world.hosts.map(({ server }) => server)
+    const newest = greatest(
+      servers,
+      (a, b) => lastTerm(a.log) - lastTerm(b.log) || a.log.length - b.log.length,
+    )
+    return currentConfiguration(newest as Server)
+  }
+
   get ids(): readonly ServerId[] {
-    return this.world.ids()
+    return listMembers(this.configuration)
   }
 
   get majority(): number {
-    return Math.floor(this.ids.length / 2) + 1
+    return Math.floor(this.configuration.voters.length / 2) + 1
   }
 
   get leaders(): ServerId[] {
-    return this.listIn('up').filter((id) => this.server(id).role === 'leader')
+    return this.world.hosts
+      .filter(({ up, paused, server }) => up && !paused && server.role === 'leader')
+      .map(({ id }) => id)
   }
 
   host(id: ServerId): Host {
@@ -103,7 +117,8 @@ export class StateEvidence {
   }
 
   hasMajority(id: ServerId): boolean {
-    return this.ids.filter((other) => this.areConnected(id, other)).length >= this.majority
+    const { voters } = currentConfiguration(this.server(id))
+    return 2 * voters.filter((other) => this.areConnected(id, other)).length > voters.length
   }
 
   entries(id: ServerId) {

@@ -34,6 +34,7 @@ export const ADVICE_ORACLES = {
   restoreLinkToSettle: ({ servers: [a = 0, b = 0] }, run) =>
     endsElections(run, 'cut', [restore(a, b), restore(b, a)]),
   stopLossToSettle: (_, run) => endsElections(run, 'loss', listRepairs(run).loss),
+  usePreVoteToSettle: (_, run) => endsElections(run, 'removal', [USE_PRE_VOTE]),
   resetClockToSettle: ({ server }, run) => endsElections(run, 'clock', [resetClock(server)]),
   raiseTimeoutsToSettle: ({ timeout, longestTimeout }, run) =>
     endsElections(run, 'timing', [
@@ -42,6 +43,7 @@ export const ADVICE_ORACLES = {
 } satisfies Record<string, StateOracle>
 
 const HEAL: Act = { kind: 'Heal' }
+const USE_PRE_VOTE: Act = { kind: 'Change', settings: { preVote: true } }
 const resetClock = (server: number): Act => ({ kind: 'SetClock', server, rate: 1000 })
 
 const listLinks = ({ ids }: StateEvidence) =>
@@ -79,7 +81,7 @@ function restartingIsEnough(count: number, run: StateEvidence): boolean {
 }
 
 /** Lists what would remove each class of lasting fault. The list is empty if the run does not have that fault. */
-function listRepairs(run: StateEvidence): Record<'cut' | 'loss' | 'clock' | 'timing', Act[]> {
+function listRepairs(run: StateEvidence): Record<'cut' | 'loss' | 'clock' | 'removal' | 'timing', Act[]> {
   const { settings } = run.world
   const lossy = listLinks(run).filter(({ from, to }) => run.link(from, to).loss > 0)
   const timingKeys = [
@@ -100,16 +102,19 @@ function listRepairs(run: StateEvidence): Record<'cut' | 'loss' | 'clock' | 'tim
       { kind: 'Change', settings: { loss: 0 } },
     ]),
     clock: run.ids.filter((id) => run.host(id).clock.rate !== 1000).map(resetClock),
+    removal: run.acts.some((act) => act.kind === 'ChangeMembers' && act.remove.length > 0)
+      ? [USE_PRE_VOTE]
+      : [],
     timing: hasOddTiming
       ? [{ kind: 'Change', settings: { electionTimeoutMin: 2e6, electionTimeoutMax: 4e6 } }]
       : [],
   }
 }
 
-/** Advice about servers and cut links does not answer for a bad network or bad timing, so this removes those. */
+/** Advice about servers and cut links does not answer for a bad network, a removed server or bad timing, so this removes those. */
 function calm(run: StateEvidence): StateEvidence {
-  const { loss, clock, timing } = listRepairs(run)
-  return run.after(...loss, ...clock, ...timing)
+  const { loss, clock, removal, timing } = listRepairs(run)
+  return run.after(...loss, ...clock, ...removal, ...timing)
 }
 
 /** Advice names one fault, which the run must have. If it has others too, those are removed along with it. */
@@ -125,8 +130,9 @@ function endsElections(
 /** Whether the cluster comes to have one leader, and then no election for five of the longest timeouts. */
 function settles(run: StateEvidence): boolean {
   const start = run.world.now
-  const isQuiet = ({ world, promotions }: StateEvidence) =>
-    world.now - (promotions.at(-1)?.at ?? start) > 5 * world.settings.electionTimeoutMax
+  const isQuiet = ({ world, promotions, ids }: StateEvidence) =>
+    world.now - (promotions.findLast(({ id }) => ids.includes(id))?.at ?? start) >
+    5 * world.settings.electionTimeoutMax
   // A single server has no further events once it leads.
   return (run.reaches(isQuiet) || run.ids.length === 1) && run.leaders.length === 1
 }

@@ -52,13 +52,21 @@ const LEADERSHIP_ORACLES = {
       servers,
       (id) =>
         run.listIn('up').includes(id) &&
-        !run.hasMajority(id) &&
+        (!run.hasMajority(id) || run.world.settings.checkQuorum || run.world.settings.preVote) &&
         !run.leaders.some((leader) => run.canSend(leader, id)),
     ),
   onlyReaches: ({ server, peers }, run) =>
     each(peers, (id) => run.canSend(server, id) && !run.canSend(id, server)),
   onlyHears: ({ server, peers }, run) =>
     each(peers, (id) => run.canSend(id, server) && !run.canSend(server, id)),
+} satisfies Record<string, StateOracle>
+
+const TOLERATED_FAULT_ORACLES = {
+  majorityRemains: ({ leader }, run) => isWorking(leader, run),
+  networkIsSlow: ({ delay }, { world }) => delay === world.settings.latencyMax,
+  networkReorders: (_, { world }) => world.settings.reorder > 0,
+  linkIsSlow: ({ sender, recipient, delay }, run) => delay === run.link(sender, recipient).latencyMax,
+  diskIsSlow: ({ server, delay }, run) => delay === run.host(server).writing.latency,
 } satisfies Record<string, StateOracle>
 
 const LOG_ORACLES = {
@@ -132,6 +140,7 @@ const CAUSE_ORACLES = {
   votesAwaitedDisk: ({ server }, { timers }) =>
     timers.latest.some(({ held }) => [...held].some((message) => concernsVoteFor(message, server))),
   wasPaused: ({ server }, { timers }) => timers.latest.some(({ paused }) => paused.has(server)),
+  wasLeftOut: ({ server }, run) => !run.ids.includes(server),
   clockIsFast: ({ server }, run) => run.host(server).clock.rate > 1000,
   clockIsSlow: ({ server }, run) => run.host(server).clock.rate < 1000,
 
@@ -178,6 +187,7 @@ const CAUSE_ORACLES = {
 /** The type requires an oracle for every sentence. */
 export const STATE_ORACLES: Readonly<Record<StateClaimId, StateOracle>> = {
   ...LEADERSHIP_ORACLES,
+  ...TOLERATED_FAULT_ORACLES,
   ...LOG_ORACLES,
   ...CLIENT_ORACLES,
   ...CAUSE_ORACLES,
@@ -270,8 +280,11 @@ function areCommitted({ commands }: StatedValues, run: StateEvidence): boolean {
 const findLastChange = ({ world: { setup, scriptDone } }: StateEvidence): number =>
   setup.script.slice(0, scriptDone).findLast(({ act }) => act.kind !== 'Command')?.at ?? 0
 
+/** The only member wins in the event in which it becomes a candidate. */
 const listCandidacies = (run: StateEvidence) =>
-  run.promotions.filter(({ role, at }) => role !== 'leader' && at >= findLastChange(run))
+  run.promotions.filter(
+    ({ role, at }) => (role !== 'leader' || run.ids.length === 1) && at >= findLastChange(run),
+  )
 
 /** Lists a leader's heartbeats to the servers that started the latest election, while they waited for one. */
 const listHeartbeats = (leader: ServerId, { timers }: StateEvidence) =>

@@ -58,7 +58,7 @@ function listRoleChanges(steps: readonly ServerStep[]): Change[] {
   /** For each server in a minority, the event that started the first election on its side. */
   const firstElections = new Map<string, number>()
   for (const { before, after, cluster } of steps) {
-    const isInMinority = after.role !== 'down' && !canReachMajority(after, cluster)
+    const isInMinority = after.role !== 'down' && !canReachMajority(after)
     if (!isInMinority) firstElections.delete(after.name)
     const kind = classifyRoleChange(before, after)
     if (kind === null) continue
@@ -77,26 +77,32 @@ function classifyRoleChange(before: ServerState, after: ServerState): RoleChange
   if (after.role === 'down') return 'crash'
   if (before.role === 'down') return 'restart'
   if (after.role === 'leader') return 'victory'
-  return before.role === 'leader' ? 'stepDown' : 'withdrawal'
+  if (before.role === 'leader') return 'stepDown'
+  return before.role === 'candidate' && after.role === 'follower' ? 'withdrawal' : null
 }
 
 function listSplitVotes(states: readonly ClusterState[]): Change[] {
   const byTerm = new Map<number, Change>()
-  for (const cluster of states) {
+  const countVotes = (cluster: ClusterState | undefined, term: number) =>
+    cluster?.servers.filter((server) => server.term === term && server.votedFor !== null).length ?? 0
+  for (const [i, cluster] of states.entries()) {
     const term = findTiedTerm(cluster)
-    if (term !== null && !byTerm.has(term)) byTerm.set(term, { kind: 'splitVote', event: cluster.event })
+    if (term === null || byTerm.has(term)) continue
+    // If it is a crash or a partition that takes the deciding vote away, that is the news.
+    if (countVotes(cluster, term) > countVotes(states[i - 1], term))
+      byTerm.set(term, { kind: 'splitVote', event: cluster.event })
   }
   return [...byTerm.values()]
 }
 
 /** Returns the term in which the majority's side has several candidates, has cast all its votes and has no winner. */
 function findTiedTerm(cluster: ClusterState): number | null {
-  const side = cluster.servers.filter((server) => canReachMajority(server, cluster))
+  const side = cluster.servers.filter(canReachMajority)
   const [candidate, rival] = side.filter(({ role }) => role === 'candidate')
   if (candidate === undefined || rival === undefined) return null
   const voters = cluster.servers.filter(({ term, votedFor }) => term === candidate.term && votedFor !== null)
   const hasWon = ({ name }: ServerState) =>
-    voters.filter(({ votedFor }) => votedFor === name).length >= cluster.majority
+    voters.filter(({ votedFor }) => votedFor === name).length >= candidate.majority
   return side.every((server) => voters.includes(server)) && !cluster.servers.some(hasWon)
     ? candidate.term
     : null
@@ -124,10 +130,13 @@ const listErasures = ({ before, after, cluster }: ServerStep): Change[] =>
 
 function listCommits(states: readonly ClusterState[]): Change[] {
   return states.flatMap(({ committed, event }, i) =>
-    committed.slice(states[i - 1]?.committed.length).map(({ command, index }): Change => {
-      const isDuplicate = committed.some((other) => other.command === command && other.index < index)
-      return { kind: isDuplicate ? 'duplicate' : 'commit', event, command }
-    }),
+    committed
+      .slice(states[i - 1]?.committed.length)
+      .filter(({ isWrite }) => isWrite)
+      .map(({ command, index }): Change => {
+        const isDuplicate = committed.some((other) => other.command === command && other.index < index)
+        return { kind: isDuplicate ? 'duplicate' : 'commit', event, command }
+      }),
   )
 }
 

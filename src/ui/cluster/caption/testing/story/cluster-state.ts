@@ -2,10 +2,10 @@
 
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
-import type { Server } from '#core/raft/model/server.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 
 /** The servers and the user's client after an event. Servers and commands are named as in captions: `S1`, `x←1`. */
@@ -15,8 +15,6 @@ export interface ClusterState {
   /** The simulated time in µs. */
   readonly at: number
   readonly servers: readonly ServerState[]
-  /** The number of servers that make a majority. */
-  readonly majority: number
   /** The entries that some server has known to be committed, even if it has crashed since. */
   readonly committed: readonly Entry[]
   /** The user's requests, oldest first. *Retry* makes a new one for the same command. */
@@ -30,7 +28,9 @@ export interface ServerState {
   readonly votedFor: string | null
   readonly log: readonly Entry[]
   readonly commitIndex: number
-  /** The running servers on its side of the network, including itself. Empty while it is down. */
+  /** The number of votes that make a majority of its configuration. */
+  readonly majority: number
+  /** The running voters on its side of the network, including itself. Empty while it is down. */
   readonly reachable: readonly string[]
 }
 
@@ -38,6 +38,7 @@ export interface Entry {
   readonly index: number
   readonly term: number
   readonly command: string
+  readonly isWrite: boolean
   /** The serial number of the request that it was appended for. */
   readonly serial: number | undefined
 }
@@ -51,9 +52,9 @@ interface Request {
 
 /**
  * Simulates a scenario, and returns its state at the start and after each of its first `eventCount` events.
- * The scenario must have no snapshots, membership changes or one-way cuts.
+ * The scenario must have no snapshots, and change its members one at a time.
  */
-export function listClusterStates(scenario: Scenario, eventCount: number): ClusterState[] {
+export function listClusterStates(scenario: SimulationConfig, eventCount: number): ClusterState[] {
   const world = new World(scenario)
   const states = [readCluster(world)]
   while (world.eventCount < eventCount && world.advance()) states.push(readCluster(world, states.at(-1)))
@@ -64,7 +65,7 @@ export function listClusterStates(scenario: Scenario, eventCount: number): Clust
 export const hasEntry = (log: readonly Entry[], { index, term }: Entry): boolean =>
   log[index - 1]?.term === term
 
-export const canReachMajority = ({ reachable }: ServerState, { majority }: ClusterState): boolean =>
+export const canReachMajority = ({ reachable, majority }: ServerState): boolean =>
   reachable.length >= majority
 
 function readCluster(world: World, before?: ClusterState): ClusterState {
@@ -75,14 +76,17 @@ function readCluster(world: World, before?: ClusterState): ClusterState {
     event: world.event,
     at: world.now,
     servers,
-    majority: Math.floor(servers.length / 2) + 1,
     committed: committer?.log.slice(0, committer.commitIndex) ?? committed,
     requests: readRequests(world),
   }
 }
 
-function readServer({ hosts, network }: World, { id, up, server }: Host): ServerState {
-  const isConnected = (other: ServerId) => up && !network.isCut(id, other)
+function readServer({ hosts, network, settings }: World, { id, up, server }: Host): ServerState {
+  const { voters } = currentConfiguration(server)
+  const isOpen = (from: ServerId, to: ServerId) =>
+    from === to || (!network.isCut(from, to) && network.effectiveSettings(from, to, settings).loss < 1e6)
+  const isConnected = (other: ServerId) =>
+    up && voters.includes(other) && isOpen(id, other) && isOpen(other, id)
   return {
     name: formatNodeName(id),
     role: up ? server.role : 'down',
@@ -92,11 +96,13 @@ function readServer({ hosts, network }: World, { id, up, server }: Host): Server
       index,
       term,
       command: formatEntryPayload(command),
+      isWrite: command.kind === 'Put',
       serial: request?.serial,
     })),
     commitIndex: server.commitIndex,
+    majority: Math.floor(voters.length / 2) + 1,
     reachable: hosts
-      .filter((other) => other.up && isConnected(other.id))
+      .filter((other) => other.up && !other.paused && isConnected(other.id))
       .map((other) => formatNodeName(other.id)),
   }
 }

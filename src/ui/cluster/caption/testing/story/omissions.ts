@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import type { Claim } from '#content/narration/facts/claim.ts'
 import { type Change, listChanges } from './changes.ts'
 import { type ClusterState, listClusterStates } from './cluster-state.ts'
 import { makesStatement, type Statement } from './statements.ts'
@@ -15,8 +16,16 @@ const ENDING_MS = 40_000
 /** What becomes of the user's commands. It must be told even if the user interrupts. */
 const COMMAND_OUTCOMES: readonly Change['kind'][] = ['commit', 'duplicate', 'loss']
 
-/** The steps of an election that has not been won yet. */
-const ELECTION_STEPS: readonly Change['kind'][] = ['candidacy', 'withdrawal', 'splitVote']
+/** The changes that a headline about repeated elections stands for. */
+const PATTERN_STEPS: readonly Change['kind'][] = [
+  'candidacy',
+  'withdrawal',
+  'splitVote',
+  'victory',
+  'stepDown',
+  'catchUp',
+]
+const PATTERNS: readonly (Claim['id'] | undefined)[] = ['electionsRepeat', 'deposeEachOther']
 
 /** Something that the captions should have said from `atMs` on. */
 export interface Omission extends Statement {
@@ -30,12 +39,18 @@ export function listOmissions({ scenario, samples }: Viewing): Omission[] {
   const changes = listChanges(states, scenario.settings.latencyMax)
   const unsettled = listUnsettled(states.at(-1) as ClusterState, changes)
   const ending = samples.filter(({ atMs }) => atMs >= endMs - ENDING_MS)
-  // A minority's elections go on until the viewing ends.
-  const isOverdue = ({ atMs }: Omission) => atMs + DEADLINE_MS <= endMs
   return [
-    ...changes.flatMap((change) => checkChange(change, samples)).filter(isOverdue),
+    ...listUntoldChanges(changes, samples),
     ...unsettled.flatMap((item) => checkExplanation(item, ending)),
   ]
+}
+
+/** Lists the changes that no caption tells in time. Those just before the end of the samples are not due yet. */
+export function listUntoldChanges(changes: readonly Change[], samples: readonly CaptionSample[]): Omission[] {
+  const { atMs: endMs } = samples.at(-1) as CaptionSample
+  return changes
+    .flatMap((change) => checkChange(change, samples))
+    .filter(({ atMs }) => atMs + DEADLINE_MS <= endMs)
 }
 
 /** Formats an omission, as in `stepDown S3 at 21.4 s`. */
@@ -60,7 +75,7 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
 
 /** Whether a step of an election happens under the steady caption that says why elections keep repeating. */
 const isSummedUp = ({ kind }: Change, [first]: readonly CaptionSample[]): boolean =>
-  ELECTION_STEPS.includes(kind) && first?.claims[0]?.id === 'electionsRepeat'
+  PATTERN_STEPS.includes(kind) && PATTERNS.includes(first?.claims[0]?.id)
 
 /** Whether the user's next action replaced the caption of a change, or left no time to read one. */
 function isCutShort(change: Change, samples: readonly CaptionSample[], changeMs: number): boolean {

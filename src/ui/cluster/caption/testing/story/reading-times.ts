@@ -8,8 +8,11 @@ import type { CaptionSample } from './viewer.ts'
 const CHARACTER_MS = 50
 const MIN_READING_MS = 1000
 
-/** The ID that a sentence has once it gains a second name, if its verb stays the same. */
+/** The ID that a sentence has once it is said of a second server or command. */
 const PLURAL_IDS: Partial<Record<ClaimId, ClaimId>> = {
+  asksForPreVotes: 'groupAskedForPreVotes',
+  abandonsElection: 'groupBecameFollowers',
+  abandonsPreVote: 'groupBecameFollowers',
   voted: 'groupVoted',
   refusedVote: 'groupRefusedVote',
   clientSent: 'commandsWereSent',

@@ -11,6 +11,9 @@ export interface Statement {
   readonly command?: string
 }
 
+/** A server that restarts with a damaged disk comes back as a follower, and may have lost entries. */
+const DAMAGED_RESTARTS = ['lostVote', 'lostDisk', 'lostLogTail'] as const
+
 /** The IDs of the claims that make each statement. */
 const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   // Changes
@@ -23,14 +26,14 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
     'keepTimingOut',
   ],
   victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers', 'wasElectedWithoutOwnVote'],
-  stepDown: ['stepsDown', 'steppedDown', 'stepsDownForHigherTerm'],
-  withdrawal: ['abandonsElection', 'abandonedElection', 'groupBecameFollowers'],
+  stepDown: [...DAMAGED_RESTARTS, 'stepsDown', 'steppedDown', 'stepsDownForHigherTerm'],
+  withdrawal: [...DAMAGED_RESTARTS, 'abandonsElection', 'abandonedElection', 'groupBecameFollowers'],
   crash: ['isDown', 'crashed', 'serversCrashed'],
-  restart: ['restarted', 'serversRestarted'],
+  restart: [...DAMAGED_RESTARTS, 'restarted', 'serversRestarted'],
   splitVote: ['voteIsSplit', 'voteWasSplit'],
   append: ['appendedCommand', 'commandsWereAppended', 'isCopyingCommand'],
   catchUp: ['catchesUp', 'groupCaughtUp', 'groupDeletedAndCaughtUp'],
-  erasure: ['deletedEntries', 'groupDeleted', 'groupDeletedAndCaughtUp'],
+  erasure: ['lostDisk', 'lostLogTail', 'deletedEntries', 'groupDeleted', 'groupDeletedAndCaughtUp'],
   commit: [
     'commandIsCommitted',
     'commandsAreCommitted',

@@ -22,7 +22,7 @@ export interface Unsettled {
 /** Lists what is unsettled in a cluster that has come to rest after `changes`. */
 export function listUnsettled(cluster: ClusterState, changes: readonly Change[]): Unsettled[] {
   const leaders = cluster.servers.filter(({ role }) => role === 'leader')
-  const leader = leaders.find((server) => canReachMajority(server, cluster))
+  const leader = leaders.find(canReachMajority)
   const unsettled = [
     ...cluster.servers.flatMap((server) => listLogDifferences(server, leader, cluster)),
     ...listUncommittedEntries(leader, cluster),
@@ -82,7 +82,7 @@ function listWaysToRepair(server: ServerState, leader: WorkingLeader, cluster: C
 }
 
 /** Healing helps only if enough servers are running. */
-function listWaysToMajority({ servers, majority }: ClusterState): Remedy[] {
+function listWaysToMajority({ servers }: ClusterState): Remedy[] {
   const runningCount = servers.filter(({ role }) => role !== 'down').length
-  return runningCount >= majority ? ['suggestRestart', 'suggestHeal'] : ['suggestRestart']
+  return 2 * runningCount > servers.length ? ['suggestRestart', 'suggestHeal'] : ['suggestRestart']
 }
