@@ -151,7 +151,7 @@ function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): 
   const reason = claim('voteWasSplit', /* id: votesNeeded */ 'It takes {needed} votes to win.', values)
   const headline =
     tallies.length > MAX_SPOKEN_TALLIES
-      ? claim('voteIsSplit', '{servers} split the vote.', values)
+      ? claim('voteIsSplit', /* id: voteIsSplitManyWays */ '{servers} split the vote.', values)
       : claim('voteIsSplit', '{servers} split the vote, {tallies}.', values)
   return {
     summary: [headline, reason],

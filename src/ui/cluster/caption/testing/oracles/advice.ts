@@ -1,5 +1,6 @@
 // Each of these oracles follows a piece of advice in a copy of the run, and checks the promised result.
 
+import { greatest } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { type Act, put, restart, restore, resume } from '#core/simulation/testing/short-scripts.ts'
@@ -51,7 +52,11 @@ const listLinks = ({ ids }: StateEvidence) =>
 const hasCut = (run: StateEvidence) =>
   listLinks(run).some(({ from, to }) => run.world.network.isCut(from, to))
 const canElect = (run: StateEvidence) => run.ids.some((id) => run.hasMajority(id))
-const findLeader = (run: StateEvidence) => run.leaders.find((id) => run.hasMajority(id))
+const findLeader = (run: StateEvidence) =>
+  greatest(
+    run.leaders.filter((id) => run.hasMajority(id)),
+    (id) => run.server(id).currentTerm,
+  )
 
 function nextCommandCommitsAll({ leader }: StatedValues, run: StateEvidence): boolean {
   const { length } = run.server(leader).log

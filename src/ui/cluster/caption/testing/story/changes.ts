@@ -100,6 +100,8 @@ function findTiedTerm(cluster: ClusterState): number | null {
   const side = cluster.servers.filter(canReachMajority)
   const [candidate, rival] = side.filter(({ role }) => role === 'candidate')
   if (candidate === undefined || rival === undefined) return null
+  // A pre-candidate has left this election for the next.
+  if (side.some(({ role }) => role === 'pre-candidate')) return null
   const voters = cluster.servers.filter(({ term, votedFor }) => term === candidate.term && votedFor !== null)
   const hasWon = ({ name }: ServerState) =>
     voters.filter(({ votedFor }) => votedFor === name).length >= candidate.majority
