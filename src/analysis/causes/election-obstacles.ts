@@ -207,7 +207,7 @@ function replayTimeout(
   )
   history.seek(eventCount)
   // A leader that has crashed would have sent no heartbeats in any case.
-  return removal ?? (causes.at(-1)?.kind === 'Crashed' ? null : (main ?? null))
+  return removal ?? (causes.some(({ kind }) => kind === 'Crashed') ? null : (main ?? null))
 }
 
 /** A removed server times out whatever became of its last election, because no leader sends it anything (§6). */

@@ -38,6 +38,8 @@ export const STATE_MESSAGES = {
   networkIsSlow: msg('The network’s latency is up to {delay}.'),
   networkReorders: msg('The network delays some messages, so others can overtake them.'),
   linkIsSlow: msg('The latency from {sender} to {recipient} is up to {delay}.'),
+  linkStaysCut: msg('The link between {servers} is cut.'),
+  disksAreSlow: msg('A disk write takes {delay}.'),
   diskIsSlow: msg('A disk write on {server} takes {delay}.'),
 
   // How the logs differ
@@ -83,8 +85,8 @@ export const STATE_MESSAGES = {
   heartbeatsLate: msg('Heartbeats from {server} were too slow.'),
   heartbeatsAwaitedDisk: msg('{server}’s disk held up its heartbeats.'),
   heartbeatsTooRare: msg('A timer ran out between heartbeats.'),
-  votesCut: msg('A cut link left {server} short of votes.'),
-  votesLost: msg('Message loss left {server} short of votes.'),
+  votesCut: msg('A cut link cost {server} votes.'),
+  votesLost: msg('Message loss cost {server} votes.'),
   votesLate: msg('Votes for {server} did not arrive in time.'),
   votesAwaitedDisk: msg('A slow disk held up votes for {server}.'),
   wasPaused: msg('{server} was paused and sent nothing.'),

@@ -78,6 +78,8 @@ test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, 
 test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
   ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
+  ['a removed server', ['electionsRepeat', 'wasLeftOut', 'usePreVoteToSettle']],
+  ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
 ] as const)('with %s, one caption names the cause and stays', ([name, ids]) => {
   const captions = watchRun(SCRIPTED_RUNS[name], { stepMs: 1000 }).map(({ claims }) =>

@@ -52,12 +52,14 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
 
 /** Names repeated elections, their cause and what would end them. `null` if the cause was a passing one. */
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
-  const { kind, server, from, to, link } = cause
+  const { server, from, to, link } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
   const needsLongerTimeouts = (finding: Claim): Problem => ({
     ...describeRepetition(finding, suggestTimeouts(cause, frame)),
     lesson: 'timeout-too-short',
   })
+  // No other remedy can end the elections while timers run out between two heartbeats.
+  const kind = heartbeatInterval >= timeout ? 'RareHeartbeats' : cause.kind
   switch (kind) {
     case 'Cut':
       return describeCutLink(cause, frame)

@@ -10,6 +10,7 @@ import {
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { describeLoss } from './election-causes.ts'
 import {
   describeFutileElections,
   describeLeadership,
@@ -103,9 +104,14 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
       headline: hasRival
         ? stateClaim('rivalsWithOneMajority', { ...values, ...nameServers(runningLeaders(frame.servers)) })
         : stateClaim('serversCutOff', values),
-      findings: [...describeOneWayLinks(oneWay), ...describeFutileElections(cluster), ...logs.findings],
+      findings: [
+        ...describeOneWayLinks(oneWay),
+        ...(frame.cuts.length === 0 ? describeLoss(frame) : []),
+        ...describeFutileElections(cluster),
+        ...logs.findings,
+      ],
       commands: logs.commands,
-      remedy: frame.cuts.length === 0 ? null : stateClaim('healToRejoin', values),
+      remedy: frame.cuts.length === 0 ? stateClaim('stopLossToSettle') : stateClaim('healToRejoin', values),
       isCutOff: servers.some((server) => server.role !== 'follower' && !canServerReachQuorum(frame, server)),
     },
   ]

@@ -1,14 +1,14 @@
 // A fault that no longer disturbs the leader is still worth a sentence: coping with it is what Raft is for.
 
-import { greatest } from 'd3-array'
+import { greatest, sort } from 'd3-array'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import type { Cluster } from './problem.ts'
 
-/** A latency is worth mentioning from this multiple of the default on. */
-const SLOW_LATENCY_RATIO = 3
+/** A delay of the network or of all disks is worth mentioning from this length on, in µs. */
+const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
 /** The rate of an accurate clock, in thousandths. */
 const NORMAL_CLOCK_RATE = 1000
 
@@ -31,8 +31,12 @@ function describeCutLinks({ frame, members }: Cluster): Claim[] {
   const server = cuts[0]?.[1]
   if (server === undefined) return []
   const servers = cuts.flatMap(([sender, recipient]) => (recipient === server ? sender : []))
+  const ends = sort(new Set(cuts.flat()))
+  const isOneLink = ends.length === 2 && cuts.length === 2
   return [
-    stateClaim('cannotHear', { server, servers, count: servers.length }),
+    isOneLink
+      ? stateClaim('linkStaysCut', { servers: ends })
+      : stateClaim('cannotHear', { server, servers, count: servers.length }),
     remark('Followers talk to each other only in elections.'),
   ]
 }
@@ -40,7 +44,7 @@ function describeCutLinks({ frame, members }: Cluster): Claim[] {
 function describeLatency({ settings, links }: Frame): Claim[] {
   const slowest = greatest(links, (link) => link.settings.latencyMax)
   const delay = Math.max(settings.latencyMax, slowest?.settings.latencyMax ?? 0)
-  if (delay < SLOW_LATENCY_RATIO * DEFAULT_SETTINGS.latencyMax) return []
+  if (delay < NOTABLE_DELAY) return []
   return slowest === undefined || delay === settings.latencyMax
     ? [stateClaim('networkIsSlow', { delay })]
     : [stateClaim('linkIsSlow', { sender: slowest.from, recipient: slowest.to, delay })]
@@ -57,7 +61,7 @@ function describeClock({ members }: Cluster): Claim[] {
 function describeDisk({ frame, members }: Cluster): Claim[] {
   const slowest = greatest(members, ({ diskLatency }) => diskLatency ?? 0)
   const delay = slowest?.diskLatency ?? 0
-  return slowest && delay > frame.settings.diskLatency
-    ? [stateClaim('diskIsSlow', { server: slowest.id, delay })]
-    : []
+  const { diskLatency } = frame.settings
+  if (slowest && delay > diskLatency) return [stateClaim('diskIsSlow', { server: slowest.id, delay })]
+  return diskLatency < NOTABLE_DELAY ? [] : [stateClaim('disksAreSlow', { delay: diskLatency })]
 }

@@ -158,6 +158,14 @@ export const SCRIPTED_RUNS = {
     [150, setTimeouts(40, 40)],
     [160, HEAL],
   ),
+  'a cut between followers, and slow disks': run(3, [
+    50,
+    cut(2, 3),
+    cut(3, 2),
+    set({ diskLatency: millis(60) }),
+  ]),
+  'a link that loses everything': run(3, [50, lossyLink(2, 1, 100)]),
+  'rare heartbeats and some loss': run(3, [100, setLoss(40), set({ heartbeatInterval: millis(400) })]),
   'total loss': run(3, [50, setLoss(100)]),
 } satisfies Record<string, SimulationConfig>
 

@@ -17,7 +17,10 @@ export const ADVICE_ORACLES = {
   nextCommandRevealsCommit: nextCommandCommitsAll,
   bringBackToCatchUp: (values, run) => logsMatchAfterReturn(values, run),
   bringBackAndSend: (values, run) => logsMatchAfterReturn(values, run, put(findLeader(run))),
-  bringBackForMajority: (_, run) => run.listIn('up').length < run.majority && run.listIn('paused').length > 0,
+  bringBackForMajority: (_, run) =>
+    run.listIn('up').length < run.majority &&
+    run.listIn('paused').length > 0 &&
+    settles(calm(run).after(HEAL, ...run.listIn('paused').map(resume), ...run.listIn('down').map(restart))),
   restartForMajority: ({ count }, run) => restartingIsEnough(count, run),
   restartAndHeal: ({ count }, run) => hasCut(run) && restartingIsEnough(count, run.after(HEAL)),
   healAndRestart: ({ servers }, run) =>

@@ -66,6 +66,8 @@ const TOLERATED_FAULT_ORACLES = {
   networkIsSlow: ({ delay }, { world }) => delay === world.settings.latencyMax,
   networkReorders: (_, { world }) => world.settings.reorder > 0,
   linkIsSlow: ({ sender, recipient, delay }, run) => delay === run.link(sender, recipient).latencyMax,
+  linkStaysCut: isCutBothWays,
+  disksAreSlow: ({ delay }, { world }) => delay === world.settings.diskLatency,
   diskIsSlow: ({ server, delay }, run) => delay === run.host(server).writing.latency,
 } satisfies Record<string, StateOracle>
 
@@ -159,8 +161,7 @@ const CAUSE_ORACLES = {
       .map(({ id }) => id)
     return servers.length === 2 && each(servers, (id) => lastWinners.includes(id))
   },
-  neitherHears: ({ servers }, { world }) =>
-    servers.length === 2 && each(servers, (a) => servers.some((b) => world.network.isCut(a, b))),
+  neitherHears: isCutBothWays,
   cannotHear: ({ server, servers }, { world }) => each(servers, (id) => world.network.isCut(id, server)),
   networkLoses: ({ percent }, run) => percent > 0 && percent / 100 === run.world.settings.loss / 1e6,
   linkLoses: ({ sender, recipient, percent }, run) =>
@@ -213,6 +214,10 @@ const each = <T>(items: readonly T[], isTrue: (item: T) => boolean) => items.len
 
 const isWorking = (leader: ServerId, run: StateEvidence) =>
   run.leaders.includes(leader) && run.hasMajority(leader)
+
+function isCutBothWays({ servers }: StatedValues, { world }: StateEvidence): boolean {
+  return servers.length === 2 && each(servers, (a) => servers.some((b) => world.network.isCut(a, b)))
+}
 
 function areRivals({ servers }: StatedValues, run: StateEvidence): boolean {
   return servers.length > 1 && dequal(servers, run.leaders)
