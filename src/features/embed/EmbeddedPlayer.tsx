@@ -1,4 +1,4 @@
-import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
+import { ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -6,6 +6,8 @@ import { needsCaption } from '#services/lesson-player/current-step.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
+import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
+import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/cluster/playback/step-commands.ts'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
@@ -15,6 +17,7 @@ import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
 import { StepNavigation } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { StepContent } from '#ui/lesson/step/StepContent.tsx'
@@ -137,22 +140,30 @@ function EmbedCaption(): ReactNode {
   )
 }
 
+/** An embed has no other shortcuts. */
+const PLAYBACK_COMMANDS = [
+  'time.play',
+  'time.stepForward',
+  'time.stepBack',
+  'time.nextEvent',
+  'time.previousEvent',
+] as const
+
 function PlaybackButtons() {
+  useKeyboardCommands({
+    only: PLAYBACK_COMMANDS,
+    bindings: usePrefersSingleEvents() ? SINGLE_EVENT_BINDINGS : [],
+  })
   const playing = useRunState((state) => state.playing)
-  const isFirst = useRunState(({ frame }) => frame === null || frame.eventCount === 0)
   const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
     <div className="embed-steps">
-      <CommandButton command="time.previousEvent" hideShortcut variant="quiet" iconOnly disabled={isFirst}>
-        <ChevronLeft />
-      </CommandButton>
+      <StepButton direction={-1} />
       <CommandButton command="time.play" hideShortcut variant="primary" disabled={isLast && !playing}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}{' '}
         {playing ? t('Pause') : t('Play')}
       </CommandButton>
-      <CommandButton command="time.nextEvent" hideShortcut variant="quiet" iconOnly disabled={isLast}>
-        <ChevronRight />
-      </CommandButton>
+      <StepButton direction={1} />
       <SeekBar />
     </div>
   )

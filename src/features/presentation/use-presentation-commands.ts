@@ -2,6 +2,7 @@ import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
+import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/cluster/playback/step-commands.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
@@ -22,6 +23,7 @@ const SCOPE_WITHOUT_CLUSTER = {
 export function usePresentationCommands({ hasCluster }: { hasCluster: boolean }): string {
   const run = useRun()
   const { typed, bindings } = useTypedStep((stepNumber) => goToPresentationStep(run, stepNumber))
+  const prefersSingleEvents = usePrefersSingleEvents()
   const next = () => advancePresentation(run)
   const back = () => goBackInPresentation(run)
   const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
@@ -36,6 +38,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
+      ...(hasCluster && prefersSingleEvents ? SINGLE_EVENT_BINDINGS : []),
       ...bindings,
       {
         id: 'page.cancel',

@@ -1,10 +1,10 @@
-import { ChartGantt, ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
+import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useState } from 'react'
 import { useStore } from 'zustand'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
-import { pauseAtTime, togglePlayback } from '#services/actions/playback.ts'
+import { pauseAtTime, stepPlayback, togglePlayback } from '#services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
@@ -18,6 +18,7 @@ import {
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
+import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
@@ -217,9 +218,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
         </CommandButton>
       )}
       <div className="transport-main">
-        <CommandButton command="time.previousEvent" variant="quiet" iconOnly>
-          <ChevronLeft />
-        </CommandButton>
+        <StepButton direction={-1} />
         <CommandButton
           command="time.play"
           className="transport-play"
@@ -232,9 +231,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
         >
           {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
         </CommandButton>
-        <CommandButton command="time.nextEvent" variant="quiet" iconOnly>
-          <ChevronRight />
-        </CommandButton>
+        <StepButton direction={1} />
         <SimulationClock run={comparison.original} />
       </div>
       <SeekBar />
@@ -284,6 +281,8 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
     () => advanceComparison(comparison),
     () => goBackFromComparison(comparison),
   ),
+  { id: 'time.stepForward', run: () => stepPlayback(comparison.original, 1, comparison.variant) },
+  { id: 'time.stepBack', run: () => stepPlayback(comparison.original, -1, comparison.variant) },
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
   { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
   ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'time').map(({ id, run }) => ({

@@ -11,11 +11,12 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
-import type { Frame, Landmark } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
+  type JumpTarget,
   pauseAtTime,
   pausePlayback,
   resumePlayback,
@@ -96,7 +97,7 @@ test.for([
 })
 
 describe('a jump ahead', () => {
-  async function jumpFrom(scenario: Scenario, ms: number, landmark: Landmark): Promise<void> {
+  async function jumpFrom(scenario: Scenario, ms: number, landmark: JumpTarget): Promise<void> {
     void run.open({ ...scenario, view: { ...scenario.view, at: millis(ms) } })
     pausePlayback(run)
     await respondToAll()
@@ -267,28 +268,6 @@ describe('steps made faster than frames arrive', () => {
     expect(frame().eventCount).toBe(1)
   })
 
-  test('accumulate when moving between notable events', async () => {
-    seekToStart(run)
-    void seekToAdjacentEventOfKind(run, 'notable', 1)
-    await respondToAll()
-    const first = frame().eventCount
-    void seekToAdjacentEventOfKind(run, 'notable', 1)
-    void seekToAdjacentEventOfKind(run, 'notable', 1)
-    await respondToAll()
-    const third = frame().eventCount
-    expect(third).toBeGreaterThan(first)
-    seekToEvent(run, 200)
-    await respondToAll()
-    seekToStart(run)
-    for (let i = 0; i < 3; i++) void seekToAdjacentEventOfKind(run, 'notable', 1)
-    await respondToAll()
-    expect(frame().eventCount).toBe(third)
-    void seekToAdjacentEventOfKind(run, 'notable', -1)
-    void seekToAdjacentEventOfKind(run, 'notable', -1)
-    await respondToAll()
-    expect(frame().eventCount).toBe(first)
-  })
-
   test('start from the target of a pending seek', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
@@ -333,7 +312,7 @@ describe('steps made faster than frames arrive', () => {
   })
 
   test('still work after a worker failure', async () => {
-    void seekToAdjacentEventOfKind(run, 'notable', 1)
+    void seekToAdjacentEventOfKind(run, 'election', 1)
     await flushTasks()
     port.onerror?.({ message: 'injected error' })
     run.restart()

@@ -1,8 +1,10 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import { findEndOfHeartbeatRound, findNextRest, findPreviousRest } from '#engine/client/run/find-rest.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
+import type { RestPosition } from '#engine/client/schedule/playback-steps.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
@@ -27,8 +29,11 @@ export function setPlaying(run: Run, playing: boolean): void {
  * user prefers reduced motion.
  */
 export function autoplay(run: Run, isWanted = true): void {
-  setPlaying(run, isWanted && !globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches)
+  setPlaying(run, isWanted && !prefersReducedMotion())
 }
+
+const prefersReducedMotion = (): boolean =>
+  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
 /** Pauses a playing run, or starts a paused one. */
 export function togglePlayback(run: Run): void {
@@ -95,6 +100,45 @@ export function seekToEvent(run: Run, eventCount: number): void {
   void run.player.seek({ kind: 'events', eventCount: Math.max(0, eventCount) })
 }
 
+/**
+ * Plays to the next caption and rests there (1), or returns to the previous rest (−1). If nothing more will happen, it
+ * plays one round of heartbeats. With reduced motion, it jumps. Resolves once the step has begun.
+ * @param compared A run that follows this one's clock, and whose steps count too.
+ */
+export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promise<void> {
+  const { player, state } = run
+  if (state.getState().stepping === null) pausePlayback(run)
+  return enqueueStep(run, async (_, isCancelled) => {
+    if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
+    pausePlayback(run)
+    await player.settled()
+    const from = { at: Math.floor(player.now), eventCount: state.getState().frame?.eventCount ?? 0 }
+    const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
+    if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
+    const kind = rest === null ? 'heartbeats' : 'keyEvents'
+    const end = rest ?? { at: findEndOfHeartbeatRound(run, from), eventCount: Infinity }
+    if (direction === 1 && !prefersReducedMotion()) player.playStep(kind, end)
+    else await player.jumpToRest(kind, end)
+  })
+}
+
+/** Returns the nearer of two runs' rests. They share only the clock, so the compared run's is given by its time. */
+async function findAdjacentRest(
+  { run, compared }: { run: Run; compared: Run | undefined },
+  from: RestPosition,
+  direction: 1 | -1,
+  isCancelled: IsCancelled,
+): Promise<RestPosition | null> {
+  const find = direction === 1 ? findNextRest : findPreviousRest
+  const own = await find(run, from, isCancelled)
+  const other =
+    compared &&
+    (await find(compared, { at: from.at, eventCount: direction === 1 ? Infinity : 0 }, isCancelled))
+  return other && (own === null || direction * other.at < direction * own.at)
+    ? { at: other.at, eventCount: Infinity }
+    : own
+}
+
 /** Pauses and moves one event forward (1) or backward (−1). */
 export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
@@ -112,26 +156,27 @@ export function stepPlaybackByTime(run: Run, by: number): void {
   })
 }
 
-const NO_EARLIER_LANDMARK: Readonly<Record<Landmark, string>> = {
-  notable: t('There is no earlier key event.'),
+/** A kind of event to which the user can jump. */
+export type JumpTarget = Exclude<Landmark, 'notable'>
+
+const NO_EARLIER_LANDMARK: Readonly<Record<JumpTarget, string>> = {
   election: t('There is no earlier election.'),
   commit: t('There is no earlier commit.'),
   act: t('There is no earlier intervention.'),
 }
 
 /** The messages for a search ahead that found nothing up to `time`, in milliseconds. */
-const NO_LATER_LANDMARK: Readonly<Record<Landmark, (time: string) => string>> = {
-  notable: (time) => t('There are no more key events up to {time} ms.', { time }),
+const NO_LATER_LANDMARK: Readonly<Record<JumpTarget, (time: string) => string>> = {
   election: (time) => t('There are no more elections up to {time} ms.', { time }),
   commit: (time) => t('There are no more commits up to {time} ms.', { time }),
   act: () => t('There is no later intervention.'),
 }
 
 /**
- * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. Shows a
+ * Pauses and seeks to the next (1) or previous (−1) election, commit or intervention. Shows a
  * toast if there is none.
  */
-export function seekToAdjacentEventOfKind(run: Run, landmark: Landmark, direction: 1 | -1): Promise<void> {
+export function seekToAdjacentEventOfKind(run: Run, landmark: JumpTarget, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
@@ -254,12 +299,13 @@ async function getTargetEventCount({ player, state }: Run): Promise<number | nul
 
 /**
  * Pauses playback and resumes it after the next edit, giving the user time to act on an in-flight message.
- * Does nothing if already paused.
+ * Does nothing if already paused. A user who was stepping stays paused.
  */
 export function pauseUntilNextEdit(run: Run): void {
-  if (!run.state.getState().playing) return
+  const { playing, stepping } = run.state.getState()
+  if (!playing) return
   run.state.setState({ playing: false })
-  getAutoResumeState(run).isHeld = true
+  getAutoResumeState(run).isHeld = stepping === null
 }
 
 const getAutoResumeState = memoizePerRun((run) => {

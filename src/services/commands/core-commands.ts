@@ -1,7 +1,6 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { Landmark } from '#engine/protocol/protocol.ts'
 import { toggleCauseList } from '../actions/causes.ts'
 import {
   addServerToCluster,
@@ -14,10 +13,12 @@ import {
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
   clearBreakpoints,
+  type JumpTarget,
   pauseAtTime,
   seekToAdjacentEventOfKind,
   seekToStart,
   setPlaybackSpeed,
+  stepPlayback,
   stepPlaybackByEvent,
   stepPlaybackSpeed,
   togglePlayback,
@@ -46,28 +47,28 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ...inGroup('time', [
     { id: 'time.play', label: t('Play or pause'), keys: ['Space'], run: togglePlayback },
     {
+      id: 'time.stepForward',
+      label: t('Step forward'),
+      keys: ['ArrowRight', 'PageDown'],
+      run: (run, key) => (key === 'PageDown' ? stepLessonOrPlayback(run, 1) : stepPlayback(run, 1)),
+    },
+    {
+      id: 'time.stepBack',
+      label: t('Step back'),
+      keys: ['ArrowLeft', 'PageUp'],
+      run: (run, key) => (key === 'PageUp' ? stepLessonOrPlayback(run, -1) : stepPlayback(run, -1)),
+    },
+    {
       id: 'time.nextEvent',
       label: t('Next event'),
-      keys: ['ArrowRight'],
+      keys: ['Shift+ArrowRight'],
       run: (run) => stepPlaybackByEvent(run, 1),
     },
     {
       id: 'time.previousEvent',
       label: t('Previous event'),
-      keys: ['ArrowLeft'],
+      keys: ['Shift+ArrowLeft'],
       run: (run) => stepPlaybackByEvent(run, -1),
-    },
-    {
-      id: 'time.nextKeyEvent',
-      label: t('Next key event'),
-      keys: ['Shift+ArrowRight', 'PageDown'],
-      run: (run) => goToAdjacentStepOrEvent(run, 1),
-    },
-    {
-      id: 'time.previousKeyEvent',
-      label: t('Previous key event'),
-      keys: ['Shift+ArrowLeft', 'PageUp'],
-      run: (run) => goToAdjacentStepOrEvent(run, -1),
     },
     { id: 'time.slower', label: t('Slower'), keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
     { id: 'time.faster', label: t('Faster'), keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
@@ -227,9 +228,9 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   {
     id: 'step.next',
     label: t('Next step'),
-    keys: ['Space', 'Enter', 'ArrowRight', 'Shift+ArrowRight', 'PageDown'],
+    keys: ['Space', 'Enter', 'ArrowRight', 'PageDown'],
   },
-  { id: 'step.back', label: t('Previous step'), keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
+  { id: 'step.back', label: t('Previous step'), keys: ['ArrowLeft', 'PageUp'] },
   { id: 'step.goTo', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
 
@@ -245,7 +246,7 @@ function createQuickCommand(action: 'send' | 'crashLeader' | 'split', label: str
 /** Creates the commands that seek to the previous and the next event of one kind. */
 function createJumpCommands(
   name: 'Election' | 'Commit' | 'Intervention',
-  landmark: Landmark,
+  landmark: JumpTarget,
   previousLabel: string,
   nextLabel: string,
 ): UiCommand[] {
@@ -256,13 +257,10 @@ function createJumpCommands(
   ]
 }
 
-/**
- * Moves to the next (1) or previous (−1) step. If there is no such step, moves to the next or previous
- * notable event instead.
- */
-export function goToAdjacentStepOrEvent(run: Run, direction: 1 | -1): void {
+/** Moves to the lesson's next (1) or previous (−1) step, as a clicker does. If there is none, it steps playback. */
+export function stepLessonOrPlayback(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvance(run) : goToAdjacentStep(run, -1)
-  if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)
+  if (!moved) void stepPlayback(run, direction)
 }
 
 /** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */

@@ -22,6 +22,7 @@ import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAn
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
+import { SINGLE_EVENT_BINDINGS } from '../cluster/playback/step-commands.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -255,6 +256,7 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
   useKeyboardCommands({
     bindings: [
       ...bindings,
+      ...(hasDebugger ? SINGLE_EVENT_BINDINGS : []),
       ...(isSmallScreen ? [] : [toggleLogs]),
       { id: 'pane.side', run: () => (hasDebugger ? setDebuggerOpen(run, false) : openAndScrollToDebugger()) },
       { id: 'pane.timeline', run: () => updatePane('timeline', { isOpen: !hasTimeline }) },

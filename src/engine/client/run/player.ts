@@ -1,7 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla'
+import { micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
+import type { RestPosition } from '../schedule/playback-steps.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
@@ -11,7 +13,7 @@ import { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
-import type { RunState } from './state.ts'
+import type { RunState, StepKind } from './state.ts'
 import { stepViewingTime, ViewingClock } from './viewing-clock.ts'
 
 /**
@@ -49,9 +51,18 @@ type PlayerMode =
       readonly end: Pick<Frame, 'at' | 'eventCount'>
       readonly speedup: number
     }
+  /** A step heads for its rest at `end`, at most `rate` times as fast as usual where there is something to see. */
+  | {
+      readonly kind: 'stepping'
+      readonly destination: Destination
+      readonly end: RestPosition
+      readonly rate: number
+    }
   /** Another run's clock sets the time, even while paused, and handles all seeks. */
   | { readonly kind: 'following'; readonly follower: SharedClockFollower }
 
+/** The least real time that a step takes at Auto speed, which rushes through heartbeats and repetition. */
+const MIN_STEP_MS: Readonly<Record<StepKind, number>> = { keyEvents: 1000, heartbeats: 2500 }
 const WATCHDOG_INTERVAL_MS = 500
 /** The real time that a message would take to cross its link while the user points at it. */
 const POINTED_CROSSING_MS = 10_000
@@ -92,6 +103,8 @@ export class Player {
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing) this.playhead.cancelPlaybackRequest()
       if (playing && state.getState().ruleStop !== null) state.setState({ ruleStop: null })
+      // Pausing abandons a step, and playing on leaves its rest.
+      if (playing !== before.playing && playing !== (this.mode.kind === 'stepping')) this.stopStepping()
       requestRedraw()
     })
   }
@@ -249,6 +262,38 @@ export class Player {
     })
   }
 
+  /**
+   * Plays one step, and pauses at `end`, up to which the run must have been simulated. A pause, a seek or an edit on
+   * the way ends the step, and leaves the run paused.
+   */
+  playStep(kind: StepKind, end: RestPosition): void {
+    this.dropDestination()
+    const position = toPosition(end)
+    const rate = Math.min(1, (this.schedule.viewingTimeOf(end) - this.getViewingTime()) / MIN_STEP_MS[kind])
+    this.mode = {
+      kind: 'stepping',
+      destination: { position, playsOn: false, resolve: () => undefined },
+      end,
+      rate,
+    }
+    this.state.setState({ playing: true, stepping: kind })
+  }
+
+  /** Pauses at the rest of a step without playing it. Resolves when that is displayed. */
+  jumpToRest(kind: StepKind, rest: RestPosition): Promise<void> {
+    return this.queueSeek(() => {
+      this.state.setState({ playing: false, stepping: kind })
+      return this.requestPosition(toPosition(rest))
+    })
+  }
+
+  private stopStepping(): void {
+    if (this.isFollowing() || this.state.getState().stepping === null) return
+    const wasOnItsWay = this.mode.kind === 'stepping'
+    if (wasOnItsWay) this.mode = { kind: 'ordinary' }
+    this.state.setState({ stepping: null, ...(wasOnItsWay && { playing: false }) })
+  }
+
   private async planApproach(destination: Destination, options: PlayToOptions): Promise<void> {
     const { maxMs = Infinity, maxSpeedup = Infinity } = options
     const { position } = destination
@@ -285,18 +330,20 @@ export class Player {
     return 'destination' in this.mode ? this.mode.destination : null
   }
 
-  /** Ends `playTo` now, if it is under way: pauses at its position or, with `playsOn`, plays on from here. */
+  /** Ends `playTo` or a step now, if one is under way: pauses at its position or, with `playsOn`, plays on from here. */
   jumpToDestination(): void {
     const destination = this.getDestination()
-    if (destination === null || destination.playsOn) return this.dropDestination()
+    if (destination === null) return
+    if (destination.playsOn) return this.dropDestination()
     this.mode = { kind: 'ordinary' }
     this.state.setState({ playing: false })
     this.companion?.finishTransition()
     void this.playhead.requestPosition(destination.position).then(destination.resolve)
   }
 
-  /** Resolves `playTo`, if it is under way, without moving. */
+  /** Ends `playTo` or a step, if one is under way, without moving. */
   private dropDestination(): void {
+    this.stopStepping()
     const destination = this.getDestination()
     if (destination === null) return
     this.mode = { kind: 'ordinary' }
@@ -356,13 +403,23 @@ export class Player {
     if (mode.kind === 'ordinary') {
       if (this.hasFinished(frame)) this.state.setState({ playing: false })
       else this.advanceBySchedule(frame, elapsedMs)
-    } else if (mode.kind === 'approaching') {
-      const stepMs = elapsedMs * mode.speedup
+    } else if (mode.kind === 'approaching' || mode.kind === 'stepping') {
+      const stepMs =
+        mode.kind === 'stepping' ? this.measureStepAdvance(elapsedMs * mode.rate) : elapsedMs * mode.speedup
       const remainingMs = this.schedule.viewingTimeOf(mode.end) - this.getViewingTime()
       const isArriving = remainingMs <= stepMs * this.state.getState().autoRate
       if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
       else this.advanceBySchedule(frame, stepMs)
     }
+  }
+
+  /** Returns the viewing time that a step covers in `elapsedMs`. It hurries only where a compared run can too. */
+  private measureStepAdvance(elapsedMs: number): number {
+    const { stepping, autoRate } = this.state.getState()
+    const viewingMs = this.getViewingTime()
+    if (stepping === 'heartbeats' && this.schedule.pointAt(viewingMs).eventCount === null) return elapsedMs
+    const ownMs = this.schedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
+    return Math.min(ownMs, this.companion?.measureStepAdvance(elapsedMs) ?? Infinity)
   }
 
   /** Whether the run has ended and its last transition has been shown. */
@@ -416,6 +473,9 @@ export class Player {
     return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.eventCount))
   }
 }
+
+const toPosition = ({ at, eventCount }: RestPosition): Position =>
+  eventCount === Infinity ? { kind: 'time', at: micros(at), skip: null } : { kind: 'events', eventCount }
 
 /** Returns how long a message would take to cross its whole link at its current speed, in µs. */
 const messageTransitTime = ({ legAt, legFrom, arrivesAt }: InFlightMessage): number =>

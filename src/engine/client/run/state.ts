@@ -38,6 +38,8 @@ export interface RunState extends EditHistory {
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
+  /** Set while a step button's step plays, and while playback rests at its end. */
+  readonly stepping: StepKind | null
   /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
@@ -74,6 +76,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   frame: null,
   seekProgress: null,
   playing: true,
+  stepping: null,
   autoRate: 1,
   selection: null,
   selectedLink: null,
@@ -84,3 +87,6 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   breakpoints: [],
   ruleStop: null,
 })
+
+/** What a step shows: the key events of one caption or, in an idle cluster, one round of heartbeats. */
+export type StepKind = 'keyEvents' | 'heartbeats'

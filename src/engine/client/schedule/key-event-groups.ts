@@ -22,7 +22,7 @@ export interface KeyEventGroup extends KeyEventSubject {
 }
 
 /** How long a round lasts, in milliseconds of travel. It is shorter than the fastest round trip. */
-const ROUND_MS = 1400
+export const ROUND_MS = 1400
 
 /** The ways in which an election ends for a candidate. */
 const ELECTION_ENDINGS: readonly KeyEventTopic[] = ['newLeader', 'splitVote', 'concession']
@@ -39,6 +39,12 @@ export class KeyEventGrouper {
   private open: OpenGroup[] = []
   /** How many groups each topic has had, and the highest term among them. */
   private readonly repetitions = new Map<KeyEventTopic, { count: number; term: number }>()
+  private readonly wearsOff: boolean
+
+  /** @param options.wearsOff Whether a topic that has been repeated too often starts no more groups. */
+  constructor({ wearsOff }: { readonly wearsOff: boolean }) {
+    this.wearsOff = wearsOff
+  }
 
   /**
    * Adds a key event to the group of its round, if there is one. An event that must be told joins only the group
@@ -90,7 +96,7 @@ export class KeyEventGrouper {
   }
 
   private hasWornOff(topic: KeyEventTopic): boolean {
-    return (this.repetitions.get(topic)?.count ?? 0) > getKeyEventTraits(topic).allowance
+    return this.wearsOff && (this.repetitions.get(topic)?.count ?? 0) > getKeyEventTraits(topic).allowance
   }
 
   /** The user's commands are always news, and an election whose start has been shown is shown to its end. */

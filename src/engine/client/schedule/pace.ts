@@ -24,6 +24,8 @@ const MAX_SPEEDUP = 4
 export interface Stretch {
   readonly at: number
   readonly rate: number
+  /** Set if there is nothing to watch: no news is in flight, and no timers are racing. */
+  readonly isIdle?: boolean
 }
 
 /** Chooses the rate from the news in flight. It knows only the past, so more simulation never changes its choices. */
@@ -41,6 +43,8 @@ export class Pace {
   private trafficMs = 0
   /** The viewing time since news was last in flight. */
   idleMs = 0
+  /** The viewing time that all travel so far would have taken if traffic were never sped up. */
+  unhurriedMs = 0
 
   constructor(settings: PaceSettings) {
     this.settings = settings
@@ -86,9 +90,10 @@ export class Pace {
     while (this.at < to) {
       const until = Math.min(to, this.chooseRate())
       const { at, rate } = this
-      stretches.push({ at, rate })
+      stretches.push({ at, rate, isIdle: this.limits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
       this.idleMs = this.limits.size === 0 ? this.idleMs + ms : 0
+      this.unhurriedMs += ms * this.speedup()
       if (this.limits.size > 0) this.trafficMs += ms
       this.at = until
     }

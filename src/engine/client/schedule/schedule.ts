@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
-import { type KeyEventGroup, KeyEventGrouper } from './key-event-groups.ts'
+import { type KeyEventGroup, KeyEventGrouper, ROUND_MS } from './key-event-groups.ts'
 import {
   findKeyEventSubject,
   getKeyEventTraits,
@@ -8,6 +8,7 @@ import {
   mustBeTold,
 } from './key-event-topics.ts'
 import { Pace, type PaceSettings, type Stretch } from './pace.ts'
+import { type PlaybackStep, PlaybackStepRecorder, type RestPosition } from './playback-steps.ts'
 import { estimateReadingMs } from './reading-time.ts'
 
 /** The viewing time in which the transition into a key event runs from 0 to 1, at the start of its hold. */
@@ -18,6 +19,11 @@ export const HOLD_MS = 1200
 const MIN_RETAINED_SEGMENTS = 30_000
 /** How far travel stays short of the segment that follows it, in µs, so that rounding cannot reach its events. */
 const EPSILON_MICROS = 1e-3
+
+/** How many times as fast a step passes through a finished hold, and at least through idle time. */
+const STEP_SPEEDUP = { still: 10, idle: 2 } as const
+/** A step covers most of what is left of an idle stretch in this much real time, however long that is. */
+const IDLE_SKIP_MS = 200
 
 /** What playback shows at one viewing time. */
 export interface SchedulePoint {
@@ -51,7 +57,8 @@ export class PlaybackSchedule {
   private readonly segments: Segment[] = []
   private settledCount = 0
   private readonly pace: Pace
-  private readonly grouper = new KeyEventGrouper()
+  private readonly grouper = new KeyEventGrouper({ wearsOff: true })
+  private readonly stepRecorder = new PlaybackStepRecorder()
   /** The index of the first event whose records have not been read. */
   private nextEvent = -Infinity
   /** Where the settled segments end, in simulated µs and in viewing time. */
@@ -78,6 +85,35 @@ export class PlaybackSchedule {
   /** Returns the latest group that has started once the given number of events have happened, or `null`. */
   findKeyEventGroup(eventCount: number): KeyEventGroup | null {
     return this.groups[countLeadingMatches(this.groups, ({ event }) => event < eventCount) - 1] ?? null
+  }
+
+  /** The steps of the recorded part of the run, in order. */
+  get steps(): readonly PlaybackStep[] {
+    return this.stepRecorder.steps
+  }
+
+  /** Returns the latest step that has started once the given number of events have happened, or `null`. */
+  findStep(eventCount: number): PlaybackStep | null {
+    return this.steps[countLeadingMatches(this.steps, ({ event }) => event < eventCount) - 1] ?? null
+  }
+
+  /** Whether no further event can join the step that rests here, given the records up to `knownTo` µs. */
+  isRestFinal(rest: RestPosition, knownTo: number): boolean {
+    if (rest !== this.steps.at(-1)?.rest) return true
+    return this.viewingTimeOf({ at: knownTo }) - this.viewingTimeOf(rest) > HOLD_MS + ROUND_MS
+  }
+
+  /**
+   * Returns how much viewing time a step covers from `fromMs` on in `elapsedMs`. Messages and transitions take as long
+   * as at Auto speed. A step hurries through the rest, because its user reads while it rests.
+   */
+  measureStepAdvance(fromMs: number, elapsedMs: number): number {
+    const index = countLeadingMatches(this.segments, ({ startMs }) => startMs <= fromMs) - 1
+    const { rate, isIdle } = this.segments[index] as Segment
+    const leftMs = (this.segments[index + 1]?.startMs ?? Number.MAX_SAFE_INTEGER) - fromMs
+    const hurry = (speedup: number) => Math.max(elapsedMs, Math.min(leftMs, elapsedMs * speedup))
+    if (isIdle) return hurry(Math.max(STEP_SPEEDUP.idle, leftMs / IDLE_SKIP_MS))
+    return rate === 0 && this.pointAt(fromMs).transition === 1 ? hurry(STEP_SPEEDUP.still) : elapsedMs
   }
 
   /** Returns what playback shows at a viewing time. */
@@ -137,6 +173,7 @@ export class PlaybackSchedule {
       this.nextEvent = event + 1
     }
     this.mergeOldSegments()
+    this.stepRecorder.dropBefore(facts[0]?.event ?? 0)
     this.settledCount = this.segments.length
     this.addForecast()
   }
@@ -163,8 +200,10 @@ export class PlaybackSchedule {
     const travelMs = this.endMs - this.stillMs
     const isJoining = this.grouper.join(subject, facts, travelMs)
     if (!isJoining && getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return
-    if (!isJoining && !this.grouper.start(subject, facts, travelMs)) return
-    if (!isJoining) this.startGroup(subject, facts)
+    const startsGroup = !isJoining && this.grouper.start(subject, facts, travelMs)
+    this.stepRecorder.add(subject, facts, { travelMs: this.pace.unhurriedMs, startsGroup })
+    if (startsGroup) this.startGroup(subject, facts)
+    else if (!isJoining) return
     // An event that must be told adds to its group's caption, whose time then starts again.
     if (!isJoining || mustBeTold(subject, facts))
       this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + estimateReadingMs(subject.topic, facts))
@@ -223,12 +262,12 @@ export class PlaybackSchedule {
   }
 
   private addTravel(stretches: readonly Stretch[]): void {
-    for (const { at, rate } of stretches) {
+    for (const { at, rate, isIdle = false } of stretches) {
       const last = this.segments.at(-1)
-      if (last?.rate === rate) continue
+      if (last?.rate === rate && last.isIdle === isIdle) continue
       const startMs =
         last === undefined || last.rate === 0 ? this.endMs : last.startMs + (at - last.at) / last.rate
-      this.segments.push({ at, rate, startMs, eventCount: null, isHold: false })
+      this.segments.push({ at, rate, isIdle, startMs, eventCount: null, isHold: false })
     }
   }
 

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { SINGLE_EVENT_BINDINGS } from '#ui/cluster/playback/step-commands.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { smoothScrollIntoView } from '#ui/components/dom.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
@@ -45,7 +46,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
   const cluster = useRef<HTMLDivElement>(null)
   const presenting = useUiState(isPresenting)
   useEffect(() => session.start(), [session])
-  useKeyboardCommands({ target: session.run, only: COMMANDS })
+  useKeyboardCommands({ target: session.run, only: COMMANDS, bindings: SINGLE_EVENT_BINDINGS })
   useFocusRecovery()
   usePageTitle(t('Build Raft'))
   const goToLine = (line: number) => editor.current?.goToLine(line)

@@ -5,9 +5,9 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { seekToAdjacentEventOfKind } from '#services/actions/playback.ts'
+import { stepPlayback } from '#services/actions/playback.ts'
 import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { goToAdjacentStepOrEvent } from '#services/commands/core-commands.ts'
+import { stepLessonOrPlayback } from '#services/commands/core-commands.ts'
 import {
   endDetour,
   finishLesson,
@@ -35,7 +35,7 @@ import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 
 /**
- * Handles the "Next" command: moves to the next step or notable event. It stops at the end of a lesson, so
+ * Handles the "Next" command: moves to the next step, or else plays to the next caption. It stops at the end of a lesson, so
  * that one press too many does not take the audience somewhere else.
  */
 export function advancePresentation(run: Run): void {
@@ -43,7 +43,7 @@ export function advancePresentation(run: Run): void {
   if (isTryingSomething(run)) return returnToSlide(run)
   if (revealAnswerOrAdvance(run)) return
   if (isAtOrSeekingStep(run, getLessonStore(run).getState())) finishLesson(run)
-  else void seekToAdjacentEventOfKind(run, 'notable', 1)
+  else void stepPlayback(run, 1)
 }
 
 /** Handles the "Back" command, which retraces what "Next" has shown, answers included, back to the title slide. */
@@ -55,7 +55,7 @@ export function goBackInPresentation(run: Run): void {
     state.index === 0 && state.detourFrom === null && !state.isFinished && isAtOrSeekingStep(run, state)
   if (isAtStart && !explainsScenario(state.lesson)) getLessonStore(run).setState({ isAtTitle: true })
   else if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
-  else goToAdjacentStepOrEvent(run, -1)
+  else stepLessonOrPlayback(run, -1)
 }
 
 /** Goes from an answer to its question, or from the slide after an answer to that answer. Returns false elsewhere. */

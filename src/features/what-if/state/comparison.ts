@@ -145,7 +145,12 @@ function timeOf({ records }: Run, eventCount: number) {
   return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
 }
 
-const SHARED_KEYS = ['playing', 'autoRate', 'selection'] as const satisfies readonly (keyof RunState)[]
+const SHARED_KEYS = [
+  'playing',
+  'stepping',
+  'autoRate',
+  'selection',
+] as const satisfies readonly (keyof RunState)[]
 
 /**
  * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.

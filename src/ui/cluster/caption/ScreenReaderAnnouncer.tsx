@@ -17,7 +17,8 @@ export function ScreenReaderAnnouncer() {
   const [text, setText] = useState('')
   useEffect(() => announceCaptions(run, setText), [run])
   useEffect(() => announceUnsettled(run, setText), [run])
-  useEffect(() => announceSteps(run, setText), [run])
+  useEffect(() => announceEvents(run, setText), [run])
+  useEffect(() => announceRests(run, setText), [run])
   return (
     <p className="visually-hidden" aria-live="polite" aria-atomic="true">
       {text}
@@ -39,12 +40,18 @@ function announceCaptions(run: Run, announce: (text: string) => void): () => voi
     const { firstEvent, record, text } = captions.getState()
     // The sentences are still loading.
     if (record !== null && text === null) return
-    const { playing, frame } = run.state.getState()
+    const { playing, stepping, frame } = run.state.getState()
     const followsEdit = frame?.epoch !== seen.epoch && record?.event !== seen.event
     if (firstEvent === seen.firstEvent && !followsEdit) return
     seen = { firstEvent, event: record?.event, epoch: frame?.epoch }
     const now = performance.now()
-    if (!playing || text === null || text.isStatus || (!followsEdit && now - spokenAt < MIN_INTERVAL_MS))
+    if (
+      !playing ||
+      stepping !== null ||
+      text === null ||
+      text.isStatus ||
+      (!followsEdit && now - spokenAt < MIN_INTERVAL_MS)
+    )
       return
     spokenAt = now
     announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
@@ -65,22 +72,32 @@ function announceUnsettled(run: Run, announce: (text: string) => void): () => vo
   })
 }
 
-/** Announces the event that a step or a seek arrives at while paused. Returns a function that stops. */
-function announceSteps(run: Run, announce: (text: string) => void): () => void {
+/** Announces the whole caption of a step once it has come to rest. Returns a function that stops. */
+function announceRests(run: Run, announce: (text: string) => void): () => void {
+  const captions = getCaptionStore(run)
+  return getThrottledRunStores(run).live.subscribe(({ playing, stepping }) => {
+    const { text } = captions.getState()
+    if (!playing && stepping !== null && text !== null)
+      announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
+  })
+}
+
+/** Announces the single event that a seek arrives at while paused. Returns a function that stops. */
+function announceEvents(run: Run, announce: (text: string) => void): () => void {
   const { throttled } = getThrottledRunStores(run)
   let spokenEvents = -1
   const update = () => {
-    const { frame, playing } = throttled.getState()
+    const { frame, playing, stepping } = throttled.getState()
     if (frame === null || frame.eventCount === spokenEvents) return
     spokenEvents = frame.eventCount
-    const text = playing ? '' : describeStep(frame)
+    const text = playing || stepping !== null ? '' : describeLastEvent(frame)
     if (text !== '') announce(text)
   }
   update()
   return throttled.subscribe(update)
 }
 
-function describeStep({ lastEvent }: Frame): string {
+function describeLastEvent({ lastEvent }: Frame): string {
   const sentences = (lastEvent?.facts ?? []).map(describeFact)
   const notable = sentences.filter(({ importance }) => importance === 'notable')
   return joinSentences(

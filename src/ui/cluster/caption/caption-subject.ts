@@ -9,6 +9,7 @@ import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { StepKind } from '#engine/client/run/state.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { ELECTION_TOPICS, isEssentialFact, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
@@ -31,6 +32,8 @@ export interface CaptionSubject {
   readonly routineMs?: number
   /** Set if a step has stopped exactly at this event, which must then be described and not summarized. */
   readonly isStep?: true
+  /** Set if a step has found that nothing more will happen, so that the state of the cluster is all there is to tell. */
+  readonly isOver?: true
 }
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
@@ -47,21 +50,31 @@ interface SubjectOptions {
   readonly schedule: PlaybackSchedule
   /** A step can stop exactly at an event that playback would pass without a caption. That event is then the subject. */
   readonly isPaused: boolean
+  /** What the current step shows, if the user is stepping. */
+  readonly stepping?: StepKind | null
 }
 
 /**
- * Returns the subject of the caption at a position: the event that a step has stopped at, or else the latest group of
- * key events. It is `null` before the first.
+ * Returns the subject of the caption at a position: the single event at which playback is paused, or else the latest step
+ * or group of key events. It is `null` before the first.
  */
 export function findCaptionSubject(
   moment: PlaybackMoment,
-  { schedule, isPaused }: SubjectOptions,
+  { schedule, isPaused, stepping = null }: SubjectOptions,
 ): CaptionSubject | null {
-  const latest = findLatestSubject(moment, schedule)
-  const step = isPaused ? findEventJustShown(moment) : null
-  if (step === null) return latest ?? findSubjectWithoutKeyEvent(moment)
-  const isKeyEvent = latest?.record.event === step.event && latest.routineMs === undefined
-  return { ...(isKeyEvent ? latest : findSubjectOfStep(step, moment)), isStep: true }
+  const step = schedule.findStep(moment.frame.eventCount)
+  const event = isPaused ? findEventJustShown(moment) : null
+  if (event === null && stepping !== 'keyEvents') {
+    const latest = findLatestSubject(moment, schedule) ?? findSubjectWithoutKeyEvent(moment)
+    return latest && stepping === 'heartbeats' ? { ...latest, isOver: true } : latest
+  }
+  const subject = step && findSubjectOfGroup(step, moment)
+  const isOfStep =
+    event === null ||
+    subject?.record.event === event.event ||
+    (stepping !== null && step?.rest.eventCount === event.event + 1)
+  if (!isOfStep) return { ...findSubjectOfEvent(event, moment), isStep: true }
+  return subject && { ...subject, isStep: true }
 }
 
 /** Returns the subject during playback: the latest group of key events, unless routine work has gone on since. */
@@ -120,7 +133,7 @@ function findSubjectWithoutKeyEvent({ facts, factCount }: PlaybackMoment): Capti
   return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
 }
 
-function findSubjectOfStep(step: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
+function findSubjectOfEvent(step: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
   const first = countLeadingMatches(facts, ({ event }) => event < step.event)
   const neighbors = facts.slice(first, factCount)
   return { firstEvent: step.event, record: pickRecord(neighbors, facts, factCount) ?? step, neighbors }

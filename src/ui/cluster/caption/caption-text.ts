@@ -154,12 +154,13 @@ function listCaptionsAtRest(moment: PlaybackMoment, source: RunSource): Caption[
 /** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */
 function measureRest(
   record: FactRecord,
-  { neighbors, routineMs }: CaptionSubject,
+  { neighbors, routineMs, isOver }: CaptionSubject,
   moment: PlaybackMoment,
 ): number {
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
+  if (isOver) return ageMs
   return ageMs - (isElectionDue(moment.frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS)
 }
 

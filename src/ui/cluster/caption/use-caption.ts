@@ -48,9 +48,11 @@ export const getCaptionStore = memoizePerRun((run) => {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }
+    const { playing, stepping } = run.state.getState()
     const subject = findCaptionSubject(moment, {
       schedule: run.player.schedule,
-      isPaused: !run.state.getState().playing,
+      isPaused: !playing,
+      stepping,
     })
     const { record = null, firstEvent = null } = subject ?? {}
     const isScripted = [record ?? [], subject?.neighbors ?? []]

@@ -1,4 +1,4 @@
-import { ChevronDown, ChevronLeft, ChevronRight, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
+import { ChevronDown, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
@@ -15,6 +15,7 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { SeekBar } from './SeekBar.tsx'
+import { StepButton } from './StepButton.tsx'
 import './playback-bar.css'
 
 /** The width below which the bar shortens its labels and moves Undo and Redo into its menu. */
@@ -64,18 +65,13 @@ const EditableClock = lazyComponent(() =>
 
 function StepButtons() {
   const playing = useRunState((state) => state.playing)
-  const beforeFirst = useRunState(({ frame }) => frame === null || frame.eventCount === 0)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
-  const nothingNext = useRunState(({ frame }) => frame?.until === Infinity)
   // These keys move through a lesson, unless the debugger is open.
   const hasDebugger = useIsDebuggerOpen()
   const hideShortcut = useLessonState(({ lesson }) => lesson.steps.length > 0) && !hasDebugger
-  const arrow = { variant: 'quiet', iconOnly: true, hideShortcut } as const
   return (
     <>
-      <CommandButton command="time.previousEvent" {...arrow} disabled={beforeFirst}>
-        <ChevronLeft />
-      </CommandButton>
+      <StepButton direction={-1} hideShortcut={hideShortcut} />
       <CommandButton
         command="time.play"
         className="transport-play"
@@ -85,9 +81,7 @@ function StepButtons() {
       >
         {playing ? <Pause fill="currentColor" strokeWidth={0} /> : <Play fill="currentColor" />}
       </CommandButton>
-      <CommandButton command="time.nextEvent" {...arrow} disabled={hasEnded || nothingNext}>
-        <ChevronRight />
-      </CommandButton>
+      <StepButton direction={1} hideShortcut={hideShortcut} />
     </>
   )
 }

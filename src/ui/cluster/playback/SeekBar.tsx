@@ -11,6 +11,7 @@ import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
+import { usePrefersSingleEvents } from './step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
 
@@ -23,6 +24,7 @@ const DRAG_THRESHOLD_PX = 6
  */
 export function SeekBar() {
   const run = useRun()
+  const prefersSingleEvents = usePrefersSingleEvents()
   const bar = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(bar, { width: 0 })
@@ -52,7 +54,9 @@ export function SeekBar() {
         className="seek-bar-slider"
         ref={slider}
         // A presenter's clicker sends the Page keys, which must still advance the presentation.
-        {...timeSliderProps((event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event))}
+        {...timeSliderProps(
+          (event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event, prefersSingleEvents),
+        )}
       >
         <Terms spanMs={spanMs} width={width} />
       </div>

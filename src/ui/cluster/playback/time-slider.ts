@@ -3,13 +3,9 @@
 import type { KeyboardEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import {
-  pauseAtTime,
-  seekToAdjacentEventOfKind,
-  seekToStart,
-  stepPlaybackByEvent,
-  stepPlaybackByTime,
-} from '#services/actions/playback.ts'
+import { pauseAtTime, seekToStart, stepPlaybackByTime } from '#services/actions/playback.ts'
+import { executeUiCommand } from '../../extensions/command-table.ts'
+import { getStepCommand } from './step-commands.ts'
 
 const PAGE_STEP_MICROS = 100_000
 
@@ -35,9 +31,11 @@ export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number)
 }
 
 /** Handles the arrow, Page, Home and End keys of a slider for simulated time. Returns whether the key was one of them. */
-export function handleTimeSliderKey(run: Run, event: KeyboardEvent): boolean {
+export function handleTimeSliderKey(run: Run, event: KeyboardEvent, prefersSingleEvents: boolean): boolean {
   const move =
-    event.altKey || event.ctrlKey || event.metaKey ? undefined : actionForKey(run, event.key, event.shiftKey)
+    event.altKey || event.ctrlKey || event.metaKey
+      ? undefined
+      : actionForKey(run, event.key, prefersSingleEvents !== event.shiftKey)
   if (move === undefined) return false
   event.preventDefault()
   event.stopPropagation()
@@ -45,11 +43,8 @@ export function handleTimeSliderKey(run: Run, event: KeyboardEvent): boolean {
   return true
 }
 
-function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
-  const step = (direction: 1 | -1) => () =>
-    notableOnly
-      ? void seekToAdjacentEventOfKind(run, 'notable', direction)
-      : stepPlaybackByEvent(run, direction)
+function actionForKey(run: Run, key: string, isByEvent: boolean): (() => void) | undefined {
+  const step = (direction: 1 | -1) => () => executeUiCommand(run, getStepCommand(direction, isByEvent))
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':

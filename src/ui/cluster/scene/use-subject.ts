@@ -34,8 +34,9 @@ export function useSubject(): Subject {
     return isAnswerRevealed ? 'outcome' : 'question'
   })
   const isAtStep = useIsAtStep()
-  const record = useRunState(({ frame, playing }) => {
-    if (playing || frame === null || isAtStep) return null
+  const record = useRunState(({ frame, playing, stepping }) => {
+    // A step is about a whole group of events, and keeps the picture in which it played.
+    if (playing || stepping !== null || frame === null || isAtStep) return null
     const found = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
     return found?.event === frame.eventCount - 1 ? found : null
   })
@@ -52,8 +53,9 @@ export function useSubject(): Subject {
   }, [isAtStep, step, evidence, stage, record, deciding])
 }
 
-/** Whether playback has come to rest at a step, or in an attempt at its goal. */
+/** Whether playback has come to rest after a step button's step, at a lesson's step, or in an attempt at its goal. */
 export function useIsAtRest(): boolean {
   const isPaused = useRunState(({ playing }) => !playing)
-  return useIsAtStep() && isPaused
+  const isStepping = useRunState(({ stepping }) => stepping !== null)
+  return (useIsAtStep() || isStepping) && isPaused
 }

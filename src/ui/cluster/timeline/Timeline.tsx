@@ -15,6 +15,7 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { ServerFilterButton } from '../panels/ServerFilter.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
+import { usePrefersSingleEvents } from '../playback/step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps } from '../playback/time-slider.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
@@ -38,6 +39,7 @@ interface Props {
  */
 export function Timeline({ label = t('Timeline'), children }: Props) {
   const run = useRun()
+  const prefersSingleEvents = usePrefersSingleEvents()
   const plot = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(plot, { height: 190 })
   /** One for each server, including those that join later. `null` until known. */
@@ -68,7 +70,9 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
         {children}
         <div
           className="timeline-playhead"
-          {...timeSliderProps((event) => handleTimeSliderKey(run, event) && timelineCamera.follow(true))}
+          {...timeSliderProps(
+            (event) => handleTimeSliderKey(run, event, prefersSingleEvents) && timelineCamera.follow(true),
+          )}
         />
         <div className="timeline-tip" hidden aria-hidden="true" />
       </div>

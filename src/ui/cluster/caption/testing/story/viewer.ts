@@ -3,9 +3,8 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
-import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
-import type { Frame, WorkerRequest } from '#engine/protocol/protocol.ts'
-import { SimulationWorkerSession } from '#engine/worker/session.ts'
+import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
 import { findCaptionSubject } from '../../caption-subject.ts'
 import { chooseCaption } from '../../caption-text.ts'
@@ -128,22 +127,4 @@ function summarizeProgress(frame: Frame): string {
     canServerReachQuorum(frame, server) && [server.role, server.currentTerm],
   ])
   return JSON.stringify([frame.scriptDone, frame.clients[0]?.done.length, servers])
-}
-
-/** Connects a run to a simulation without the copying and the timers of `InProcessSimulationWorker`, which are slow. */
-function createDirectPort(): FrameSourcePort {
-  const session = new SimulationWorkerSession(() => 0)
-  const respond = (request: WorkerRequest) => {
-    if (request.kind === 'load') return session.load(request)
-    if (request.kind === 'frame') return session.frame(request)
-    throw new Error(`unexpected request: ${request.kind}`)
-  }
-  const port: FrameSourcePort = {
-    onmessage: null,
-    onerror: null,
-    postMessage: ({ id, request }) =>
-      port.onmessage?.({ data: { id, kind: 'response', response: respond(request) } }),
-    terminate: () => undefined,
-  }
-  return port
 }

@@ -1,0 +1,84 @@
+// Finds where the step buttons lead, simulating no further than it takes to know.
+
+import { greatest, least } from 'd3-array'
+import { micros } from '#core/base/ids.ts'
+import type { Frame, LogWindow } from '../../protocol/protocol.ts'
+import type { RestPosition } from '../schedule/playback-steps.ts'
+import type { Run } from './run.ts'
+
+/** If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle. */
+const IDLE_TIMEOUTS = 10
+const SMALLEST_WINDOW: LogWindow = { first: 'head', columns: 1 }
+
+/** Orders positions of one run. Between two events, `at` is later than the time of the first. */
+const comparePositions = (a: RestPosition, b: RestPosition): number =>
+  a.at - b.at || a.eventCount - b.eventCount
+
+/** Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or cancellation. */
+export async function findNextRest(
+  run: Run,
+  from: RestPosition,
+  isCancelled: () => boolean,
+): Promise<RestPosition | null> {
+  const { frame, scenario } = run.state.getState()
+  const { electionTimeoutMax, latencyMax } = (frame ?? scenario).settings
+  const lastInterventionAt = Math.max(from.at, scenario.script.at(-1)?.at ?? 0)
+  const idleAt = Math.max(run.records.knownTo, lastInterventionAt + IDLE_TIMEOUTS * electionTimeoutMax)
+  let at = from.at
+  let rest: RestPosition | undefined
+  for (let stride = Math.max(1, latencyMax); rest !== undefined || at < idleAt; stride *= 2) {
+    at = rest === undefined ? Math.min(at + stride, idleAt) : at + electionTimeoutMax
+    const ahead = await run.frameAt(
+      { kind: 'time', at: micros(at), skip: null },
+      SMALLEST_WINDOW,
+      isCancelled,
+    )
+    if (ahead === null) return null
+    rest = least(
+      listRests(run, ahead).filter((other) => comparePositions(other, from) > 0),
+      comparePositions,
+    )
+    if (ahead.end !== null) return rest ?? null
+    if (rest !== undefined && run.player.schedule.isRestFinal(rest, at)) return rest
+  }
+  return null
+}
+
+/** Returns the last rest before a position, or else the start of the run. */
+export async function findPreviousRest(run: Run, from: RestPosition): Promise<RestPosition> {
+  const find = (frame: Frame | null) =>
+    frame &&
+    greatest(
+      listRests(run, frame).filter((rest) => comparePositions(rest, from) < 0),
+      comparePositions,
+    )
+  return (
+    find(run.state.getState().frame) ?? find(await fetchEarlierRecords(run, from)) ?? { at: 0, eventCount: 0 }
+  )
+}
+
+/** The page has only the recent records of a long run. This fetches those around the last notable event before them. */
+async function fetchEarlierRecords(run: Run, from: RestPosition): Promise<Frame | null> {
+  const found = await run.request({ kind: 'find', what: 'notable', from: from.eventCount, direction: -1 })
+  const eventCount = found?.eventCount
+  return typeof eventCount === 'number' ? run.frameAt({ kind: 'events', eventCount }, SMALLEST_WINDOW) : null
+}
+
+/** Lists the rests of the known steps, and where ordinary playback stops up to `frame`: at violations and at the end. */
+function listRests({ player, records }: Run, frame: Frame): RestPosition[] {
+  const violations = frame.safety.pauseEvents.flatMap((event) => {
+    const record = records.facts[records.factsUpTo(event + 1) - 1]
+    return record?.event === event ? { at: record.at, eventCount: event + 1 } : []
+  })
+  const end = frame.end === null ? [] : [{ at: frame.at, eventCount: frame.eventCount }]
+  return [...player.schedule.steps.map(({ rest }) => rest), ...violations, ...end]
+}
+
+/** Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated that far. */
+export function findEndOfHeartbeatRound({ records, state }: Run, from: RestPosition): number {
+  const { frame, scenario } = state.getState()
+  const heartbeat = records.messages.find(
+    ({ kind, event }) => event >= from.eventCount && kind === 'AppendEntries',
+  )
+  return (heartbeat?.sentAt ?? from.at + 1) + (frame ?? scenario).settings.heartbeatInterval - 1
+}

@@ -1,0 +1,34 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { formatShortcut } from '#services/commands/keys.ts'
+import { Button } from '../../components/Button.tsx'
+import { executeUiCommand, findUiCommand } from '../../extensions/command-table.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { getStepCommand, usePrefersSingleEvents } from './step-commands.ts'
+
+interface Props {
+  readonly direction: 1 | -1
+  /** Set where the arrow keys do something else, such as moving through a lesson. */
+  readonly hideShortcut?: boolean
+}
+
+/** The ‹ or › button. Its label says whether it moves by a step or by a single event, and Shift gives the other. */
+export function StepButton({ direction, hideShortcut = false }: Props) {
+  const run = useRun()
+  const isByEvent = usePrefersSingleEvents()
+  const canMove = useRunState(({ frame }) => {
+    if (frame === null) return false
+    if (direction === -1) return frame.eventCount > 0
+    return (frame.end === null && frame.until < Infinity) || run.player.canPlayPastEnd()
+  })
+  return (
+    <Button
+      variant="quiet"
+      label={findUiCommand(getStepCommand(direction, isByEvent))?.label ?? ''}
+      hotkey={hideShortcut ? undefined : formatShortcut(direction === 1 ? 'ArrowRight' : 'ArrowLeft')}
+      disabled={!canMove}
+      onClick={({ shiftKey }) => executeUiCommand(run, getStepCommand(direction, isByEvent !== shiftKey))}
+    >
+      {direction === 1 ? <ChevronRight /> : <ChevronLeft />}
+    </Button>
+  )
+}

@@ -1,0 +1,211 @@
+// Presses the step buttons of a real run, and reads the captions at which it rests.
+
+import { range } from 'd3-array'
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { Run } from '#engine/client/run/run.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '#engine/client/run/testing/animation-frames.ts'
+import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { pausePlayback, resumePlayback, seekToStart, stepPlayback } from '#services/actions/playback.ts'
+import { requestQuickAction } from '#services/actions/quick-actions.ts'
+import { findCaptionSubject } from '../caption/caption-subject.ts'
+import { chooseCaption } from '../caption/caption-text.ts'
+import { createRandomRun, SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
+
+const FRAME_MS = 16
+let run: Run
+
+stubAnimationFrames()
+afterEach(() => {
+  run.close()
+  vi.unstubAllGlobals()
+})
+
+async function open(setup: SimulationConfig = FRESH_SCENARIO, atMs = 0): Promise<void> {
+  run = new Run({ ...FRESH_SCENARIO, ...setup, view: { ...FRESH_SCENARIO.view, at: millis(atMs) } })
+  pausePlayback(run)
+  run.player.start()
+  run.start(createDirectPort)
+  await run.player.settled()
+}
+
+const getMoment = () => run.player.getMoment() ?? expect.unreachable()
+const countEvents = () => getMoment().frame.eventCount
+const isPlaying = () => run.state.getState().playing
+const reduceMotion = () => vi.stubGlobal('matchMedia', () => ({ matches: true }))
+const idleUntil = (ms: number) => run.player.seek({ kind: 'time', at: millis(ms), skip: null })
+
+/** Plays until playback pauses, but for at most `maxMs`. Returns the simulated time of each animation frame. */
+async function play(maxMs = 20_000): Promise<number[]> {
+  const times: number[] = []
+  while (isPlaying() && times.length * FRAME_MS < maxMs) {
+    runStubbedAnimationFrames()
+    await run.player.settled()
+    times.push(run.player.now)
+  }
+  return times
+}
+
+function readHeadline() {
+  const { playing, stepping } = run.state.getState()
+  const subject = findCaptionSubject(getMoment(), {
+    schedule: run.player.schedule,
+    isPaused: !playing,
+    stepping,
+  })
+  return subject && chooseCaption(subject, getMoment()).claims[0]?.id
+}
+
+/** Presses a button several times, and returns the headline at each rest. */
+async function press(direction: 1 | -1, times = 1) {
+  const headlines = []
+  for (let i = 0; i < times; i++) {
+    await stepPlayback(run, direction)
+    await play()
+    headlines.push(readHeadline())
+  }
+  return headlines
+}
+
+test.for([
+  ['crashLeader', ['startsElection', 'groupVoted', 'isLeader']],
+  ['send', ['isCopyingCommand', 'commandIsCommitted', 'commandSucceeded']],
+] as const)(
+  'after %s, three presses tell the story, and one returns to it later',
+  async ([action, story]) => {
+    await open(FRESH_SCENARIO, 500)
+    requestQuickAction(run, action)
+    expect(await press(1, 3)).toEqual(story)
+    await idleUntil(20_000)
+    expect(await press(-1, 3)).toEqual(story.toReversed())
+  },
+)
+
+test('one press returns to an election whose records the page does not have', { tags: 'slow' }, async () => {
+  await open(FRESH_SCENARIO, 3_000_000)
+  expect(await press(-1)).toEqual(['isLeader'])
+})
+
+test('messages start moving at once, and take their usual time', async () => {
+  await open()
+  await press(1)
+  const start = run.player.now
+  await stepPlayback(run, 1)
+  const times = await play()
+  expect(times.findIndex((time) => time > start) * FRAME_MS).toBeLessThan(150)
+  expect(new Set(times).size * FRAME_MS).toBeGreaterThan(1000)
+  expect(times.length * FRAME_MS).toBeLessThan(3000)
+  expect(getMoment().transition).toBe(1)
+})
+
+test('a minute of idle time passes within three seconds', async () => {
+  await open({ ...FRESH_SCENARIO, script: [scriptItemAt(60_000, { kind: 'Crash', server: 1 })] }, 500)
+  await stepPlayback(run, 1)
+  await play(3000)
+  expect([isPlaying(), readHeadline()]).toEqual([false, 'isDown'])
+})
+
+test('in an idle cluster, a press plays one round of heartbeats slowly, and the caption says who leads', async () => {
+  await open()
+  expect((await press(1, 4)).slice(2)).toEqual(['isLeader', 'leads'])
+  const before = countEvents()
+  await stepPlayback(run, 1)
+  expect((await play()).length * FRAME_MS).toBeGreaterThan(2000)
+  // The leader's timer fires, and each of four followers gets a heartbeat and answers it.
+  expect(countEvents() - before).toBe(9)
+  expect(getMoment().frame.inFlightMessages).toEqual([])
+})
+
+test('a press during a step finishes it, and starts the next', async () => {
+  await open()
+  await Promise.all([stepPlayback(run, 1), stepPlayback(run, 1), stepPlayback(run, 1)])
+  expect([isPlaying(), readHeadline()]).toEqual([true, 'groupVoted'])
+  await play()
+  expect(readHeadline()).toBe('isLeader')
+})
+
+test('with reduced motion, a step jumps', async () => {
+  reduceMotion()
+  await open()
+  await stepPlayback(run, 1)
+  expect([isPlaying(), readHeadline()]).toEqual([false, 'startsElection'])
+})
+
+test.for([
+  ['a pause', () => pausePlayback(run)],
+  ['an edit', () => requestQuickAction(run, 'send')],
+  ['a seek', () => idleUntil(400)],
+] as const)(
+  '%s during a step leaves the run paused, and Play then goes on for good',
+  async ([, interrupt]) => {
+    await open(FRESH_SCENARIO, 500)
+    await stepPlayback(run, 1)
+    await play(300)
+    await interrupt()
+    await run.player.settled()
+    expect(run.state.getState()).toMatchObject({ playing: false, stepping: null })
+    resumePlayback(run)
+    await play(5000)
+    expect(isPlaying()).toBe(true)
+  },
+)
+
+test('elections that Auto speed summarizes are told one step at a time', async () => {
+  reduceMotion()
+  await open(SCRIPTED_RUNS['one cut link'], 4000)
+  expect(readHeadline()).toBe('deposeEachOther')
+  const headlines = await press(1, 8)
+  expect(headlines).toEqual(expect.arrayContaining(['startsElection', 'isLeader', 'stepsDownForHigherTerm']))
+})
+
+describe('stepping rests in every group for which Auto speed holds, and retraces its rests', () => {
+  const PRESSES = byTestSize({ quick: 20, full: 60 })
+  const RANDOM_RUNS = byTestSize({ quick: 3, full: 60, long: 1000 })
+  const EVERY_NTH_SCENARIO = byTestSize({ quick: 10, full: 1 })
+  const library = SCENARIO_LIBRARY.filter((_, i) => i % EVERY_NTH_SCENARIO === 0)
+  const seeds = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
+
+  test.for([
+    ...library.map(({ id, scenario }) => [id, scenario] as const),
+    ...seeds.map((seed) => [`random run ${seed}`, createRandomRun(seed)] as const),
+  ])('%s', { tags: 'sized' }, async ([, setup]) => {
+    reduceMotion()
+    await open(setup)
+    seekToStart(run)
+    const rests = await listRests(1, PRESSES)
+    const last = rests.at(-1) ?? 0
+
+    const auto = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
+    // If stepping found nothing more, neither may Auto speed.
+    const { eventCount, safety } = auto.frameAt({
+      kind: 'events',
+      eventCount: rests.length < PRESSES ? last + 300 : last,
+    })
+    const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
+    expect([...new Set(rests.flatMap((rest) => auto.schedule.findKeyEventGroup(rest) ?? []))]).toEqual(groups)
+    expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))
+
+    await run.player.seek({ kind: 'events', eventCount: last })
+    expect(await listRests(-1, rests.length)).toEqual([0, ...rests].slice(0, -1).reverse())
+  })
+
+  /** Returns the number of events at each rest, until the run is idle. */
+  async function listRests(direction: 1 | -1, presses: number): Promise<number[]> {
+    const rests: number[] = []
+    while (rests.length < presses) {
+      await stepPlayback(run, direction)
+      if (run.state.getState().stepping === 'heartbeats') break
+      rests.push(countEvents())
+    }
+    return rests
+  }
+})
