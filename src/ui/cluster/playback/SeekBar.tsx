@@ -1,4 +1,5 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
+import type { Episode } from '#analysis/episodes/episode.ts'
 import { isSameScene } from '#content/lessons/lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
@@ -23,12 +24,19 @@ const DRAG_THRESHOLD_PX = 6
  */
 export function SeekBar() {
   const run = useRun()
+  // A selector also runs on each render, and this one reads the whole run. So the scale is the state of a child.
+  const episodes = useThrottledRunState(() => listEpisodes(run))
+  return <ScaledSeekBar episodes={episodes} />
+}
+
+/** Renders whenever the scale changes, which is up to ten times per second once the run fills the bar. */
+function ScaledSeekBar({ episodes }: { readonly episodes: readonly Episode[] }) {
+  const run = useRun()
   const bar = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(bar, { width: 0 })
   const [isPointedAt, setPointedAt] = useState(false)
   const spanMs = useSpan(isPointedAt)
-  const episodes = useThrottledRunState(() => listEpisodes(run))
   useEffect(
     () =>
       onThrottledTick(run, (now) => {

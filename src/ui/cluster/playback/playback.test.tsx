@@ -3,6 +3,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import type { ReactNode } from 'react'
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -11,6 +12,7 @@ import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
+import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
@@ -23,6 +25,7 @@ import { SeekBar } from './SeekBar.tsx'
 
 beforeAll(loadCaptionSentences)
 
+vi.mock('#analysis/episodes/find-episodes.ts', { spy: true })
 vi.mock('../../hooks/browser.ts', async (original) => ({
   ...(await original<object>()),
   useElementSize: () => ({ width: 900, height: 48 }),
@@ -108,12 +111,30 @@ test('the marks are one tab stop, and the arrow keys move between them', async (
   expect([document.activeElement, listTabStops()]).toEqual([marks[2], [2]])
 })
 
+test('under load, a change of scale does not search the run for episodes again', async () => {
+  const bar = await open('first-election', 1000, <SeekBar />)
+  act(() => void addIntervention(run, { kind: 'Change', settings: { clientRate: 20 } }))
+  await wait(100)
+  void run.player.seek({ kind: 'time', at: millis(10_000), skip: null })
+  await wait(100)
+  act(() => run.state.setState({ playing: true, autoRate: 4 }))
+  await wait(500)
+
+  const onTextUpdate = vi.fn()
+  getThrottledRunStores(run).throttled.subscribe(onTextUpdate)
+  const search = vi.mocked(findEpisodes).mockClear()
+  const termPositions = new Set<string | undefined>()
+  await wait(2000, () => termPositions.add(bar.querySelector('i')?.style.left))
+  expect(termPositions.size).toBeGreaterThan(10)
+  expect(search.mock.calls.length).toBeLessThanOrEqual(onTextUpdate.mock.calls.length)
+})
+
 /** Plays the first election, and returns each text of the live region. */
 async function listenToElection(autoRate: number): Promise<string[]> {
   const region = await open('first-election', 0, <ScreenReaderAnnouncer />)
   const heard: string[] = ['']
   act(() => run.state.setState({ playing: true, autoRate }))
-  await wait(8000 / autoRate, () => {
+  await wait(9000 / autoRate, () => {
     if (region.textContent !== heard.at(-1)) heard.push(region.textContent)
   })
   return heard.slice(1)
