@@ -2,12 +2,16 @@
 
 import { greatest, least } from 'd3-array'
 import { micros } from '#core/base/ids.ts'
+import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import type { RestPosition } from '../schedule/playback-steps.ts'
 import type { Run } from './run.ts'
 
-/** If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle. */
-const IDLE_TIMEOUTS = 10
+/**
+ * If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle.
+ * Looking further than necessary would stretch the seek bar.
+ */
+const IDLE_TIMEOUTS = { usual: 10, patient: 100 } as const
 const SMALLEST_WINDOW: LogWindow = { first: 'head', columns: 1 }
 
 /** Orders positions of one run. Between two events, `at` is later than the time of the first. */
@@ -21,9 +25,11 @@ export async function findNextRest(
   isCancelled: () => boolean,
 ): Promise<RestPosition | null> {
   const { frame, scenario } = run.state.getState()
-  const { electionTimeoutMax, latencyMax } = (frame ?? scenario).settings
+  if (frame === null) return null
+  const { electionTimeoutMax, latencyMax } = frame.settings
+  const idleTimeouts = IDLE_TIMEOUTS[canMissHeartbeats(frame) || isAnyoneWaiting(frame) ? 'patient' : 'usual']
   const lastInterventionAt = Math.max(from.at, scenario.script.at(-1)?.at ?? 0)
-  const idleAt = Math.max(run.records.knownTo, lastInterventionAt + IDLE_TIMEOUTS * electionTimeoutMax)
+  const idleAt = Math.max(run.records.knownTo, lastInterventionAt + idleTimeouts * electionTimeoutMax)
   let at = from.at
   let rest: RestPosition | undefined
   for (let stride = Math.max(1, latencyMax); rest !== undefined || at < idleAt; stride *= 2) {
@@ -43,6 +49,17 @@ export async function findNextRest(
   }
   return null
 }
+
+/** Whether a follower of a healthy leader may time out by chance, after any length of quiet. */
+const canMissHeartbeats = ({ settings, links, servers }: Frame): boolean =>
+  settings.loss > 0 ||
+  links.length > 0 ||
+  settings.heartbeatInterval + getLongestLatency(settings) > settings.electionTimeoutMin ||
+  new Set(servers.map(({ clockRate }) => clockRate)).size > 1
+
+/** Whether a client or a disk is waiting, which can last for many election timeouts. */
+const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
+  clients.some(({ open }) => open.length > 0) || servers.some(({ stalledUntil }) => stalledUntil !== null)
 
 /** Returns the last rest before a position, or else the start of the run. */
 export async function findPreviousRest(run: Run, from: RestPosition): Promise<RestPosition> {

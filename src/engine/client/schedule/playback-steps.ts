@@ -50,6 +50,20 @@ export class PlaybackStepRecorder {
     this.restTravelMs = travelMs
   }
 
+  /**
+   * Moves the rest of a split vote to an event that is not a key event, if a candidate counts a reply in it. The vote is
+   * split once all votes are cast, but the candidates' tallies show that only when they have arrived.
+   */
+  awaitTally(facts: readonly FactRecord[]): void {
+    const latest = this.steps.at(-1)
+    if (latest?.topic !== 'splitVote') return
+    const reply = facts.find(
+      ({ fact }) => (fact.kind === 'VoteCounted' || fact.kind === 'VoteDenied') && fact.term === latest.term,
+    )
+    if (reply)
+      this.steps[this.steps.length - 1] = { ...latest, rest: { at: reply.at, eventCount: reply.event + 1 } }
+  }
+
   /** Forgets the steps that ended before the event with this index. */
   dropBefore(event: number): void {
     this.steps.splice(

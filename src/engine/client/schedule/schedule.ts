@@ -190,7 +190,7 @@ export class PlaybackSchedule {
   /** Reads all the facts of one event. */
   private readFacts(facts: FactRecord[]): void {
     const subject = findKeyEventSubject(facts)
-    if (subject === null) return
+    if (subject === null) return this.stepRecorder.awaitTally(facts)
     const { event, at } = facts[0] as FactRecord
     this.travelTo(at)
     for (const { fact } of facts) {

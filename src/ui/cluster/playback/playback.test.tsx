@@ -17,11 +17,13 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention } from '#services/actions/edit.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { EventCaption } from '../caption/EventCaption.tsx'
 import { ScreenReaderAnnouncer } from '../caption/ScreenReaderAnnouncer.tsx'
 import { loadCaptionSentences } from '../caption/use-caption.ts'
 import { SeekBar } from './SeekBar.tsx'
+import { StepButton } from './StepButton.tsx'
 
 beforeAll(loadCaptionSentences)
 
@@ -187,4 +189,40 @@ test('opening a later moment never shows the caption of the start', async () => 
   await wait(200, read)
   expect(headlines).not.toContain(opening)
   expect(container.querySelector('b')?.textContent).toBeTruthy()
+})
+
+test.for([
+  { hasDebugger: false, shiftKey: false, name: 'Step forward', isStep: true },
+  { hasDebugger: false, shiftKey: true, name: 'Step forward', isStep: false },
+  { hasDebugger: true, shiftKey: false, name: 'Next event', isStep: false },
+  { hasDebugger: true, shiftKey: true, name: 'Next event', isStep: true },
+])(
+  '› is named $name, and plays a step: $isStep (Shift: $shiftKey)',
+  async ({ hasDebugger, shiftKey, name, isStep }) => {
+    await open(
+      'split-vote',
+      0,
+      <DebuggerOpenContext value={hasDebugger}>
+        <StepButton direction={1} />
+      </DebuggerOpenContext>,
+    )
+    fireEvent.click(screen.getByRole('button', { name }), { shiftKey })
+    await wait(200)
+    expect(run.state.getState()).toMatchObject({ playing: isStep, frame: { eventCount: isStep ? 0 : 1 } })
+  },
+)
+
+test('a screen reader hears the caption of a step once, when it rests', async () => {
+  const container = await open(
+    'split-vote',
+    0,
+    <>
+      <StepButton direction={1} />
+      <ScreenReaderAnnouncer />
+    </>,
+  )
+  const heard = new Set<string>()
+  fireEvent.click(screen.getByRole('button'))
+  await wait(6000, () => heard.add(container.querySelector('[aria-live]')?.textContent ?? ''))
+  expect([...heard]).toEqual(['', expect.stringContaining('S2, S4 and S5')])
 })

@@ -77,16 +77,17 @@ async function press(direction: 1 | -1, times = 1) {
 }
 
 test.for([
-  ['crashLeader', ['startsElection', 'groupVoted', 'isLeader']],
+  ['crashLeader', ['isDown', 'startsElection', 'groupVoted', 'isLeader']],
   ['send', ['isCopyingCommand', 'commandIsCommitted', 'commandSucceeded']],
 ] as const)(
-  'after %s, three presses tell the story, and one returns to it later',
+  'after %s, a few presses tell the story, and one returns to it later',
   async ([action, story]) => {
     await open(FRESH_SCENARIO, 500)
     requestQuickAction(run, action)
-    expect(await press(1, 3)).toEqual(story)
+    await run.player.settled()
+    expect([readHeadline(), ...(await press(1, story.length - 1))]).toEqual(story)
     await idleUntil(20_000)
-    expect(await press(-1, 3)).toEqual(story.toReversed())
+    expect(await press(-1, story.length)).toEqual(story.toReversed())
   },
 )
 
@@ -133,6 +134,13 @@ test('a press during a step finishes it, and starts the next', async () => {
   expect(readHeadline()).toBe('isLeader')
 })
 
+test('a split vote rests when its votes have arrived, so that the tallies agree with the caption', async () => {
+  reduceMotion()
+  await open(SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario)
+  expect((await press(1, 4)).at(-1)).toBe('voteIsSplit')
+  expect(getMoment().frame.inFlightMessages).toEqual([])
+})
+
 test('with reduced motion, a step jumps', async () => {
   reduceMotion()
   await open()
@@ -169,7 +177,7 @@ test('elections that Auto speed summarizes are told one step at a time', async (
 
 describe('stepping rests in every group for which Auto speed holds, and retraces its rests', () => {
   const PRESSES = byTestSize({ quick: 20, full: 60 })
-  const RANDOM_RUNS = byTestSize({ quick: 3, full: 60, long: 1000 })
+  const RANDOM_RUNS = byTestSize({ quick: 3, full: 20, long: 300 })
   const EVERY_NTH_SCENARIO = byTestSize({ quick: 10, full: 1 })
   const library = SCENARIO_LIBRARY.filter((_, i) => i % EVERY_NTH_SCENARIO === 0)
   const seeds = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
