@@ -5,6 +5,7 @@ import { estimateLabelWidth } from './geometry.ts'
 
 const SIZES = [
   { width: 68, height: 48 },
+  { width: 37, height: 60 },
   { width: 40, height: 28 },
   { width: 44, height: 18 },
   { width: 21, height: 12 },
@@ -32,6 +33,20 @@ test.for(SIZES)(
     }
   },
 )
+
+test.for([
+  { width: 100, height: 45, lines: ['balance←1000'] },
+  { width: 68, height: 45, lines: ['balance', '←1000'] },
+  { width: 32, height: 45, lines: ['ba…←', '1000'] },
+  { width: 60, height: 28, lines: ['balance←…'] },
+])('a cell of $width × $height writes a long command as $lines', ({ lines, ...size }) => {
+  const { container } = render(
+    <svg aria-hidden="true">
+      <EntryGlyph look="stored" term={1} label="balance←1000" minFontSize={10} {...size} />
+    </svg>,
+  )
+  expect([...container.querySelectorAll('.entry-label')].map((text) => text.textContent)).toEqual(lines)
+})
 
 test('a term that is too long for its cell leaves an ellipsis', () => {
   const { container } = render(

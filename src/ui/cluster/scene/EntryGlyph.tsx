@@ -32,7 +32,7 @@ export type EntryLook =
 interface Props extends Size {
   readonly look: EntryLook
   readonly term: number
-  /** The command, such as `x←3`. It is shortened to fit. If it is empty or there is no room, only the term is shown. */
+  /** The command, such as `x←3`. It is wrapped or shortened to fit. If it is empty or there is no room, only the term is shown. */
   readonly label: string
   /** False leaves out the term, if there is a command to show instead. */
   readonly hasTerm?: boolean
@@ -85,6 +85,8 @@ const VERTICAL_PADDING_PX = { oneLine: 3, twoLines: 5 } as const
 const TERM_SPACING = { indentShare: 0.1, leftPx: 1, rightPx: 3, topPx: 1.5 } as const
 /** The baseline of a command below the term, as a share of the entry's height. */
 const LOWER_BASELINE_SHARE = 0.84
+/** The distance between the baselines of a wrapped command. */
+const LINE_HEIGHT_EM = 1.05
 /** A command is not shortened to less than this width, in ems, below or beside the term. */
 const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 /** A command grows until it fills this share of the width that it has. */
@@ -126,7 +128,9 @@ function drawTermAlone(props: Props) {
 function drawTermAndLabel({ term, label, width, height, minFontSize }: Props) {
   if (label === '' || height < minFontSize + VERTICAL_PADDING_PX.oneLine) return null
   const termText = formatEntryTerm(term)
-  const termSize = Math.max(minFontSize, FONT_SHARE.term * height)
+  // The text of a narrow entry is no larger than that of a square one.
+  const side = Math.min(width, height)
+  const termSize = Math.max(minFontSize, FONT_SHARE.term * side)
   const { indentShare, leftPx, rightPx, topPx } = TERM_SPACING
   const termWidth = estimateLabelWidth(termText, termSize) + indentShare * height + (leftPx + rightPx)
 
@@ -136,26 +140,46 @@ function drawTermAndLabel({ term, label, width, height, minFontSize }: Props) {
     ? {
         left: MARGIN_PX.label,
         minWidthEm: MIN_LABEL_WIDTH_EM.below,
-        maxSize: Math.min(FONT_SHARE.labelBelow * height, heightBelow),
+        maxSize: Math.min(FONT_SHARE.labelBelow * side, heightBelow),
       }
     : { left: termWidth, minWidthEm: MIN_LABEL_WIDTH_EM.beside, maxSize: FONT_SHARE.labelBeside * height }
   const room = width - left - MARGIN_PX.label
   if (room < Math.min(estimateLabelWidth(label, 1), minWidthEm) * minFontSize) return null
 
-  const fitted = truncateLabel(label, minFontSize, room)
-  const size = clamp((MAX_LABEL_FILL * room) / estimateLabelWidth(fitted, 1), minFontSize, maxSize)
+  const maxWrappedSize = (LOWER_BASELINE_SHARE * height - termSize - topPx) / (2 * LINE_HEIGHT_EM)
+  const lines = maxWrappedSize >= minFontSize ? wrapLabel(label, minFontSize, room) : [label]
+  const [first = '', second] = lines.map((line) => truncateLabel(line, minFontSize, room))
+  const widthEm = Math.max(estimateLabelWidth(first, 1), estimateLabelWidth(second ?? '', 1))
+  const size = clamp(
+    (MAX_LABEL_FILL * room) / widthEm,
+    minFontSize,
+    second ? Math.min(maxSize, maxWrappedSize) : maxSize,
+  )
   const termY = isStacked ? termSize + topPx : centeredBaseline(height / 2, termSize)
   const labelY = isStacked ? LOWER_BASELINE_SHARE * height : centeredBaseline(height / 2, size)
+  const drawLine = (text: string, y: number) => (
+    <text className="entry-label" x={left + room / 2} y={y} fontSize={size}>
+      {text}
+    </text>
+  )
   return (
     <>
       <text className="entry-term" x={indentShare * height + leftPx} y={termY} fontSize={termSize}>
         {termText}
       </text>
-      <text className="entry-label" x={left + room / 2} y={labelY} fontSize={size}>
-        {fitted}
-      </text>
+      {second && drawLine(first, labelY - LINE_HEIGHT_EM * size)}
+      {drawLine(second ?? first, labelY)}
     </>
   )
+}
+
+/** Breaks a write that is wider than `maxWidth` pixels at its arrow, which stays with the value if it fits there. */
+function wrapLabel(label: string, fontSize: number, maxWidth: number): string[] {
+  const fits = (text: string) => estimateLabelWidth(text, fontSize) <= maxWidth
+  const [, key, value] = /^(.+?)←(.+)$/.exec(label) ?? []
+  if (key === undefined || value === undefined || fits(label)) return [label]
+  if (fits(`←${value}`)) return [key, `←${value}`]
+  return [`${truncateLabel(key, fontSize, maxWidth - estimateLabelWidth('←', fontSize))}←`, value]
 }
 
 /** Draws one line of text in the middle of an entry, or an ellipsis if it is too wide to be read. `share` is its share of the height. */

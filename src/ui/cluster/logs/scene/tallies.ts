@@ -141,7 +141,7 @@ const GROUP_GAP_EM = 1.5
 /** The room that a long label needs, in ems. */
 const LABEL_ROOM_EM = 20
 /** The longest command that a label repeats, in ems. */
-const MAX_NAME_EM = 5
+const MAX_NAME_EM = 8
 /** The distance between the dots of a single tally and of each of a pair, in ems. */
 const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
 /** How far the shading of a column reaches above the middle of its index, in ems. */
