@@ -11,7 +11,11 @@ import type { Repair } from './repairs.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
 
 /** The distance between columns, in ems: at most, and at least for commands and for terms alone. */
-const PITCH_EM = { max: 6, maxOnSlide: 4.6, commands: 3.8, terms: 1.75, termsOnSlide: 2.4 } as const
+const PITCH_EM = { max: 6, maxOnSlide: 4.6, commands: 3.8, terms: 1.75, roomyTerms: 2.4 } as const
+/** The least distance between columns whose rows are so low that a command is beside its term, in ems of small text. */
+const ONE_LINE_PITCH_EM = 4.3
+/** Commands shrink to small text, as far as it takes to show this many columns. */
+const WANTED_CAPACITY = 12
 /** Cells that are narrower than this, in ems, show only their term. */
 const MIN_LABELED_WIDTH_EM = 3.1
 /** The space between two cells of a row: as a fraction of a column, and at least. */
@@ -72,6 +76,9 @@ interface Inputs {
   readonly repairs: readonly Repair[]
   readonly options: LogsSceneOptions
   readonly fontSize: number
+  readonly minFontSize: number
+  /** Whether the rows are high enough to write a command below its term. */
+  readonly hasTwoLines: boolean
 }
 
 /** Lays out the columns. They narrow as the logs grow, and scroll once commands would no longer fit. */
@@ -82,23 +89,22 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
   const panes = divideWidth(inputs, planned ?? Infinity)
   const width = panes.right - panes.left
-  const capacity = chooseCapacity(inputs, width, planned)
-  // Without a plan, empty columns at the end leave room for the next entries.
+  const { capacity, labelSize } = chooseCapacity(inputs, width, planned)
+  // Without a plan, empty columns at the end leave room for the next entries, until the entries need them.
   const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
-  const needed = planned === undefined ? longest + spare : longest
   const visible = Math.min(
     capacity,
-    planned ?? Math.max(needed, Math.round(width / (PITCH_EM.max * fontSize))),
+    planned ?? Math.max(longest + spare, Math.round(width / (PITCH_EM.max * fontSize))),
   )
   const pitch = width / visible
-  const cellWidth = pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
-  const maxOffset = Math.max(0, needed - capacity)
-  const offset = clamp(chooseOffset(inputs, { maxOffset, longest, visible }), 0, maxOffset)
+  const cellWidth = measureCellWidth(pitch)
+  const maxOffset = Math.max(0, longest - capacity)
+  const offset = clamp(chooseOffset(inputs, { maxOffset, visible }), 0, maxOffset)
   return {
     ...panes,
     pitch,
     cellWidth,
-    hasLabels: cellWidth >= MIN_LABELED_WIDTH_EM * fontSize,
+    hasLabels: cellWidth >= MIN_LABELED_WIDTH_EM * labelSize,
     offset,
     maxOffset,
     visible,
@@ -110,17 +116,36 @@ export function layOutColumns(inputs: Inputs): LogColumns {
 /**
  * Returns the most columns to show in `width` pixels. That is as many as fit with their commands, or more if showing
  * only terms lets the initial logs and one more entry, or a slide's planned logs, fit without scrolling.
+ * `labelSize` is the smallest font size at which commands are worth showing.
  */
-function chooseCapacity({ options, fontSize }: Inputs, width: number, plannedLength = 0): number {
-  const countFitting = (pitchEm: number) => Math.max(MIN_CAPACITY, Math.floor(width / (pitchEm * fontSize)))
+function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
+  const { options, fontSize, minFontSize } = inputs
   const { initialLength = 0 } = options
   const wholeLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
-  const unscrolledLength = [wholeLength, initialLength].find(
-    (length) => length < countFitting(PITCH_EM.terms),
-  )
-  const withCommands = countFitting(PITCH_EM.commands)
-  return unscrolledLength === undefined ? withCommands : Math.max(withCommands, unscrolledLength + 1)
+  const withTerms = countColumns(width, PITCH_EM.terms * fontSize)
+  const unscrolledLength = [wholeLength, initialLength].find((length) => length < withTerms) ?? 0
+  const withCommands = countCommandColumns(inputs, width)
+  if (unscrolledLength < withCommands) return { capacity: withCommands, labelSize: minFontSize }
+  // Cells that have already lost their commands narrow further, while a configuration's mark still fits.
+  const hasLabels = measureCellWidth(width / (unscrolledLength + 1)) >= MIN_LABELED_WIDTH_EM * fontSize
+  const narrowed = hasLabels ? 0 : countColumns(width, PITCH_EM.roomyTerms * fontSize)
+  return { capacity: Math.max(unscrolledLength + 1, narrowed), labelSize: fontSize }
 }
+
+const measureCellWidth = (pitch: number): number => pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
+
+/** Returns how many columns fit into `width` pixels with legible commands. */
+function countCommandColumns({ options, fontSize, minFontSize, hasTwoLines }: Inputs, width: number): number {
+  const ordinary = countColumns(width, PITCH_EM.commands * fontSize)
+  if (isSlide(options)) return ordinary
+  const shrunk = countColumns(width, (hasTwoLines ? PITCH_EM.commands : ONE_LINE_PITCH_EM) * minFontSize)
+  // A lesson's commands are short, so they need no wider columns in low rows.
+  if (options.plannedLength !== undefined && shrunk < ordinary) return ordinary
+  return Math.min(shrunk, Math.max(ordinary, WANTED_CAPACITY))
+}
+
+const countColumns = (width: number, pitch: number): number =>
+  Math.max(MIN_CAPACITY, Math.floor(width / pitch))
 
 /** Returns the width that the picture needs to show logs of a given length at their largest, in ems. */
 export function measurePlannedWidthEm(length: number): number {
@@ -135,7 +160,7 @@ export function measureSlideWidthEm(options: LogsSceneOptions): number {
   const { margin, afterName } = SPACING_EM.narrow
   const name = omits(options, 'ring') ? DISC_EM.name + DISC_EM.afterName : NAME_EM.usual + afterName
   const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.plannedEm
-  const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.termsOnSlide
+  const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.roomyTerms
   return 2 * (margin + SLACK_EM.slide) + name + length * pitch + machine
 }
 
@@ -205,9 +230,15 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
       const beyond = (fact.removed.at(-1)?.index ?? 0) - longest
       if (beyond > 0) erasedLength = Math.max(erasedLength, longest + beyond * keepColumns(timing, record))
     } else if (isLeaderAppend(fact) && fact.index >= longest - 1)
-      lengths[fact.server - 1] = (lengths[fact.server - 1] ?? 0) - 1 + timing.easeAfter(record)
+      lengths[fact.server - 1] = (lengths[fact.server - 1] ?? 0) - 1 + openColumn(timing, record, fact.index)
   }
   return Math.max(erasedLength, longest - 1, ...lengths)
+}
+
+/** A new entry's column opens gradually. No time passes in a pause, so it does not wait if the entry is the subject. */
+function openColumn(timing: SceneTiming, record: FactRecord, index: number): number {
+  const isSubject = timing.subject.entries.some((entry) => entry.index === index)
+  return Math.max(timing.easeAfter(record), isSubject ? timing.transitionOf(record) : 0)
 }
 
 /** The columns of erased entries close only after the entries have faded. */
@@ -219,15 +250,14 @@ function keepColumns(timing: SceneTiming, record: FactRecord): number {
 /** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
 function chooseOffset(
   { repairs, options, timing }: Inputs,
-  { maxOffset, longest, visible }: Record<'maxOffset' | 'longest' | 'visible', number>,
+  { maxOffset, visible }: Record<'maxOffset' | 'visible', number>,
 ): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const columnsUpToRepair = visible >= MANY_COLUMNS ? 3 : 2
   let offset = maxOffset
-  // A repair has no use for the empty columns at the end.
   for (const { focus, index } of repairs)
-    offset -= focus * (maxOffset - clamp(index - columnsUpToRepair, 0, longest - visible))
+    offset -= focus * (maxOffset - clamp(index - columnsUpToRepair, 0, maxOffset))
   const indexes = timing.subject.entries.map(({ index }) => index)
   // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.
   const isPartlyShown = indexes.some((index) => index > offset && index <= offset + visible)

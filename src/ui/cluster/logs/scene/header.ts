@@ -4,20 +4,22 @@ import { range } from 'd3-array'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
+import { boxesOverlap, clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import type { LogsLayout } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { matchIndexMarker, nextIndexMarker } from './row-marks.ts'
 import type { LogRow } from './rows.ts'
-import type { TextShape } from './shapes.ts'
-import { boxAt, fitTextIn, rectShape, type Shape, textShape } from './shapes.ts'
+import type { Anchor, TextShape } from './shapes.ts'
+import { boxAt, fitText, fitTextIn, rectShape, type Shape, textShape } from './shapes.ts'
 
 const TITLE_EM = 1.1
 /** In ems: the legend's greatest font size, the pane that it needs, a marker, and the gaps after a symbol and a label. */
 const LEGEND = { maxFontSize: 0.9, paneWidth: 40, marker: 0.6, symbolGap: 0.2, labelGap: 0.7 } as const
 /** The least space between two indexes. */
 const INDEX_GAP_EM = 0.2
+/** The least space between an index and a count of hidden entries. */
+const COUNT_GAP_EM = 0.6
 
 /** The heading of a column of entries. */
 export interface IndexHeading {
@@ -55,9 +57,52 @@ export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[
   return [title, ...buildLegend(layout, rows, { x, y }), ...buildHeadings(layout)]
 }
 
+/** The count of earlier entries takes the place of the heading “index”. */
 function buildHeadings(layout: LogsLayout): TextShape[] {
+  const names = buildColumnNames(layout)
+  const end = names.find(({ box }) => box.x >= layout.columns.right)?.box.x ?? layout.options.width
+  const counts = [...buildEarlierCount(layout), ...buildLaterCount(layout, end)]
+  return [...names.filter(({ box }) => !counts.some((count) => boxesOverlap(count.box, box))), ...counts]
+}
+
+/** Says how many entries are scrolled out on the left. An exported picture has no scrollbar to show that. */
+function buildEarlierCount(layout: LogsLayout): TextShape[] {
+  const { start, left, first } = layout.columns
+  const count = first - 1
+  if (count === 0) return []
+  const texts = [t('« {count} more', { count }), `« +${count}`, '«']
+  return fitCount(layout, texts, anchorBeforeIndexes(layout), left + measureIndexInset(layout) - start)
+}
+
+/** Says how many entries are scrolled out on the right, apart from a new one that is scrolling in. It stays left of `end`. */
+function buildLaterCount(layout: LogsLayout, end: number): TextShape[] {
+  const { columns, frame, headingY: y } = layout
+  const { right, last, pitch, cellWidth, offset, maxOffset } = columns
+  const count = Math.max(...frame.servers.map(({ lastIndex }) => lastIndex)) - last
+  if (count <= 0 || offset === maxOffset) return []
+  const texts = [t('{count} more »', { count }), `+${count} »`, `+${count}`, '»']
+  const x = right - (pitch - cellWidth) - measureIndexInset(layout)
+  return fitCount(layout, texts, { x, y, align: 'left' }, end - x - 1)
+}
+
+const fitCount = ({ minFontSize }: LogsLayout, texts: readonly string[], anchor: Anchor, maxWidth: number) =>
+  fitText(texts, anchor, { fontSize: minFontSize, minFontSize, maxWidth, style: 'title' })
+
+/** Returns how far a count may reach over a column without crowding its index. */
+function measureIndexInset({ columns, fontSize }: LogsLayout): number {
+  const indexWidth = estimateLabelWidth(String(displayIndex(columns.last)), fontSize)
+  return (columns.cellWidth - indexWidth) / 2 - COUNT_GAP_EM * fontSize
+}
+
+/** Without the ring, the place above the names is taken by the first disc's crown. */
+const anchorBeforeIndexes = ({ columns, options, fontSize, headingY: y }: LogsLayout): Anchor =>
+  omits(options, 'ring')
+    ? { x: columns.left - fontSize / 2, y, align: 'right' }
+    : { x: columns.start, y, align: 'left' }
+
+function buildColumnNames(layout: LogsLayout): TextShape[] {
   const { columns, frame, headingY: y, fontSize, minFontSize } = layout
-  const { start, left, right, machines } = columns
+  const { left, right, machines } = columns
   const isSingle = frame.servers.length === 1
   const place = (texts: readonly string[], x: number, width: number) =>
     fitTextIn(
@@ -65,14 +110,7 @@ function buildHeadings(layout: LogsLayout): TextShape[] {
       { x, y: y - fontSize / 2, width, height: fontSize },
       { fontSize, minFontSize, style: 'note' },
     )
-  const index = textShape(
-    t('index'),
-    // A crown above the first disc would be in its way.
-    omits(layout.options, 'ring')
-      ? { x: left - fontSize / 2, y, align: 'right' }
-      : { x: start, y, align: 'left' },
-    { fontSize: minFontSize, style: 'note' },
-  )
+  const index = textShape(t('index'), anchorBeforeIndexes(layout), { fontSize: minFontSize, style: 'note' })
   const logHeading = hasNumbers(layout.options)
     ? [index].filter(({ box }) => rightOf(box) <= left)
     : place([isSingle ? t('Log') : t('Logs')], left, right - left - (columns.pitch - columns.cellWidth))

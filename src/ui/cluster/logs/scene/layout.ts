@@ -96,7 +96,6 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const [gapsInRows, maxRowEm] = isSlide(options)
     ? [SLIDE.gap * rowCount, SLIDE.maxRowEm]
     : [measureGaps(rowCount), ROW_EM.max]
-  const columns = layOutColumns({ frame, timing, repairs, options, fontSize })
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
   const height = Math.min(
@@ -107,9 +106,12 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const headingTop = top + lines.title * fontSize
   const rowsTop = headingTop + lines.heading * fontSize
   const tallyTop = top + height - lines.tally * fontSize
+  const twoLineHeight = 2 * minFontSize + TWO_LINE_PADDING_PX
+  const hasTwoLines = tallyTop - rowsTop >= rowCount * twoLineHeight
+  const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
   const rowHeights = {
     min: ROW_EM.oneLine * fontSize,
-    readable: columns.hasLabels ? 2 * minFontSize + TWO_LINE_PADDING_PX : 2 * fontSize,
+    readable: columns.hasLabels ? twoLineHeight : 2 * fontSize,
   }
   return {
     frame,

@@ -147,8 +147,13 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   const centerAt = (index: number) => centerOf(cellBox(layout, { y: below.y + 1, height }, index))
   const next = findNextIndexPosition(layout, peer)
   const style = frame.settings.pipeline > 0 && peer.mode === 'probe' ? 'probing' : 'next'
+  // When the logs fill every column, the index after the last one is marked at the edge.
+  const { x, y } = centerAt(next)
   return [
-    { ...nextIndexMarker(centerAt(next), height, style), opacity: columnOpacity(columns, next) },
+    {
+      ...nextIndexMarker({ x: Math.min(x, columns.right), y }, height, style),
+      opacity: Math.max(columnOpacity(columns, next), columnOpacity(columns, next - 1)),
+    },
     {
       ...matchIndexMarker(centerAt(peer.matchIndex), height),
       opacity: columnOpacity(columns, peer.matchIndex),

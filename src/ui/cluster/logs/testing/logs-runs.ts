@@ -4,6 +4,12 @@ import { dequal } from 'dequal'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  expireElectionTimer,
+  scriptItemAtMs,
+} from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'
@@ -62,6 +68,16 @@ export const editedRun = (seed: number): NamedRun => ({
   scenario: createEditedScenario(seed),
 })
 
+/** Returns a run whose logs grow to `length` entries: `x←1`, `x←2` and so on. */
+export function growingRun(length: number, servers = 5): NamedRun {
+  const writes = Array.from({ length }, (_, i) =>
+    scriptItemAtMs(100 * (i + 1), clientRequest(1, buildPutCommand('x', String(i + 1)))),
+  )
+  const script = [scriptItemAtMs(1, expireElectionTimer(1)), ...writes]
+  const settings = { ...DEFAULT_SCENARIO.settings, noOp: false }
+  return { name: `${length} entries`, scenario: { ...DEFAULT_SCENARIO, servers, settings, script } }
+}
+
 /** The log window that the page asks for. */
 export const PAGE_LOG_WINDOW = { first: 'head', columns: 48 } as const
 
@@ -70,6 +86,9 @@ export function playRun({ scenario }: NamedRun, stepMs: number): Generator<Playb
   const until = Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(500)
   return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW })
 }
+
+/** Returns a moment shortly after a run's script has ended. */
+export const playToEnd = (run: NamedRun) => [...playRun(run, 1000)].at(-1) as PlaybackMoment
 
 /** Builds the scene of a run's moment, by default at its size on a laptop. */
 export function buildRunScene(
