@@ -30,7 +30,8 @@ export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 const MARGIN_PX = 16
 /** Width of the ring or the logs when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
-const SIDE_BY_SIDE_WIDTHS_PX = { ring: 460, logs: 620 }
+/** The logs have room for a dozen commands. */
+const SIDE_BY_SIDE_WIDTHS_PX = { ring: 460, logs: 832 }
 /** Exports end up on slides, where they are seen from afar or scaled down. */
 const MIN_FONT_SIZE_PX = 12
 

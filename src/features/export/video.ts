@@ -21,7 +21,7 @@ export interface VideoExportOptions extends VideoRange {
 }
 
 /** Output width in pixels. GIFs are narrower because they compress much worse. */
-const OUTPUT_WIDTH_PX = { video: 1440, gif: 960 } as const
+const OUTPUT_WIDTH_PX = { video: 1440, gif: 1120 } as const
 
 interface RenderJob {
   /** The canvas on which each video frame is drawn before it is encoded. */
