@@ -19,6 +19,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
+  settled,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -27,6 +28,7 @@ test.use({ viewport: { width: 1366, height: 650 } })
 
 const toolbar = (page: Page, name: string) => actionBar(page).getByRole('toolbar', { name })
 const site = (page: Page, name: string) => ringPane(page).getByRole('button', { name: `Site ${name}` })
+const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
 const cutLinks = (page: Page) => ringPane(page).locator('.link.cut')
 
 async function serverCenter(page: Page, id: number) {
@@ -46,7 +48,7 @@ async function pointOnLink(page: Page, from: number, to: number, fraction = 0.5)
 const quiet = await scenarioLinkAt(DEFAULT_SCENARIO, 50)
 
 test.describe('links', () => {
-  test('six clicks leave five servers connected only through a hub', async ({ page }) => {
+  test('six cuts leave five servers connected only through a hub', async ({ page }) => {
     await openApp(page, quiet)
     const clicks = [
       [2, 3],
@@ -58,7 +60,9 @@ test.describe('links', () => {
     ] as const
     for (const [i, [from, to]] of clicks.entries()) {
       await page.mouse.click(...(await pointOnLink(page, from, to)))
-      await expect(toolbar(page, `Link between S${from} and S${to}`)).toBeVisible()
+      await toolbar(page, `Link between S${from} and S${to}`)
+        .getByRole('button', { name: 'Cut both' })
+        .click()
       await expect(cutLinks(page)).toHaveCount(i + 1)
     }
     // The hub still joins all servers, so there are no sides to label.
@@ -69,14 +73,20 @@ test.describe('links', () => {
     await openApp(page, quiet)
     const point = await pointOnLink(page, 3, 4)
     await page.mouse.move(...point)
-    await expect(ringPane(page)).toHaveAttribute('title', 'Cut the link between S3 and S4')
+    await expect(ringPane(page)).toHaveAttribute('title', 'Link between S3 and S4')
     await page.mouse.click(...point)
     const actions = toolbar(page, 'Link between S3 and S4')
+    await settled(page)
+    await expect(cutLinks(page)).toHaveCount(0)
+    await actions.getByRole('button', { name: 'Cut both' }).click()
+    await page.mouse.move(...point)
+    for (const highlight of ['.link-selected', '.link-hovered'])
+      await expect(page.locator(highlight)).not.toHaveCSS('stroke-dasharray', 'none')
     await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut both')
     await expectNoAxeViolations(page, 'a selected link', '.ring-pane, .action-bar')
     await actions.getByRole('button', { name: 'Cut S4→S3' }).click()
     await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut S4→S3')
-    await page.mouse.click(...point)
+    await actions.getByRole('button', { name: 'Restore' }).click()
     await expect(actions.getByRole('button', { name: 'Restore' })).toBeDisabled()
     for (const state of [['Cut S4→S3'], ['Cut both'], []]) {
       await press(page, 'Control+z')
@@ -86,7 +96,7 @@ test.describe('links', () => {
     await expect(quickActions(page)).toBeVisible()
   })
 
-  test('a click on the background only deselects, and one near a crossing cuts the nearer link', async ({
+  test('a click on the background only deselects, and one near a crossing selects the nearer link', async ({
     page,
   }) => {
     await openApp(page, quiet)
@@ -119,13 +129,41 @@ test.describe('links', () => {
   })
 })
 
-test.describe('messages', () => {
-  /** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
-  const election: Scenario = {
-    ...scenarioWithServers(3, { latencyMin: millis(20), latencyMax: millis(20) }),
-    script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
-  }
+test('a right-click or the menu key opens the actions of a server or link', async ({ page }) => {
+  await openApp(page, quiet)
+  await serverButton(page, 2).click({ button: 'right' })
+  await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
+  await expectNoAxeViolations(page, 'a context menu', '.menu')
+  await menuItem(page, 'Crash').click()
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
 
+  await page.mouse.click(...(await pointOnLink(page, 3, 4)), { button: 'right' })
+  await menuItem(page, 'Cut both').click()
+  await expect(cutLinks(page)).toHaveCount(1)
+  await page.mouse.click(...(await pointOnLink(page, 3, 4)))
+  await press(page, 'ContextMenu')
+  await menuItem(page, 'Restore').press('Enter')
+  await expect(cutLinks(page)).toHaveCount(0)
+
+  await serverButton(page, 2).press('ContextMenu')
+  await expect(menuItem(page, 'Restart')).toBeFocused()
+  await press(page, 'Enter')
+  await expect(serverButton(page, 2, 'follower')).toBeFocused()
+
+  await serverButton(page, 1).click({ button: 'right' })
+  await menuItem(page, 'More').click()
+  await menuItem(page, 'Cut or restore links').click()
+  await page.getByRole('menuitemcheckbox', { name: 'S1 → S2' }).click()
+  await expect(page.getByRole('menuitemcheckbox', { checked: true })).toHaveCount(1)
+})
+
+/** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
+const election: Scenario = {
+  ...scenarioWithServers(3, { latencyMin: millis(20), latencyMax: millis(20) }),
+  script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
+}
+
+test.describe('messages', () => {
   /** Returns a point on the message halfway from S1 to S2. */
   const pointOnMessage = (page: Page) => pointOnLink(page, 1, 2)
 
@@ -145,6 +183,26 @@ test.describe('messages', () => {
     await toolbar(page, 'Message').getByRole('button', { name: 'Deliver' }).click()
     await expect(serverButton(page, 2, 'voted for S1')).toBeVisible()
     await expect(quickActions(page)).toBeVisible()
+  })
+
+  test('a right-click where a message just was catches it, and it waits for a choice', async ({ page }) => {
+    await page.clock.install({ time: 0 })
+    await openPaused(page, election, 20)
+    await page.mouse.click(...(await pointOnMessage(page)))
+    // The message moves away from its top left corner.
+    const { x = 0, y = 0 } = (await page.locator('.message-selected').boundingBox()) ?? {}
+    await press(page, 'Escape')
+    await page.mouse.move(0, 0)
+    await page.clock.pauseAt(3_600_000)
+    await page.keyboard.press('Space')
+    await page.clock.runFor(240)
+    await page.mouse.click(x + 10, y + 10, { button: 'right' })
+    await page.clock.resume()
+    await expect(page.getByRole('menu', { name: 'S1 → S2 RequestVote' })).toBeVisible()
+    await expectPaused(page)
+    await expect(page.getByRole('menuitem')).toHaveText(['Drop', 'Hold', 'Duplicate', 'Deliver'])
+    await menuItem(page, 'Drop').click()
+    await expect(playbackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
   })
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
@@ -245,13 +303,40 @@ test.describe('on a phone', () => {
     expect(await serverCenter(page, 4)).toEqual(s4)
   })
 
-  test('a tap on a link deselects a server first, and then cuts', async ({ page }) => {
+  test('a long press opens a menu without a contextmenu event, and its release does nothing', async ({
+    page,
+  }) => {
+    await openApp(page, quiet)
+    await page.evaluate(() => addEventListener('contextmenu', (event) => event.stopPropagation(), true))
+    const browser = await page.context().newCDPSession(page)
+    await browser.send('Input.dispatchTouchEvent', {
+      type: 'touchStart',
+      touchPoints: [await serverCenter(page, 2)],
+    })
+    await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
+    await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await settled(page)
+    await expect(serverButton(page, 2, 'follower')).toHaveAttribute('aria-pressed', 'true')
+    await menuItem(page, 'Crash').tap()
+    await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+  })
+
+  test('a message’s title is whole, and its details leave no part of the table in view', async ({ page }) => {
+    await openPaused(page, election, 20)
+    await page.touchscreen.tap(...(await pointOnLink(page, 1, 2)))
+    const title = toolbar(page, 'Message').getByText('S1 → S2 RequestVote')
+    expect(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+    await toolbar(page, 'Message').getByRole('button', { name: 'Details' }).tap()
+    await expect(page.locator('.side-panel')).toBeInViewport({ ratio: 0.99 })
+    await expect(page.locator('.state-tabs')).not.toBeInViewport({ ratio: 0.01 })
+  })
+
+  test('a tap on a link selects it, and its button cuts it', async ({ page }) => {
     await openApp(page, quiet)
     const point = await pointOnLink(page, 3, 4)
     await serverButton(page, 2).tap()
     await page.touchscreen.tap(...point)
-    await expect(quickActions(page)).toBeVisible()
-    await page.touchscreen.tap(...point)
+    await toolbar(page, 'Link').getByRole('button', { name: 'Cut both', pressed: false }).tap()
     await expect(cutLinks(page)).toHaveCount(1)
     expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThanOrEqual(56)
   })

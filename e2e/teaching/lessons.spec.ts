@@ -18,6 +18,7 @@ test('a first-time user is offered a lesson, acts in it, finishes it and is not 
   await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=reached]'))
   await playToNextStep(page)
   await serverButton(page, 1).click()
+  await page.getByRole('button', { name: 'Crash', exact: true }).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
 
   await openLesson(page, id, listLessonSteps(id).length)

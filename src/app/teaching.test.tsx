@@ -203,7 +203,7 @@ describe('a lesson’s score', () => {
 })
 
 describe('the introduction', () => {
-  /** Makes the moves of a goal's solution with one click each, or gives up on an impossible goal. */
+  /** Makes the moves of a goal's solution, or gives up on an impossible goal. */
   async function playGoal({ solution, buttons, isImpossible }: GoalQuestion): Promise<void> {
     await waitFor(() => expect(goalBar().dataset['phase']).toBe('ready'))
     if (isImpossible) {
@@ -215,8 +215,10 @@ describe('the introduction', () => {
       const offered =
         goalBar().querySelectorAll('.goal-action')[buttons.findIndex((other) => dequal(other, act))]
       if (offered !== undefined) await click(offered)
-      else if ('server' in act && act.server !== null) await click(server(act.server))
-      else await clickButton('Heal the network', goalBar())
+      else if ('server' in act && act.server !== null) {
+        await click(server(act.server))
+        await click(goalBar().querySelector('.selection-toolbar .goal-action') ?? expect.unreachable())
+      } else await clickButton('Heal the network', goalBar())
     }
     await playUntilGoalIsReached()
   }
@@ -238,10 +240,12 @@ describe('the introduction', () => {
   test('calls the election of the wrong server a dead end, from which Reset recovers', async () => {
     await renderApp(`#/learn/${INTRODUCTION}/wrong-leader`)
     await click(server(3))
+    await clickButton(/^Time out/, goalBar())
     await playUntil(() => goalBar().textContent.includes(sourceText('goalDeadEnd')))
     await clickButton('Reset', goalBar())
     expect(server(3).ariaLabel).toContain('follower')
     await click(server(2))
+    await clickButton(/^Time out/, goalBar())
     await playUntilGoalIsReached()
   })
 })

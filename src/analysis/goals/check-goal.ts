@@ -43,7 +43,7 @@ export function findGoalProblems(
   const solutions = [question.solution, ...question.alsoSolvedBy]
   const notAllowed = solutions.flatMap((moves, solution) =>
     groupMovesByClick(moves).flatMap(({ acts: [act, reverse] }) => {
-      // A click on a link cannot cut only one direction.
+      // A goal's button for a link cannot cut only one direction.
       const isOneWay = act.kind === 'Cut' && reverse === undefined
       const isAllowed = isMoveAllowed(isOneWay ? { ...question, allow: [] } : question, act)
       return isAllowed ? [] : [{ kind: 'notAllowed', solution, act } as const]

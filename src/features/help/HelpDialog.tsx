@@ -28,15 +28,26 @@ export function HelpDialog() {
   return (
     <DialogFrame title={t('Help')} shape={tab === 'help' ? 'small' : 'wide'} footer={<About />}>
       {isTouchScreen && firstTab === 'help' ? (
-        <RingLegend />
+        <PictureHelp />
       ) : (
         <Tabs name={t('Help')} tabs={HELP_TABS} open={tab} onOpen={setTab}>
-          {tab === 'help' ? <RingLegend /> : <KeyboardShortcuts />}
+          {tab === 'help' ? <PictureHelp /> : <KeyboardShortcuts />}
         </Tabs>
       )}
     </DialogFrame>
   )
 }
+
+const PictureHelp = () => (
+  <>
+    <RingLegend />
+    <p className="help-actions">
+      {t(
+        'Select a server, message or link to see its actions. To open them as a menu, right-click it, or touch and hold it.',
+      )}
+    </p>
+  </>
+)
 
 const About = () => (
   <p className="help-about">

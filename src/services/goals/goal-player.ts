@@ -116,8 +116,8 @@ class GoalPlayer {
 
   /** Stops the clock while the user chooses an action, and checks the attempt whenever playback is paused. */
   private followPlayback(current: GoalStep, eventCount: number): void {
-    const { playing, selection, tool } = this.run.state.getState()
-    const isChoosing = selection !== null || tool !== 'select'
+    const { playing, selection, selectedLink, tool } = this.run.state.getState()
+    const isChoosing = selection !== null || selectedLink !== null || tool !== 'select'
     if (playing && isChoosing) return this.pauseForChoice()
     if (this.isPausedForChoice && !isChoosing) return this.resumeAfterChoice()
     if (!playing) return this.updateOutcome(current, eventCount)

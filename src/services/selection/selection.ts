@@ -6,7 +6,7 @@ import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import type { ClusterDiagramTool, RunState, ServerPair } from '#engine/client/run/state.ts'
-import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
+import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
@@ -40,14 +40,20 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
   if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
 
-/** Cuts a working link in both directions, or restores one that is cut in either, and selects the link. */
-export function toggleAndSelectLink(run: Run, link: ServerPair): void {
-  run.withSettledFrame(({ cuts }) =>
-    setLinkCut(run, link, getLinkCut(cuts, link) === 'none' ? 'both' : 'none'),
-  )
+/** A server, message or link in the picture. */
+export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: ServerPair }
+
+/** Selects a server, message or link, and closes any tool, which would hide its actions. */
+export function selectTarget(run: Run, target: PictureTarget): void {
+  resetRingTool(run)
+  if (target.kind !== 'link') return selectAndOpenSidePanel(run, target)
   setSelection(run, null)
-  run.state.setState({ selectedLink: link })
+  run.state.setState({ selectedLink: target.link })
 }
+
+/** Returns the selected server, message or link, or `null`. */
+export const findSelectedTarget = ({ selection, selectedLink }: RunState): PictureTarget | null =>
+  selection ?? (selectedLink && { kind: 'link', link: selectedLink })
 
 /**
  * Activates or deactivates a pointer tool of the cluster diagram. If a server is selected, the `crash` and
@@ -147,7 +153,7 @@ export function startPickingHighlights(run: Run, onPick: (target: HighlightTarge
   return () => void Object.assign(getHighlightPicker(run), { onPick: null })
 }
 
-/** Whether a click on the picture chooses a step's subject, rather than selecting or cutting something. */
+/** Whether a click on the picture chooses a step's subject, rather than selecting something. */
 export const isPickingHighlights = (run: Run): boolean =>
   getHighlightPicker(run).onPick !== null && run.state.getState().tool === 'select'
 

@@ -48,7 +48,7 @@ const controlSyntax: Syntax<GoalControl | Intervention> = {
   write: (control) => (typeof control === 'string' ? control : interventionSyntax.write(control)),
 }
 
-/** Actions with waits between them. `cut-link S1 S2` and `restore-link S1 S2` act on both directions, as a click does. */
+/** Actions with waits between them. `cut-link S1 S2` and `restore-link S1 S2` act on both directions, as a link's button does. */
 const movesSyntax: Syntax<readonly GoalMove[]> = {
   read(node) {
     const moves: GoalMove[] = []

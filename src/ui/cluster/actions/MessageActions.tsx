@@ -1,11 +1,7 @@
-import { millis } from '#core/base/ids.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
-import { addIntervention } from '#services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
-import { useRun } from '../../hooks/run-context.ts'
-
-const MESSAGE_DELAY = millis(50)
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { listMessageActions } from './target-actions.ts'
 
 interface Props {
   readonly message: MessageId
@@ -14,24 +10,20 @@ interface Props {
 }
 
 /** Buttons that drop, hold, duplicate or deliver an in-flight message. */
-export function MessageActions({ message: { from, to, n, copy }, isOffered = () => true }: Props) {
+export function MessageActions({ message, isOffered = () => true }: Props) {
   const run = useRun()
-  const message: MessageId = { from, to, n, copy }
-  const actions = [
-    [t('Drop'), t('Drop the message'), { kind: 'Drop', message }],
-    [t('Hold'), t('Hold the message for another 50 ms'), { kind: 'Delay', message, by: MESSAGE_DELAY }],
-    [tInContext('message action', 'Duplicate'), t('Send a second copy'), { kind: 'Duplicate', message }],
-    [t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }],
-  ] as const
-  return actions
-    .filter(([, , { kind }]) => isOffered(kind))
-    .map(([label, title, intervention]) => (
+  const frame = useThrottledRunState((state) => state.frame)
+  if (frame === null) return null
+  return listMessageActions(run, frame, message)
+    .filter(({ kind }) => isOffered(kind))
+    .map(({ kind, label, title, disabledReason, onSelect }) => (
       <Button
         key={label}
         variant="quiet"
         title={title}
-        singleClick={intervention.kind === 'Drop' || intervention.kind === 'Deliver'}
-        onClick={() => addIntervention(run, intervention)}
+        singleClick={kind === 'Drop' || kind === 'Deliver'}
+        disabledReason={disabledReason}
+        onClick={onSelect}
       >
         {label}
       </Button>

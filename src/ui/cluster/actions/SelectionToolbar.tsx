@@ -1,28 +1,27 @@
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
-import { t, tInContext } from '#core/i18n/translate.ts'
+import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Site } from '#core/simulation/model/topology.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
-import { getLinkCut, type LinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { listSiteActions } from '#services/actions/sites.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
-import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { showSelectionDetails } from '../panels/show-panel.ts'
 import { MessageActions } from './MessageActions.tsx'
+import { formatFlight, formatLinkName, listLinkActions } from './target-actions.ts'
 
 interface Props {
   /** The toolbar's accessible name. */
   readonly label: string
-  /** Names what is selected. It is truncated if the actions need the room. */
-  readonly title: string
+  /** Names what is selected, unless its actions do. */
+  readonly title?: string
   /** Whether to offer a button that opens the selection in the side panel. */
   readonly hasDetails?: boolean
   readonly children: ReactNode
@@ -33,7 +32,7 @@ export function SelectionToolbar({ label, title, hasDetails = false, children }:
   const run = useRun()
   return (
     <div className="action-row selection-toolbar" role="toolbar" aria-label={label}>
-      <b>{title}</b>
+      {title !== undefined && <b>{title}</b>}
       {children}
       {hasDetails && (
         <Button
@@ -57,10 +56,8 @@ export function SelectionToolbar({ label, title, hasDetails = false, children }:
 /** The actions for an in-flight message. Without a side panel (`hasDetails`), it also has those of features. */
 export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage; hasDetails: boolean }) {
   const { hasProgram } = useRun()
-  const { from, to, kind } = flight.message
-  const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
   return (
-    <SelectionToolbar label={t('Message')} title={title} hasDetails={hasDetails}>
+    <SelectionToolbar label={t('Message')} title={formatFlight(flight)} hasDetails={hasDetails}>
       <MessageActions message={flight.name} />
       {'term' in flight.message && !hasProgram && (
         <CommandButton command="edit.message" variant="quiet">
@@ -101,28 +98,21 @@ export function SiteToolbar({ site }: { site: Site }) {
 /** Buttons that cut the link between two servers in both directions or only one, or restore it. */
 export function LinkToolbar({ link }: { link: ServerPair }) {
   const run = useRun()
-  const current = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link))
-  const [a, b] = [formatNodeName(link[0]), formatNodeName(link[1])]
-  const cuts: readonly (readonly [LinkCut, string])[] = [
-    ['both', t('Cut both')],
-    ['forward', t('Cut {link}', { link: `${a}→${b}` })],
-    ['backward', t('Cut {link}', { link: `${b}→${a}` })],
-  ]
+  const frame = useThrottledRunState((state) => state.frame)
+  const actions = frame === null ? [] : listLinkActions(run, frame, link)
   return (
-    <SelectionToolbar label={t('Link between {a} and {b}', { a, b })} title={`${a}–${b}`}>
-      {cuts.map(([cut, label]) => (
+    <SelectionToolbar label={formatLinkName(link)} title={link.map(formatNodeName).join('–')}>
+      {actions.map(({ cut, label, isCurrent, disabledReason, onSelect }) => (
         <Button
           key={cut}
           variant="quiet"
-          aria-pressed={cut === current}
-          onClick={() => setLinkCut(run, link, cut)}
+          aria-pressed={cut === 'none' ? undefined : isCurrent}
+          disabledReason={cut === 'none' && isCurrent ? t('The link is not cut.') : disabledReason}
+          onClick={onSelect}
         >
           {label}
         </Button>
       ))}
-      <Button variant="quiet" disabled={current === 'none'} onClick={() => setLinkCut(run, link, 'none')}>
-        {tInContext('network link', 'Restore')}
-      </Button>
     </SelectionToolbar>
   )
 }

@@ -1,4 +1,4 @@
-// One action, such as a click on a link, can add several interventions, each with its own event and fact. The event
+// One action, such as cutting a link, can add several interventions, each with its own event and fact. The event
 // list shows them one by one, but a caption has room for only one fact.
 
 import { dequal } from 'dequal'

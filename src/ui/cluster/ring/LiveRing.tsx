@@ -43,7 +43,7 @@ interface Props {
   readonly options: RingOptions
   readonly isLesson: boolean
   readonly sideBySide: SideBySideRingOptions | null
-  /** The link that a click would cut or restore. */
+  /** The link that a click would select. */
   readonly hoveredLink: ServerPair | null
   /** Receives the scene on the screen, for finding what is under the pointer. */
   readonly sceneRef: RefObject<RingScene | null>

@@ -14,18 +14,22 @@ import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { type ListMenuItems, listAllMenuItems } from '../actions/target-actions.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
+import { useRingMenu } from './input/use-ring-menu.tsx'
+import { useRingPointer } from './input/use-ring-pointer.ts'
 import { LiveRing, type SideBySideRingOptions } from './LiveRing.tsx'
 import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
 import { presentationMinFontSize } from './layout/ring-layout.ts'
 import type { RingScene } from './scene/ring-scene.ts'
-import { useRingPointer } from './use-ring-pointer.ts'
 import './ring-pane.css'
 import './seek-progress.css'
 
 interface Props {
   /** Whether the ring is in a lesson, where clicking a server answers a quiz question. */
   readonly isLesson?: boolean
+  /** Lists the context menu's items where the run cannot be edited freely, as in a lesson. By default, there are none. */
+  readonly listAllowedMenuItems?: ListMenuItems
   /** Draws the end of each server's log beside it. Set this where the logs are not shown next to the ring. */
   readonly showsLogs?: boolean
   /** Options for a ring shown beside another for comparison; `null` for a single ring. */
@@ -53,7 +57,13 @@ export function RingPane(props: Props) {
 }
 
 function RingPaneContent(props: Props) {
-  const { isLesson = false, showsLogs = false, sideBySide = null, safetyChip = null } = props
+  const {
+    isLesson = false,
+    showsLogs = false,
+    sideBySide = null,
+    safetyChip = null,
+    listAllowedMenuItems = () => [],
+  } = props
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
@@ -66,9 +76,12 @@ function RingPaneContent(props: Props) {
   const goalAllowsCuts = useLessonState(
     (state) => isLesson && getOpenGoal(state)?.allow.includes('cut-link') === true,
   )
-  const { hoveredLink, handlers } = useRingPointer(scene, {
+  const isEditable = !isLesson && sideBySide?.isEditable !== false && canEditRun(run)
+  const { menu, gesture } = useRingMenu(box, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)
+  const { hoveredLink, findTarget, handlers } = useRingPointer(scene, {
     pausesOnMessage: !isLesson || presenting,
-    canCutLinks: isLesson ? goalAllowsCuts : sideBySide?.isEditable !== false && canEditRun(run),
+    canCutLinks: isEditable || goalAllowsCuts,
+    canPickSites: isEditable,
   })
   return (
     <section
@@ -79,6 +92,15 @@ function RingPaneContent(props: Props) {
       // Receives focus when the focused element is removed.
       tabIndex={-1}
       {...handlers}
+      {...gesture}
+      onPointerDown={(event) => {
+        gesture.onPointerDown(event, findTarget(event))
+        handlers.onPointerDown(event)
+      }}
+      onPointerMove={(event) => {
+        gesture.onPointerMove(event)
+        handlers.onPointerMove(event)
+      }}
     >
       {width > 0 && height > 0 && (
         <LiveRing
@@ -98,6 +120,7 @@ function RingPaneContent(props: Props) {
         />
       </ToastErrorBoundary>
       <SeekProgressOverlay />
+      {menu}
     </section>
   )
 }

@@ -1,10 +1,10 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { buildGoal, buildMoves } from '#analysis/goals/testing/build-goal.ts'
 import type { Lesson, StepDetails } from '#content/lessons/lesson.ts'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import {
@@ -27,11 +27,12 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
-import { applyRingToolToServer } from '#services/selection/selection.ts'
+import { applyRingToolToServer, type PictureTarget, selectTarget } from '#services/selection/selection.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'
+import { listGoalMenuItems } from './goal-actions.ts'
 import { GoalReachedContext } from './goal-reached.ts'
 
 stubAnimationFrames()
@@ -79,13 +80,22 @@ async function renderGoal(
       }
     })
   }
+  const clickServer = (id: number) => perform(() => applyRingToolToServer(run, id))
   await perform(() => {})
   return {
     scene,
     onReached,
     perform,
     click: (name: string) => perform(() => fireEvent.click(screen.getByRole('button', { name }))),
-    clickServer: (id: number) => perform(() => applyRingToolToServer(run, id)),
+    clickServer,
+    /** Selects a server, and presses its first action. */
+    async actOnServer(id: number) {
+      await clickServer(id)
+      const [action = expect.unreachable()] = within(
+        screen.getByRole('toolbar', { name: `S${id}` }),
+      ).getAllByRole('button')
+      await perform(() => fireEvent.click(action))
+    },
   }
 }
 
@@ -102,20 +112,20 @@ const TWO_LEADERS = buildGoal({
 })
 
 test('moves that belong together but were made apart lead to a reset', async () => {
-  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
-  await clickServer(4)
+  const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await actOnServer(4)
   await click('Play')
-  await clickServer(5)
+  await actOnServer(5)
   expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
 })
 
 test('time waits between the moves, any solution counts, and the next step shows the lesson’s own', {
   tags: 'slow',
 }, async () => {
-  const { scene, onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
-  await clickServer(4)
+  const { scene, onReached, perform, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await actOnServer(4)
   expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalFrozen')])
-  await clickServer(5)
+  await actOnServer(5)
   expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
   expect(onReached).toHaveBeenCalledWith(run.state.getState().scenario.script)
   expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
@@ -131,8 +141,8 @@ test('time waits between the moves, any solution counts, and the next step shows
 test('Next plays the solution first, which does not count as reaching the goal', {
   tags: 'slow',
 }, async () => {
-  const { onReached, perform, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
-  await clickServer(4)
+  const { onReached, perform, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  await actOnServer(4)
   await perform(() => revealAnswerOrAdvance(run))
   expect([getLessonState().index, getLessonState().attempt?.phase, listLeaders()]).toEqual([
     0,
@@ -164,12 +174,12 @@ test('Next skips to the end of a solution that is playing, and shows the reply b
 })
 
 test('Play does not run the solution, a failed attempt says so, and Reset starts over', async () => {
-  const { click, clickServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await click('Hint')
   await click('Play')
   expect([run.player.now > millis(300), listLeaders()]).toEqual([true, [3]])
-  await clickServer(1)
-  await clickServer(1)
+  await actOnServer(1)
+  await actOnServer(1)
   expect(getStatus()).toBe(sourceText('goalMoveAtOnce'))
   await click('Reset')
   expect([run.player.now, run.state.getState().scenario.script]).toEqual([millis(300), []])
@@ -185,17 +195,17 @@ test('a named attempt continues after a reload, until it is reset or reaches the
     return renderGoal(TWO_LEADERS, { voteTwice: true }, { attemptName })
   }
   const readAttempt = () => [getLessonState().attempt?.phase, run.state.getState().scenario.script.length]
-  await (await reload()).clickServer(4)
+  await (await reload()).actOnServer(4)
   await reload('bob')
   expect(readAttempt()).toEqual(['ready', 0])
-  const { clickServer } = await reload()
+  const { actOnServer } = await reload()
   expect(readAttempt()).toEqual(['trying', 1])
-  await clickServer(5)
+  await actOnServer(5)
   expect([listLeaders(), getStatus()]).toEqual([[4, 5], sourceText('goalReached')])
 
   const again = await reload()
   expect(readAttempt()).toEqual(['ready', 0])
-  await again.clickServer(4)
+  await again.actOnServer(4)
   await again.click('Reset')
   await reload()
   expect(readAttempt()).toEqual(['ready', 0])
@@ -218,11 +228,11 @@ test('only the allowed actions are offered, and the cluster reacts to each', { t
   expect(getStatus()).toBe(sourceText('goalReached'))
 })
 
-test('a move out of order reminds the user of Reset, and a click on a server sends its only command', {
+test('a move out of order reminds the user of Reset, and a server offers its only command', {
   tags: 'slow',
 }, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
-  const { clickServer } = await renderGoal(
+  const { actOnServer } = await renderGoal(
     buildGoal({
       goal: { happened: [{ kind: 'write-acknowledged', server: null }], down: [1] },
       allow: [],
@@ -230,27 +240,27 @@ test('a move out of order reminds the user of Reset, and a click on a server sen
       solution: buildMoves(crashServer(1), 100, write),
     }),
   )
-  await clickServer(3)
+  await actOnServer(3)
   expect([run.state.getState().frame?.committed, getStatus()]).toEqual([1, sourceText('goalNotYet')])
 })
 
 test('a run that a violation has stopped asks for a reset', { tags: 'slow' }, async () => {
-  const { click, clickServer } = await renderGoal(
+  const { click, actOnServer } = await renderGoal(
     { ...TWO_LEADERS, goal: { terms: { atLeast: 9 } } },
     { voteTwice: true },
   )
-  await clickServer(1)
-  await clickServer(2)
+  await actOnServer(1)
+  await actOnServer(2)
   for (let i = 0; i < 3; i++) await click('Play')
   expect(getStatus()).toBe(sourceText('goalRunEnded'))
 })
 
 test('the first move counts, although it is made at the time of the step', async () => {
   const goal = { happened: [{ kind: 'crashed', server: 1 }] } as const
-  const { clickServer } = await renderGoal(
+  const { actOnServer } = await renderGoal(
     buildGoal({ goal, allow: ['crash'], solution: buildMoves(crashServer(1)) }),
   )
-  await clickServer(1)
+  await actOnServer(1)
   expect([run.player.now, getStatus()]).toEqual([millis(300), sourceText('goalReached')])
 })
 
@@ -306,9 +316,32 @@ test('a crash is no dead end if a button restarts the server', async () => {
 })
 
 test('giving up on an impossible goal leaves the attempt on screen', async () => {
-  const { perform, clickServer } = await renderGoal({ ...TWO_LEADERS, solution: [], isImpossible: true })
-  await clickServer(1)
+  const { perform, actOnServer } = await renderGoal({ ...TWO_LEADERS, solution: [], isImpossible: true })
+  await actOnServer(1)
   await perform(() => revealAnswerOrAdvance(run))
   expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
   expect(run.state.getState().scenario.script.map(({ act }) => act)).toEqual([expireElectionTimer(1)])
 })
+
+const SERVER: PictureTarget = { kind: 'server', server: serverId(1) }
+const LINK: PictureTarget = { kind: 'link', link: [serverId(1), serverId(2)] }
+
+test.each([
+  ['crash', SERVER, LINK, 'Crash', ['Crash']],
+  ['cut-link', LINK, SERVER, 'Cut the link between S1 and S2', ['Cut', 'Cut']],
+] as const)(
+  'if only %s is allowed, selecting makes no move, and the menu offers nothing else',
+  async (control, target, other, label, moves) => {
+    const { perform, click } = await renderGoal(
+      buildGoal({ goal: { down: [2] }, allow: [control], solution: [] }),
+    )
+    const listMoves = () => run.state.getState().scenario.script.map(({ act }) => act.kind)
+    const frame = run.state.getState().frame ?? expect.unreachable()
+    expect(listGoalMenuItems(run, frame, target)).toMatchObject([{ label }])
+    expect(listGoalMenuItems(run, frame, other)).toEqual([])
+    await perform(() => selectTarget(run, target))
+    expect(listMoves()).toEqual([])
+    await click(label)
+    expect(listMoves()).toEqual(moves)
+  },
+)

@@ -1,22 +1,25 @@
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
 import { useEffect, useLayoutEffect } from 'react'
 import { allowsKind } from '#analysis/goals/controls.ts'
-import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import type { GoalAttempt } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { setSelection, toggleRingTool } from '#services/selection/selection.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
 import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
 import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
+import {
+  type Action,
+  formatFlight,
+  formatLinkName,
+  toActionItem,
+} from '../../cluster/actions/target-actions.ts'
 import { isMessageSelected } from '../../cluster/selectors/messages.ts'
 import { Button } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
@@ -25,9 +28,8 @@ import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-conte
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { mayNeedReset } from './attempt-moves.ts'
 import {
-  actsOnServerClick,
   createGoalButton,
-  type GoalAction,
+  createGoalLinkAction,
   hasNoMoveLeft,
   hasServerControls,
   listGoalInstructions,
@@ -112,7 +114,7 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
 
 /** Tells the user what to do while it is their turn. A move that they have begun comes first, and advice waits for a pause. */
 function useGoalPrompt(question: GoalQuestion, phase: GoalAttempt['phase']): string {
-  const isChoosing = useRunState(({ selection }) => selection !== null)
+  const isChoosing = useRunState(({ selection, selectedLink }) => selection !== null || selectedLink !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const playing = useRunState((state) => state.playing)
   const advice = useGoalAdvice(question)
@@ -157,14 +159,12 @@ function GoalControls({ question, frame }: ControlsProps) {
   const flight = picksMessages(question)
     ? frame.inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
     : undefined
-  const showsServer = server !== undefined && (actions.length > 1 || !actsOnServerClick(question))
-  // A selection that offers no choice is used up at once.
+  const cutsLinks = question.allow.includes('cut-link')
+  const link = useRunState((state) => (cutsLinks ? state.selectedLink : null))
+  const showsServer = server !== undefined && (actions.length > 0 || cutsLinks)
+  // A selection stops the clock, so one that offers nothing is cleared at once.
   useLayoutEffect(() => {
-    if (run.state.getState().selection === null || showsServer || flight !== undefined) return
-    setSelection(run, null)
-    const [action] = actions
-    if (action?.disabledReason) showToast(action.disabledReason)
-    else action?.onSelect()
+    if (selection !== null && !showsServer && flight === undefined) setSelection(run, null)
   })
   const choice =
     tool !== 'select' ? (
@@ -172,11 +172,15 @@ function GoalControls({ question, frame }: ControlsProps) {
     ) : showsServer ? (
       <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
         {actions.map(renderAction)}
-        {question.allow.includes('cut-link') && <LinkMenu frame={frame} server={server} />}
+        {cutsLinks && <LinkMenu frame={frame} server={server} />}
       </SelectionToolbar>
     ) : flight !== undefined ? (
       <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
         <MessageActions message={flight.name} isOffered={(kind) => allowsKind(question, kind)} />
+      </SelectionToolbar>
+    ) : link !== null ? (
+      <SelectionToolbar label={formatLinkName(link)}>
+        {renderAction(createGoalLinkAction(run, frame, link), 0)}
       </SelectionToolbar>
     ) : null
   // The buttons keep their room while a choice covers them, so that the picture does not move.
@@ -225,7 +229,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
   )
 }
 
-const renderAction = ({ label, disabledReason, onSelect }: GoalAction, i: number) => (
+const renderAction = ({ label, disabledReason, onSelect }: Action, i: number) => (
   <Button key={i} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
     {label}
   </Button>
@@ -254,17 +258,7 @@ function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewM
   const run = useRun()
   const items: MenuItems = frame.servers
     .filter((other) => other.id !== id)
-    .map((other) => {
-      const isCut = getLinkCut(frame.cuts, [id, other.id]) !== 'none'
-      const names = { a: formatNodeName(id), b: formatNodeName(other.id) }
-      return {
-        kind: 'action',
-        label: isCut
-          ? t('Restore the link between {a} and {b}', names)
-          : t('Cut the link between {a} and {b}', names),
-        onSelect: () => setLinkCut(run, [id, other.id], isCut ? 'none' : 'both'),
-      }
-    })
+    .map((other) => toActionItem(createGoalLinkAction(run, frame, [id, other.id])))
   return <DropdownMenu trigger={renderMenuButton(t('Links'))} items={items} side="top" />
 }
 
@@ -281,6 +275,3 @@ function MessageMenu({ flights }: { flights: readonly InFlightMessage[] }) {
   }))
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
-
-const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
-  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`

@@ -11,20 +11,23 @@ import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
+import { getLinkCut, setLinkCut, whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { buildCommandIntervention, suggestCommand } from '#services/actions/suggestions.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
+import type { PictureTarget } from '#services/selection/selection.ts'
 import { listServerActions } from '../../cluster/actions/server-actions.ts'
+import {
+  type Action,
+  type ListMenuItems,
+  listMessageActions,
+  toActionItem,
+} from '../../cluster/actions/target-actions.ts'
 
-/** Something that the user can do toward a goal. */
-export interface GoalAction {
-  readonly label: string
-  readonly disabledReason: string | null
-  readonly onSelect: () => void
-}
-
-/** What the user is told to do if a control is the only one for servers, so that a click performs it. */
+/** What the user is told to do if a control is the only one for servers. */
 const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   crash: t('Select a server to crash or restart it.'),
   restart: t('Select a crashed server to restart it.'),
@@ -41,23 +44,19 @@ const listServerControls = ({ allow }: GoalQuestion): GoalControl[] =>
       control in SERVER_CONTROL_INSTRUCTIONS && !(control === 'restart' && allow.includes('crash')),
   )
 
-/** Whether a click on a server performs its only action. Otherwise, the click shows a choice. */
-export const actsOnServerClick = (question: GoalQuestion): boolean =>
-  listServerControls(question).length <= 1 && !question.allow.includes('cut-link')
-
-/** Whether any server can be acted on by clicking it. */
+/** Whether any server can be acted on by selecting it. */
 export const hasServerControls = (question: GoalQuestion): boolean => listServerControls(question).length > 0
 
-/** Whether any message can be acted on by clicking it. */
+/** Whether any message can be acted on by selecting it. */
 export const picksMessages = ({ allow }: GoalQuestion): boolean =>
   allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
 /** Tells the user how to act on the picture. Returns no sentence if there are only buttons. */
 export function listGoalInstructions(question: GoalQuestion): string[] {
-  const [control] = listServerControls(question)
+  const [control, ...others] = listServerControls(question)
   const onServer =
     control &&
-    (actsOnServerClick(question)
+    (others.length === 0
       ? SERVER_CONTROL_INSTRUCTIONS[control]
       : t('Select a server to see what you can do.'))
   return [
@@ -67,13 +66,41 @@ export function listGoalInstructions(question: GoalQuestion): string[] {
   ].filter((sentence) => typeof sentence === 'string')
 }
 
+/** The context menu in a lesson: what the open goal allows, and nothing if there is none. */
+export const listGoalMenuItems: ListMenuItems = (run, frame, target) => {
+  const question = getOpenGoal(getLessonStore(run).getState())
+  return question === null ? [] : listGoalActions(run, question, frame, target).map(toActionItem)
+}
+
+function listGoalActions(run: Run, question: GoalQuestion, frame: Frame, target: PictureTarget): Action[] {
+  if (target.kind === 'message')
+    return listMessageActions(run, frame, target.message).filter(({ kind }) => allowsKind(question, kind))
+  if (target.kind === 'link')
+    return question.allow.includes('cut-link') ? [createGoalLinkAction(run, frame, target.link)] : []
+  const server = frame.servers[target.server - 1]
+  return server === undefined ? [] : listGoalServerActions(run, question, frame, server)
+}
+
+/** Returns the action that cuts a link in both directions, or restores it if it is cut. */
+export function createGoalLinkAction(run: Run, frame: Frame, link: ServerPair): Action {
+  const isCut = getLinkCut(frame.cuts, link) !== 'none'
+  const names = { a: formatNodeName(link[0]), b: formatNodeName(link[1]) }
+  return {
+    label: isCut
+      ? t('Restore the link between {a} and {b}', names)
+      : t('Cut the link between {a} and {b}', names),
+    disabledReason: frame.end === null ? null : t('The run has ended.'),
+    onSelect: () => setLinkCut(run, link, isCut ? 'none' : 'both'),
+  }
+}
+
 /** Lists what a goal lets the user do to one server. */
 export function listGoalServerActions(
   run: Run,
   question: GoalQuestion,
   frame: Frame,
   server: ServerViewModel,
-): GoalAction[] {
+): Action[] {
   const { allow, buttons } = question
   if (!hasServerControls(question))
     return buttons
@@ -100,7 +127,7 @@ export function listGoalServerActions(
 }
 
 /** Returns the button that performs one specific intervention. */
-export const createGoalButton = (run: Run, frame: Frame, act: Intervention): GoalAction => ({
+export const createGoalButton = (run: Run, frame: Frame, act: Intervention): Action => ({
   label: formatMove(act),
   disabledReason: frame.end === null ? whyMoveHasNoEffect(frame, act) : t('The run has ended.'),
   onSelect: () => addIntervention(run, act),

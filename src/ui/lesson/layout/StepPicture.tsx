@@ -7,6 +7,7 @@ import { RingPane } from '../../cluster/ring/RingPane.tsx'
 import { PanelErrorBoundary } from '../../errors/boundaries.tsx'
 import { useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsDecisionBoard } from '../../hooks/use-lesson-state.ts'
+import { listGoalMenuItems } from '../goal/goal-actions.ts'
 import './omitted-details.css'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
@@ -60,7 +61,12 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
           ) : closeUp.ring ? (
             <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
           ) : (
-            <RingPane isLesson={isLesson} showsLogs={subject === 'ring'} minFontSize={minFontSize} />
+            <RingPane
+              isLesson={isLesson}
+              listAllowedMenuItems={listGoalMenuItems}
+              showsLogs={subject === 'ring'}
+              minFontSize={minFontSize}
+            />
           )}
         </div>
       )}

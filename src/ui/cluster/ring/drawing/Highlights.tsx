@@ -1,4 +1,3 @@
-import { Link2, Scissors } from 'lucide-react'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
@@ -11,34 +10,26 @@ import type { SceneMessage } from '../scene/messages.ts'
 interface Props {
   readonly layout: RingLayout
   readonly link: ServerPair
-  /** `step` is a highlight in a step. `hovered` adds an icon for what a click would do. */
+  /** `step` is a highlight in a step. */
   readonly kind: 'step' | 'selected' | 'hovered'
 }
 
-/** Emphasizes the link between two servers. Draws nothing if either server is not on the ring. */
+/** Emphasizes the link between two servers, with dashes if it is cut. Draws nothing if either server is not on the ring. */
 export function LinkHighlight({ layout, link, kind }: Props) {
   const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
   const [a, b] = link.map((id) => layout.servers[id - 1])
   if (a === undefined || b === undefined) return null
   const trim = (layout.radius + 4) / (distanceBetween(a, b) || 1)
-  const [start, end, mark] = [lerpPoint(a, b, trim), lerpPoint(a, b, 1 - trim), lerpPoint(a, b, 0.5)]
-  const Icon = isCut ? Link2 : Scissors
+  const [start, end] = [lerpPoint(a, b, trim), lerpPoint(a, b, 1 - trim)]
   return (
-    <>
-      <line
-        className={kind === 'step' ? 'link-highlight' : `link-${kind}`}
-        x1={start.x}
-        y1={start.y}
-        x2={end.x}
-        y2={end.y}
-      />
-      {kind === 'hovered' && (
-        <g className="link-action" transform={`translate(${mark.x} ${mark.y})`}>
-          <circle r={12} />
-          <Icon x={-7} y={-7} size={14} />
-        </g>
-      )}
-    </>
+    <line
+      className={kind === 'step' ? 'link-highlight' : `link-${kind}`}
+      data-cut={isCut || undefined}
+      x1={start.x}
+      y1={start.y}
+      x2={end.x}
+      y2={end.y}
+    />
   )
 }
 

@@ -12,26 +12,25 @@ import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
-import { getLinkCut } from '#services/actions/cluster.ts'
 import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import {
   applyRingToolToSite,
   isPickingHighlights,
+  type PictureTarget,
   pickHighlight,
-  resetRingTool,
-  selectAndOpenSidePanel,
+  selectTarget,
   setSelection,
-  toggleAndSelectLink,
 } from '#services/selection/selection.ts'
-import { useRun } from '../../hooks/run-context.ts'
-import type { Point } from '../scene/geometry.ts'
-import { isInsidePolygon } from './layout/polygon.ts'
-import { findLinkAtPoint } from './layout/ring-layout.ts'
-import { findMessageAtPoint } from './scene/messages.ts'
-import type { RingScene } from './scene/ring-scene.ts'
+import { useRun } from '../../../hooks/run-context.ts'
+import { formatLinkName } from '../../actions/target-actions.ts'
+import type { Point } from '../../scene/geometry.ts'
+import { isInsidePolygon } from '../layout/polygon.ts'
+import { findLinkAtPoint } from '../layout/ring-layout.ts'
+import { findMessageAtPoint } from '../scene/messages.ts'
+import type { RingScene } from '../scene/ring-scene.ts'
+import { findServerTarget } from './use-ring-menu.tsx'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
 const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
@@ -40,6 +39,8 @@ const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, l
  * limit, a mouse left on a link would slow down every heartbeat.
  */
 const AIMING_MS = 600
+/** How long after a message has left a spot a press there still catches it. This is about a person's reaction time. */
+const REACTION_MS = 300
 
 interface Pointer extends Point {
   readonly device: keyof typeof HIT_RADIUS_PX
@@ -49,48 +50,49 @@ interface Pointer extends Point {
 interface Options {
   /** Whether a click on a message pauses playback. */
   readonly pausesOnMessage: boolean
-  /** Whether a click on a link cuts or restores it. */
+  /** Whether the view has actions for links, so that one can be selected. */
   readonly canCutLinks: boolean
+  readonly canPickSites: boolean
 }
 
 /**
  * Handles pointing at and clicking the ring's messages, links and background. Returns the event handlers for
- * the ring element, and the link that a click would cut or restore.
+ * the ring element, the link that a click would select, and a function that finds what a press is on.
  */
 export function useRingPointer(
   scene: RefObject<RingScene | null>,
-  { pausesOnMessage, canCutLinks }: Options,
+  { pausesOnMessage, canCutLinks, canPickSites }: Options,
 ) {
   const run = useRun()
   const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
   const pressedLink = useRef<ServerPair | null>(null)
   const pressedSite = useRef<string | null>(null)
   const aimAt = useSlowMotion(scene)
+  const catchMessage = useMessageCatcher(scene)
   const findLink = (at: Pointer) =>
     scene.current && findLinkAtPoint(scene.current.layout, at, HIT_RADIUS_PX[at.device].link)
 
-  const findCuttableLink = (at: Pointer): ServerPair | null => {
-    const { tool, selection, frame } = run.state.getState()
-    // A finger gets no preview, so a tap that is meant to deselect must not cut anything.
-    const isDeselecting = at.device === 'touch' && selection !== null
-    if (!canCutLinks || isPickingHighlights(run) || tool !== 'select' || frame?.end !== null || isDeselecting)
-      return null
-    return findLink(at)
+  const findSelectableLink = (at: Pointer): ServerPair | null =>
+    canCutLinks && !isPickingHighlights(run) && run.state.getState().tool === 'select' ? findLink(at) : null
+
+  const findTarget = (event: PointerEvent): PictureTarget | null => {
+    const at = locatePointer(event)
+    if (at === null) return findServerTarget(event.target)
+    const flight = catchMessage(at)
+    if (flight !== null) return { kind: 'message', message: flight.name }
+    const link = findLink(at)
+    return link && { kind: 'link', link }
   }
 
   const findPickableSite = (at: Pointer): string | null => {
     // While something is selected, a click on a site only deselects it.
-    if (!canCutLinks || hasActiveRingToolOrSelection(run)) return null
+    if (!canPickSites || hasActiveRingToolOrSelection(run)) return null
     return scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
   }
 
   const pickMessage = ({ name }: InFlightMessage) => {
-    if (!isPickingHighlights(run)) {
-      if (pausesOnMessage) pauseUntilNextEdit(run)
-      // An active tool would hide the message's actions.
-      resetRingTool(run)
-    }
-    selectAndOpenSidePanel(run, { kind: 'message', message: name })
+    if (pausesOnMessage && !isPickingHighlights(run)) pauseUntilNextEdit(run)
+    selectTarget(run, { kind: 'message', message: name })
   }
 
   // The topmost thing takes the press: a message, a link, or else a site or the background.
@@ -98,22 +100,23 @@ export function useRingPointer(
     pressedLink.current = null
     pressedSite.current = null
     const at = locatePointer(event)
-    if (at === null || event.button !== 0) return
-    // A message is picked on the press, because it may have moved on by the release.
-    const flight = findMessageUnder(scene.current, at)
+    if (at === null) return
+    // A message is picked on the press of any button, because it may have moved on by the release.
+    const flight = catchMessage(at)
     if (flight !== null) return pickMessage(flight)
+    if (event.button !== 0) return
     const picked = isPickingHighlights(run) ? findLink(at) : null
     if (picked !== null) return void pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
-    pressedLink.current = findCuttableLink(at)
+    pressedLink.current = findSelectableLink(at)
     if (pressedLink.current !== null) return
     pressedSite.current = findPickableSite(at)
     setSelection(run, null)
   }
 
-  // A link is cut on the click, which does not fire if the touch turns into a scroll.
+  // A link is selected on the click, which does not fire if the touch turns into a scroll.
   const onClick = ({ target, currentTarget }: MouseEvent) => {
     if (isOnBackground(target, currentTarget)) {
-      if (pressedLink.current !== null) toggleAndSelectLink(run, pressedLink.current)
+      if (pressedLink.current !== null) selectTarget(run, { kind: 'link', link: pressedLink.current })
       if (pressedSite.current !== null) applyRingToolToSite(run, pressedSite.current)
     }
     pressedLink.current = null
@@ -123,10 +126,10 @@ export function useRingPointer(
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     const at = event.pointerType === 'touch' ? null : locatePointer(event)
     const flight = aimAt(at)
-    const link = at !== null && flight === null ? findCuttableLink(at) : null
+    const link = at !== null && flight === null ? findSelectableLink(at) : null
     if (!dequal(link, hoveredLink)) setHoveredLink(link)
     event.currentTarget.style.cursor = flight === null && link === null ? '' : 'pointer'
-    event.currentTarget.title = describeTarget(run, flight, link)
+    event.currentTarget.title = describeTarget(flight, link)
   }
 
   const onPointerLeave = () => {
@@ -134,8 +137,37 @@ export function useRingPointer(
     setHoveredLink(null)
   }
 
-  return { hoveredLink, handlers: { onPointerDown, onClick, onPointerMove, onPointerLeave } }
+  return { hoveredLink, findTarget, handlers: { onPointerDown, onClick, onPointerMove, onPointerLeave } }
 }
+
+/** Returns a function that finds the message under a press, or else one that was just there and is still in flight. */
+function useMessageCatcher(scene: RefObject<RingScene | null>): (at: Pointer) => InFlightMessage | null {
+  const run = useRun()
+  const history = useRef<readonly PastScene[]>([])
+  useEffect(
+    () =>
+      run.player.onTick(() => {
+        history.current = [
+          { scene: scene.current, shownAt: performance.now() },
+          ...history.current.filter(isRecent),
+        ]
+      }),
+    [run, scene],
+  )
+  const isInFlight = ({ serial }: InFlightMessage) =>
+    scene.current?.messages.some(({ flight }) => flight.serial === serial)
+  return (at) => {
+    const newestFirst = [scene.current, ...history.current.filter(isRecent).map((past) => past.scene)]
+    return newestFirst.flatMap((shown) => findMessageUnder(shown, at) ?? []).find(isInFlight) ?? null
+  }
+}
+
+interface PastScene {
+  readonly scene: RingScene | null
+  readonly shownAt: number
+}
+
+const isRecent = ({ shownAt }: PastScene): boolean => performance.now() - shownAt < REACTION_MS
 
 /**
  * Slows playback while a message is under the pointer. Returns a function that takes the pointer's new
@@ -189,7 +221,7 @@ const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage
   findMessageAtPoint(scene.messages, at, HIT_RADIUS_PX[at.device].message * Math.max(0.8, scene.layout.scale))
 
 /** Returns the tooltip for the message or link under the pointer. */
-function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPair | null): string {
+function describeTarget(flight: InFlightMessage | null, link: ServerPair | null): string {
   if (flight !== null) {
     const { kind, from, to } = flight.message
     return t('{kind}, {from} to {to}', {
@@ -198,9 +230,5 @@ function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPa
       to: formatNodeName(to),
     })
   }
-  if (link === null) return ''
-  const [a, b] = [formatNodeName(link[0]), formatNodeName(link[1])]
-  return getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
-    ? t('Cut the link between {a} and {b}', { a, b })
-    : t('Restore the link between {a} and {b}', { a, b })
+  return link === null ? '' : formatLinkName(link)
 }

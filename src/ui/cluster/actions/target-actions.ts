@@ -1,0 +1,109 @@
+// What the user can do to the things in the picture. The action bar and the context menu both read these tables.
+
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName, millis } from '#core/base/ids.ts'
+import { t, tInContext } from '#core/i18n/translate.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import type { PictureTarget } from '#services/selection/selection.ts'
+import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
+import { isSameMessageId } from '../selectors/messages.ts'
+import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
+import { toMenuItems } from './server-menu.ts'
+
+const MESSAGE_DELAY = millis(50)
+
+/** Something that a button or a menu item does. */
+export interface Action {
+  readonly label: string
+  readonly disabledReason: string | null
+  readonly onSelect: () => void
+}
+
+/** Lists the items of a target's context menu. There is no menu if the list is empty. */
+export type ListMenuItems = (run: Run, frame: Frame, target: PictureTarget) => MenuItems
+
+/** The context menu of a view that allows every action, arranged as in the action bar. */
+export const listAllMenuItems: ListMenuItems = (run, frame, target) => {
+  if (target.kind === 'message') return listMessageActions(run, frame, target.message).map(toActionItem)
+  if (target.kind === 'link')
+    return listLinkActions(run, frame, target.link)
+      .filter(({ isCurrent }) => !isCurrent)
+      .map(toActionItem)
+  const server = frame.servers[target.server - 1]
+  if (server === undefined) return []
+  const actions = listServerActions(run, frame, server)
+  return [
+    ...toMenuItems(actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)),
+    { kind: 'submenu', label: t('More'), items: toMenuItems(actions.slice(SERVER_TOOLBAR_ACTION_COUNT)) },
+  ]
+}
+
+/** Lists the actions that drop, hold, duplicate or deliver a message, each with its intervention's `kind` and a tooltip. */
+export function listMessageActions(run: Run, frame: Frame, { from, to, n, copy }: MessageId) {
+  const message: MessageId = { from, to, n, copy }
+  const isInFlight = frame.inFlightMessages.some(({ name }) => isSameMessageId(name, message))
+  const actions = [
+    [t('Drop'), t('Drop the message'), { kind: 'Drop', message }],
+    [t('Hold'), t('Hold the message for another 50 ms'), { kind: 'Delay', message, by: MESSAGE_DELAY }],
+    [tInContext('message action', 'Duplicate'), t('Send a second copy'), { kind: 'Duplicate', message }],
+    [t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }],
+  ] as const
+  return actions.map(([label, title, intervention]) => ({
+    kind: intervention.kind,
+    label,
+    title,
+    disabledReason: isInFlight ? whyCannotAct(frame) : t('The message is not in flight.'),
+    onSelect: () => addIntervention(run, intervention),
+  }))
+}
+
+/** Lists the actions that cut a link in both directions or one, or restore it. `isCurrent` marks the link's state. */
+export function listLinkActions(run: Run, frame: Frame, link: ServerPair) {
+  const [a, b] = link.map(formatNodeName)
+  const actions = [
+    ['both', t('Cut both')],
+    ['forward', t('Cut {link}', { link: `${a}→${b}` })],
+    ['backward', t('Cut {link}', { link: `${b}→${a}` })],
+    ['none', tInContext('network link', 'Restore')],
+  ] as const
+  return actions.map(([cut, label]) => ({
+    cut,
+    label,
+    isCurrent: cut === getLinkCut(frame.cuts, link),
+    disabledReason: whyCannotAct(frame),
+    onSelect: () => setLinkCut(run, link, cut),
+  }))
+}
+
+const whyCannotAct = ({ end }: Frame): string | null => (end === null ? null : t('The run has ended.'))
+
+/** Turns an action into a menu item, which shows the reason if it is disabled. */
+export const toActionItem = ({ label, disabledReason, onSelect }: Action): MenuItem => ({
+  kind: 'action',
+  label,
+  detail: disabledReason,
+  disabled: disabledReason !== null,
+  onSelect,
+})
+
+/** Names a target, such as "S1". A message that is not in flight in `frame` is just "Message". */
+export function formatTarget(frame: Frame, target: PictureTarget): string {
+  if (target.kind === 'server') return formatNodeName(target.server)
+  if (target.kind === 'link') return formatLinkName(target.link)
+  const flight = frame.inFlightMessages.find(({ name }) => isSameMessageId(name, target.message))
+  return flight === undefined ? t('Message') : formatFlight(flight)
+}
+
+/** Names a link, such as "Link between S1 and S2". */
+export const formatLinkName = ([a, b]: ServerPair): string =>
+  t('Link between {a} and {b}', { a: formatNodeName(a), b: formatNodeName(b) })
+
+/** Names a message, such as "S1 → S2 RequestVote". */
+export const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
+  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`

@@ -1,0 +1,119 @@
+import { type RefObject, useId, useRef, useState } from 'react'
+import { serverId } from '#core/base/ids.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { pauseUntilNextEdit } from '#services/actions/playback.ts'
+import {
+  findSelectedTarget,
+  isPickingHighlights,
+  type PictureTarget,
+  selectTarget,
+} from '#services/selection/selection.ts'
+import { LazyMenuPopup } from '../../../components/menu/LazyMenuPopup.tsx'
+import type { InitialFocus } from '../../../components/menu/MenuPopup.tsx'
+import { useRun, useRunState } from '../../../hooks/run-context.ts'
+import { formatTarget, type ListMenuItems } from '../../actions/target-actions.ts'
+import { centerOf, lerpPoint, type Point } from '../../scene/geometry.ts'
+import { isSameMessageId } from '../../selectors/messages.ts'
+import { getNodePosition } from '../layout/ring-layout.ts'
+import type { RingScene } from '../scene/ring-scene.ts'
+import { type Press, useContextMenuGesture } from './use-context-menu-gesture.ts'
+
+interface OpenMenu {
+  readonly target: PictureTarget
+  /** Its position in the viewport. */
+  readonly at: Point
+  readonly initialFocus: InitialFocus
+}
+
+/**
+ * Gives the ring's servers, messages and links a context menu. Opening one selects its target, and a message waits
+ * for the choice. Returns the menu to render, if it is open, and the handlers of `useContextMenuGesture`.
+ */
+export function useRingMenu(
+  pane: RefObject<HTMLElement | null>,
+  scene: RefObject<RingScene | null>,
+  listItems: ListMenuItems,
+) {
+  const run = useRun()
+  const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
+
+  const findKeyboardMenu = (): OpenMenu | null => {
+    const target = findServerTarget(document.activeElement) ?? findSelectedTarget(run.state.getState())
+    const center = target && scene.current && locateTarget(scene.current, target)
+    if (target === null || center === null || pane.current === null) return null
+    const { left, top } = pane.current.getBoundingClientRect()
+    return { target, at: { x: left + center.x, y: top + center.y }, initialFocus: 'firstItem' }
+  }
+
+  const gesture = useContextMenuGesture<PictureTarget>((press) => {
+    const { frame } = run.state.getState()
+    const menu = press === null ? findKeyboardMenu() : findPointerMenu(press)
+    if (menu === null || frame === null || isPickingHighlights(run)) return false
+    if (listItems(run, frame, menu.target).length === 0) return false
+    selectTarget(run, menu.target)
+    if (menu.target.kind === 'message') pauseUntilNextEdit(run)
+    setOpenMenu(menu)
+    return true
+  })
+
+  const menu = openMenu && (
+    <TargetMenu {...openMenu} listItems={listItems} onClose={() => setOpenMenu(null)} />
+  )
+  return { menu, gesture }
+}
+
+const findPointerMenu = ({ target, x, y }: Press<PictureTarget>): OpenMenu | null =>
+  target && { target, at: { x, y }, initialFocus: 'menu' }
+
+/** Returns the server whose drawing contains an element, or `null`. */
+export function findServerTarget(element: EventTarget | null): PictureTarget | null {
+  const id = element instanceof Element && element.closest('[data-server-id]')?.getAttribute('data-server-id')
+  return id ? { kind: 'server', server: serverId(Number(id)) } : null
+}
+
+/** Returns a target's center on the ring, or `null` for a message that is not drawn. */
+function locateTarget({ layout, messages }: RingScene, target: PictureTarget): Point | null {
+  if (target.kind === 'server') return getNodePosition(layout, target.server)
+  if (target.kind === 'link')
+    return lerpPoint(getNodePosition(layout, target.link[0]), getNodePosition(layout, target.link[1]), 0.5)
+  const message = messages.find(({ flight }) => isSameMessageId(flight.name, target.message))
+  return message === undefined ? null : centerOf(message.box)
+}
+
+interface TargetMenuProps extends OpenMenu {
+  readonly listItems: ListMenuItems
+  readonly onClose: () => void
+}
+
+function TargetMenu({ target, at, initialFocus, listItems, onClose }: TargetMenuProps) {
+  const run = useRun()
+  const titleId = useId()
+  const frame = useFrameAtLastIntervention()
+  if (frame === null) return null
+  const title = formatTarget(frame, target)
+  return (
+    <>
+      <span id={titleId} hidden>
+        {title}
+      </span>
+      <LazyMenuPopup
+        items={[{ kind: 'group', label: title, items: listItems(run, frame, target) }]}
+        anchor={{ getBoundingClientRect: () => new DOMRect(at.x, at.y) }}
+        side="bottom"
+        align="start"
+        labelledBy={titleId}
+        initialFocus={initialFocus}
+        onClose={onClose}
+      />
+    </>
+  )
+}
+
+/** Keeps the first frame until there is an intervention, so that playback does not move items under the pointer. */
+function useFrameAtLastIntervention() {
+  const kept = useRef<Frame | null>(null)
+  return useRunState(({ frame }) => {
+    if (frame?.scriptDone !== kept.current?.scriptDone) kept.current = frame
+    return kept.current
+  })
+}
