@@ -58,13 +58,16 @@ test('a split network takes a write on each side, and healing it repairs the min
   expect(await button('Heal the network').boundingBox()).toEqual(place)
   await button('Heal the network').click()
 
-  await runClockUntilVisible(page, button('Retry x←1'))
+  await runClockUntilVisible(
+    page,
+    actionBar(page).getByRole('button', { name: 'Retry x←1', disabled: false }),
+  )
   await runClockUntilVisible(page, button('Replay the repair'))
   await expect(leaderButton(page)).toHaveCount(1)
   await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^[2-9]$/)])
   expect(await button('Replay the repair').boundingBox()).toEqual(place)
   await button('Replay the repair').click()
-  await expect(button('Retry x←1')).toBeHidden()
+  await expect(button('Retry x←1')).toBeDisabled()
 })
 
 test('a crashed leader is replaced, and undo and redo restore identical states @journey', async ({

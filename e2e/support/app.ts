@@ -144,7 +144,7 @@ export const scenarioWithServers = (servers: number, settings: Partial<Settings>
   settings: { ...DEFAULT_SCENARIO.settings, ...settings },
 })
 
-/** Chooses an item, such as "Draw a partition", from the action bar's More menu. */
+/** Chooses an item, such as "Choose servers to split off", from the action bar's More menu. */
 export async function chooseAction(page: Page, item: string): Promise<void> {
   await quickActions(page).getByRole('button', { name: 'More actions' }).click()
   await click(page.getByRole('menuitem', { name: item }))

@@ -285,9 +285,9 @@ describe('faults', () => {
     expect(listed()).toHaveLength(before + 3)
   })
 
-  test('a drawn partition cuts the links between its sides, which count only running servers', async () => {
+  test('a custom partition cuts the links between its sides, which count only running servers', async () => {
     await renderDebugger(FRESH_SCENARIO, 50, 'events')
-    await chooseFromMenu('More actions', /^Draw a partition/)
+    await chooseFromMenu('More actions', /^Choose servers to split off/)
     expect(button('Partition').ariaDisabled).toBe('true')
     await click(server(1))
     await click(server(2))

@@ -17,6 +17,7 @@ export type BarButton =
   | { readonly kind: 'sendTo'; readonly server: ServerId }
   /** Sends a new command to the leader that the larger side of a partition has yet to elect. */
   | { readonly kind: 'sendToMajority' }
+  /** Always in the More menu. It also has a button once there is room for one; see `findInterruptedCommand`. */
   | { readonly kind: 'retry'; readonly command: KeyValueCommand }
   | { readonly kind: 'crashLeader' }
   | { readonly kind: 'restart'; readonly server: ServerId }

@@ -1,6 +1,7 @@
 // What the one-click actions suggest in a given state: which command to send and to whom, which servers to cut
 // off, which server to restart, and which repair to replay.
 
+import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
@@ -157,6 +158,25 @@ export function findServerToRestart({ servers, scriptDone }: Frame, { script }: 
 export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
   const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
+}
+
+/**
+ * Returns the oldest unanswered write that was sent once, before some other intervention such as a crash, or `null`.
+ * Only an intervention, and never the passing of time, turns `null` into a command.
+ */
+export function findInterruptedCommand(
+  { clients, scriptDone }: Frame,
+  { script }: Scenario,
+): KeyValueCommand | null {
+  const done = script.slice(0, scriptDone)
+  // While paused, sending a command also delivers it.
+  const interruption = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')
+  const interrupted = listUnansweredCommands(clients).find(
+    ({ once, command }) =>
+      once &&
+      done.findLastIndex(({ act }) => act.kind === 'Command' && dequal(act.command, command)) < interruption,
+  )
+  return interrupted !== undefined && isKeyValueCommand(interrupted.command) ? interrupted.command : null
 }
 
 function needsRetry(operation: ClientOperation, frame: Frame): boolean {

@@ -124,7 +124,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     { id: 'tool.select', label: t('Return to the Select tool'), keys: ['v'], run: resetRingTool },
     {
       id: 'tool.partition',
-      label: t('Draw a partition'),
+      label: t('Choose servers to split off'),
       keys: ['c'],
       enabled: canEditRun,
       run: (run) => toggleRingTool(run, 'partition'),

@@ -1,6 +1,6 @@
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { crashServer, isolateServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
@@ -8,7 +8,7 @@ import { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { selectServer } from '#services/selection/selection.ts'
+import { selectServer, setSelection } from '#services/selection/selection.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ActionBar } from './ActionBar.tsx'
 
@@ -30,7 +30,12 @@ async function renderAt(ms: number, changes: Partial<Scenario> = {}) {
     await userEvent.click(await screen.findByRole('button', { name }))
     await act(() => port.respondToAll())
   }
-  return { run, click, lastAct: () => run.state.getState().scenario.script.at(-1)?.act }
+  const seekTo = (time: number) =>
+    act(async () => {
+      void run.player.seek({ kind: 'time', at: millis(time), skip: null })
+      await port.respondToAll()
+    })
+  return { run, click, seekTo, lastAct: () => run.state.getState().scenario.script.at(-1)?.act }
 }
 
 const labels = () => screen.getAllByRole('button').map(({ textContent }) => textContent)
@@ -103,6 +108,43 @@ test('a write that a deposed leader still holds can be retried', async () => {
   const write = scriptItemAtMs(310, { kind: 'Command', server: serverId(3), command, once: true })
   await renderAt(1200, { script: [...isolateS3, write, scriptItemAtMs(1000, { kind: 'Heal' })] })
   expect(labels()[1]).toBe('Retry x←1')
+})
+
+const writeAt = (ms: number) =>
+  scriptItemAtMs(ms, {
+    kind: 'Command',
+    server: serverId(3),
+    command: { kind: 'Put', key: 'x', value: '1' },
+    once: true,
+  })
+
+test('waiting for a reply does not put Retry where Send was', { tags: 'slow' }, async () => {
+  const crashes = [1, 2, 4].map((id) => scriptItemAtMs(300 + id, crashServer(id)))
+  const { run, click } = await renderAt(3000, { script: [...crashes, writeAt(310)] })
+  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart S4'])
+  await click('More actions')
+  await act(() => vi.dynamicImportSettled())
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Retry x←1' }))
+  expect(run.state.getState().scenario.script[4]?.act).toEqual(writeAt(0).act)
+})
+
+test('Retry has its place from the crash on, before it can be used', async () => {
+  const { seekTo } = await renderAt(311, { script: [writeAt(310), scriptItemAtMs(311, crashServer(3))] })
+  const before = labels()
+  expect(enabledLabels()).not.toContain('Retry x←1')
+  await seekTo(3000)
+  await waitFor(() => expect(enabledLabels()).toContain('Retry x←1'))
+  expect(labels()).toEqual(before)
+})
+
+test('a message’s actions keep their place when it arrives', async () => {
+  const { run, seekTo } = await renderAt(311, { script: [writeAt(310)] })
+  const { name } = run.state.getState().frame?.inFlightMessages[0] ?? expect.unreachable()
+  act(() => setSelection(run, { kind: 'message', message: name }))
+  await waitFor(() => expect(enabledLabels()).toContain('Drop'))
+  await seekTo(400)
+  await waitFor(() => expect(enabledLabels()).not.toContain('Drop'))
+  expect(labels()[0]).toBe('Drop')
 })
 
 test('Restart keeps its place and the focus until the next action', { tags: 'slow' }, async () => {

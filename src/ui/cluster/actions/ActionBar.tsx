@@ -1,3 +1,5 @@
+import { useRef } from 'react'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { resetRingTool } from '#services/selection/selection.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
@@ -40,9 +42,7 @@ function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
   const server = useRunState(({ selection, frame }) =>
     selection?.kind === 'server' ? frame?.servers[selection.server - 1]?.id : undefined,
   )
-  const flight = useThrottledRunState(({ frame, selection }) =>
-    frame?.inFlightMessages.find(({ name }) => isMessageSelected(selection, name)),
-  )
+  const flight = useSelectedMessage()
   const link = useRunState(({ selection, selectedLink }) => (selection === null ? selectedLink : null))
   const site = useRunState(({ selection, selectedSite, frame }) =>
     selection === null ? frame?.topology.sites.find(({ name }) => name === selectedSite) : undefined,
@@ -52,4 +52,22 @@ function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
   if (link !== null) return <LinkToolbar link={link} />
   if (site !== undefined) return <SiteToolbar site={site} />
   return <QuickActions />
+}
+
+/**
+ * Returns the selected message, if it has been in flight while selected. Unless the user has dropped or delivered it,
+ * it is kept after it arrives, so that a late click on Drop does not land on another action.
+ */
+function useSelectedMessage(): InFlightMessage | undefined {
+  const shown = useRef<InFlightMessage>(undefined)
+  return useThrottledRunState(({ frame, selection, scenario }) => {
+    const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
+    const isDealtWith =
+      (act?.kind === 'Drop' || act?.kind === 'Deliver') && isMessageSelected(selection, act.message)
+    const kept = shown.current === undefined || isDealtWith ? [] : [shown.current]
+    shown.current = [...(frame?.inFlightMessages ?? []), ...kept].find(({ name }) =>
+      isMessageSelected(selection, name),
+    )
+    return shown.current
+  })
 }

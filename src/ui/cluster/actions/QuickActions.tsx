@@ -1,11 +1,12 @@
 import { dequal } from 'dequal'
 import { ChevronDown } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
 import {
@@ -14,24 +15,24 @@ import {
   getWaitingActionsStore,
 } from '#services/actions/quick-actions.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
-import { findRepairToReplay } from '#services/actions/suggestions.ts'
+import { findInterruptedCommand, findRepairToReplay } from '#services/actions/suggestions.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '../../components/menu/menu-item.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
-/** How long after a repair its replay is offered, in milliseconds of viewing time. Its mark on the seek bar stays. */
-const REPLAY_OFFER_MS = 12_000
-
 /**
  * Three things to try, their sequels, and a menu with the rest. Retry and Restart take their room from the first
- * button, so that the others never move.
+ * button, so that the others never move. They do so only at an intervention, so that waiting never puts them where
+ * the user is about to click.
  */
 export function QuickActions() {
   const buttons = useBarButtons()
   const restart = buttons.find(({ kind }) => kind === 'restart')
-  const senders = buttons.filter((button) => isSendButton(button) || button.kind === 'retry')
+  const retry = buttons.find(({ kind }) => kind === 'retry')
+  const senders = buttons.filter(isSendButton)
+  const interrupted = useInterruptedCommand()
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
       <div className="quick-actions-group">
@@ -40,14 +41,22 @@ export function QuickActions() {
           <ActionButton
             key={String(i)}
             button={button}
-            isNarrow={senders.length > 1 && restart !== undefined}
+            isNarrow={[...senders, interrupted, restart].filter(Boolean).length > 2}
           />
         ))}
+        {interrupted !== null && (
+          <ActionButton
+            className="sequel"
+            button={retry ?? { kind: 'retry', command: interrupted }}
+            disabledReason={retry === undefined ? t('There is nothing to retry right now.') : null}
+            isNarrow
+          />
+        )}
         <RestartButton button={restart} />
       </div>
       <CrashButton />
       <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} />
-      <MoreMenu />
+      <MoreMenu retry={retry} />
     </div>
   )
 }
@@ -68,6 +77,17 @@ function useBarButtons(): readonly BarButton[] {
   })
 }
 
+/** Returns the command for which Retry has a button. It keeps that until the next intervention, even if a reply comes. */
+function useInterruptedCommand(): KeyValueCommand | null {
+  const kept = useRef<{ after: unknown; command: KeyValueCommand | null }>({ after: null, command: null })
+  return useThrottledRunState(({ frame, scenario }) => {
+    const after = scenario.script[(frame?.scriptDone ?? 0) - 1]
+    if (after !== kept.current.after)
+      kept.current = { after, command: frame && findInterruptedCommand(frame, scenario) }
+    return kept.current.command
+  })
+}
+
 const isSendButton = ({ kind }: BarButton): boolean =>
   kind === 'send' || kind === 'sendTo' || kind === 'sendToMajority'
 
@@ -77,11 +97,11 @@ function RestartButton({ button }: { readonly button: BarButton | undefined }) {
     const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
     return edited && act?.kind === 'Restart' ? act.server : null
   })
-  if (button !== undefined) return <ActionButton className="restart" button={button} />
+  if (button !== undefined) return <ActionButton className="sequel" button={button} />
   if (restarted === null) return null
   return (
     <ActionButton
-      className="restart"
+      className="sequel"
       button={{ kind: 'restart', server: restarted }}
       disabledReason={t('No server is down.')}
     />
@@ -106,23 +126,13 @@ function NetworkButton({ isCut }: { readonly isCut: boolean }) {
   const repair = useThrottledRunState(
     useShallow(({ frame, scenario }) => frame && findRepairToReplay(frame, scenario, listEpisodes(run))),
   )
-  const isRepairOld = useThrottledRunState(
-    () =>
-      repair !== null &&
-      repair !== 'under way' &&
-      (run.player.getMoment()?.ageOf(repair.end) ?? 0) > REPLAY_OFFER_MS,
-  )
-  // The offer does not expire under the pointer.
-  const [isPointedAt, setPointedAt] = useState(false)
-  const pointing = { onPointerMove: () => setPointedAt(true), onPointerLeave: () => setPointedAt(false) }
   const isWaiting = useWaitingActions('split').length > 0
-  if (isCut && !isWaiting) return <ActionButton button={{ kind: 'heal' }} {...pointing} />
-  if (repair !== null && (!isRepairOld || isPointedAt) && !isWaiting)
+  if (isCut && !isWaiting) return <ActionButton button={{ kind: 'heal' }} />
+  if (repair !== null && !isWaiting)
     return (
       <ActionButton
         button={{ kind: 'split' }}
         disabledReason={repair === 'under way' ? t('The repair is still under way.') : null}
-        {...pointing}
         onClick={() => repair !== 'under way' && replayEpisode(run, repair)}
       >
         {t('Replay the repair')}
@@ -131,7 +141,6 @@ function NetworkButton({ isCut }: { readonly isCut: boolean }) {
   return (
     <ActionButton
       button={{ kind: 'split' }}
-      onPointerLeave={pointing.onPointerLeave}
       disabledReason={isAlone ? t('There is no other server.') : null}
     />
   )
@@ -173,7 +182,7 @@ function ActionButton({
       }
       {...props}
       {...(waiting !== undefined && {
-        className: 'waiting',
+        className: `waiting ${props.className ?? ''}`,
         title: isSend ? t('Waiting for a leader. Press Esc to cancel.') : t('Select it again to cancel'),
       })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
@@ -211,8 +220,9 @@ function formatLabel(button: BarButton): string {
   }
 }
 
-function MoreMenu() {
-  const { hasProgram } = useRun()
+function MoreMenu({ retry }: { readonly retry: BarButton | undefined }) {
+  const run = useRun()
+  const { hasProgram } = run
   const presenting = useUiState(isPresenting)
   const trigger = (
     <Button aria-label={t('More actions')}>
@@ -221,10 +231,21 @@ function MoreMenu() {
     </Button>
   )
   const items: MenuItems = [
+    // The menu opens upward, so an item that appears at its top moves no other.
+    retry !== undefined && {
+      kind: 'action',
+      label: formatLabel(retry),
+      onSelect: () => pressBarButton(run, retry),
+    },
     { kind: 'command', command: 'tool.command', label: t('Type a command…'), showsShortcut: true },
     { kind: 'command', command: 'tool.crash', label: t('Crash or restart servers…'), showsShortcut: true },
     { kind: 'command', command: 'tool.timeout', label: t('Time out a server…'), showsShortcut: true },
-    { kind: 'command', command: 'tool.partition', label: t('Draw a partition…'), showsShortcut: true },
+    {
+      kind: 'command',
+      command: 'tool.partition',
+      label: t('Choose servers to split off…'),
+      showsShortcut: true,
+    },
     !hasProgram && {
       kind: 'command',
       command: 'tool.members',
