@@ -16,7 +16,6 @@ import {
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { findServerGlyph } from '../ring/drawing/ServerGlyph.tsx'
 import { getLatestVoterIds } from '../selectors/members.ts'
 
 /** Controls for adding a server or choosing a new set of members. */
@@ -124,3 +123,7 @@ function useAddServer(servers: number): (as: 'voter' | 'learner') => void {
     addServerToCluster(run, as)
   }
 }
+
+/** Returns a server's element in the ring, or `null` if it is not drawn. */
+const findServerGlyph = (id: number): SVGElement | null =>
+  document.querySelector(`.ring-svg [data-server-id="${id}"]`)

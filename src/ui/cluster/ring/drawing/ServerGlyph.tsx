@@ -160,7 +160,3 @@ const Crown = memo(function Crown({ kind, term, progress, opacity, scale }: Scen
     </g>
   )
 })
-
-/** Returns a server's element in the ring, or `null` if it is not drawn. */
-export const findServerGlyph = (id: number): SVGElement | null =>
-  document.querySelector(`.ring-svg [data-server-id="${id}"]`)
