@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
+import type { Micros } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import {
   type Frame,
@@ -192,6 +193,16 @@ export class Run {
       }
       return null
     })
+  }
+
+  /** Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in `frameAt`. */
+  async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
+    if (at <= this.records.knownTo) return
+    await trackWork(
+      this.frameAt({ kind: 'time', at, skip: null }, { first: 'head', columns: 1 }, isCancelled),
+    )
+    // The records are not part of the state, so a paused run's views would not notice them.
+    this.state.setState({})
   }
 
   /**

@@ -108,7 +108,7 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButt
         <Icon aria-hidden="true" />
         <span>{formatEpisodeLabel(episode, count - 1)}</span>
       </span>
-      <span className="episode-mark-tooltip" aria-hidden="true">
+      <span className="seek-bar-tooltip" aria-hidden="true">
         {name}
       </span>
     </button>

@@ -1,13 +1,16 @@
 import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
+import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
-import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useLessonPlayback } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
@@ -19,7 +22,8 @@ const DRAG_THRESHOLD_PX = 6
 
 /**
  * A slider for the position in a run, below the marks of its episodes. It is linear in viewing time, so idle time
- * takes little room, and it shows each term up to the playhead in that term's color.
+ * takes little room, and it shows each term up to the playhead in that term's color. Recorded interventions are
+ * marked ahead of the playhead.
  */
 export function SeekBar() {
   const run = useRun()
@@ -29,6 +33,7 @@ export function SeekBar() {
   const [isPointedAt, setPointedAt] = useState(false)
   const spanMs = useSpan(isPointedAt)
   const episodes = useThrottledRunState(() => listEpisodes(run))
+  const upcoming = useUpcomingInterventions()
   useEffect(
     () =>
       onThrottledTick(run, (now) => {
@@ -57,7 +62,29 @@ export function SeekBar() {
         <Terms spanMs={spanMs} width={width} />
       </div>
       <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} />
+      {upcoming.length > 0 && <UpcomingInterventions items={upcoming} spanMs={spanMs} width={width} />}
     </div>
+  )
+}
+
+const UpcomingInterventions = lazyComponent(() =>
+  import('./UpcomingInterventions.tsx').then((module) => module.UpcomingInterventions),
+)
+
+/** Returns the rest of the script. That of a lesson or a comparison is withheld, because it may answer a question. */
+function useUpcomingInterventions(): readonly ScriptItem[] {
+  const run = useRun()
+  const isLesson = useLessonPlayback(
+    (run, state) => state.lesson.steps.length > 0 && !isLessonSuspended(run, state),
+  )
+  const isWithheld = isLesson || run.player.isFollowing()
+  const script = useThrottledRunState(({ scenario }) => scenario.script)
+  const doneCount = useThrottledRunState(({ frame }) =>
+    frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : Infinity,
+  )
+  return useMemo(
+    () => (isWithheld ? [] : script.slice(doneCount).filter((item) => !isInitialSettingsChange(item))),
+    [isWithheld, script, doneCount],
   )
 }
 

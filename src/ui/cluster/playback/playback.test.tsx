@@ -1,8 +1,9 @@
 // @module-tag slow
 
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import type { ReactNode } from 'react'
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -12,8 +13,9 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { addIntervention } from '#services/actions/edit.ts'
+import { addIntervention, undoEdit } from '#services/actions/edit.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { EventCaption } from '../caption/EventCaption.tsx'
@@ -106,6 +108,43 @@ test('the marks are one tab stop, and the arrow keys move between them', async (
   act(() => marks[3]?.focus())
   fireEvent.keyDown(marks[3] as HTMLElement, { key: 'ArrowLeft' })
   expect([document.activeElement, listTabStops()]).toEqual([marks[2], [2]])
+})
+
+const listUpcoming = () => screen.queryAllByRole('img', { name: /^Coming up/ })
+
+async function openWithUpcoming(): Promise<void> {
+  await open('minority-leader', 0, <SeekBar />)
+  await act(() => vi.dynamicImportSettled())
+  await wait(200)
+}
+
+test('a run that has just been opened marks its interventions ahead, where they will happen', async () => {
+  await openWithUpcoming()
+  const { script } = run.state.getState().scenario
+  const heal = await screen.findByRole('img', { name: /heals/ })
+  const { left } = heal.style
+  expect(run.player.now).toBe(0)
+  void run.player.seek({ kind: 'time', at: micros((script.at(-1)?.at ?? 0) - 1), skip: null })
+  await wait(200)
+  await waitFor(() => expect(listUpcoming().map(({ style }) => style.left)).toEqual([left]))
+})
+
+test('an edit removes the marks ahead, and undo brings them back', async () => {
+  await openWithUpcoming()
+  act(() => addIntervention(run, { kind: 'Crash', server: serverId(1) }))
+  await wait(200)
+  expect(listUpcoming()).toEqual([])
+  act(() => undoEdit(run))
+  await wait(200)
+  await screen.findByRole('img', { name: /heals/ })
+})
+
+test('a run with steps does not give away what is coming', async () => {
+  await openWithUpcoming()
+  const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO
+  expect(listUpcoming()).not.toEqual([])
+  act(() => getLessonStore(run).setState({ lesson: toLesson(scenario) }))
+  expect(listUpcoming()).toEqual([])
 })
 
 /** Plays the first election, and returns each text of the live region. */

@@ -2,7 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { micros, serverId } from '#core/base/ids.ts'
-import { fitSeekBarSpan, layOutEpisodeMarks, type PlacedEpisode } from './seek-bar-layout.ts'
+import {
+  fitSeekBarSpan,
+  layOutEpisodeMarks,
+  layOutUpcomingMarks,
+  type PlacedEpisode,
+} from './seek-bar-layout.ts'
 
 /** Creates an episode whose event indexes are its pixel positions. */
 function place(kind: 'command' | 'repair', left: number, length: number): PlacedEpisode {
@@ -48,4 +53,12 @@ test('during ten minutes of playback, the run always fits and no position moves 
     expect(next >= knownMs && next >= spanMs && next / spanMs < 1.005).toBe(true)
     spanMs = next
   }
+})
+
+test('upcoming interventions share a mark if they are crowded or beyond the bar', () => {
+  expect(layOutUpcomingMarks([10, 15, 40, 300, 900], 100)).toEqual([
+    { index: 0, count: 2, left: 10 },
+    { index: 2, count: 1, left: 40 },
+    { index: 3, count: 2, left: 100 },
+  ])
 })

@@ -110,3 +110,25 @@ export function listTermStarts<Change extends Pick<ServerStatusChange, 'term'>>(
   for (const change of changes) if (change.term > (starts.at(-1)?.term ?? 0)) starts.push(change)
   return starts
 }
+
+const UPCOMING_MARK_WIDTH_PX = 12
+
+/** One mark for `count` consecutive interventions from `index` on, centered `left` pixels into the bar. */
+interface UpcomingMark {
+  readonly index: number
+  readonly count: number
+  readonly left: number
+}
+
+/** Merges ascending pixel positions into marks that do not overlap. Those beyond the bar's `width` go at its end. */
+export function layOutUpcomingMarks(positions: readonly number[], width: number): UpcomingMark[] {
+  const marks: UpcomingMark[] = []
+  for (const [index, position] of positions.entries()) {
+    const left = Math.min(position, width)
+    const last = marks.at(-1)
+    if (last === undefined || left - last.left >= UPCOMING_MARK_WIDTH_PX)
+      marks.push({ index, count: 1, left })
+    else marks[marks.length - 1] = { ...last, count: last.count + 1 }
+  }
+  return marks
+}
