@@ -1,5 +1,5 @@
 // @module-tag slow
-import { act, cleanup, render, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
@@ -9,6 +9,7 @@ import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
 import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ClusterStatusChips, formatLeaders, SAFETY_PROPERTY_COUNT } from './ClusterStatusChips.tsx'
@@ -48,6 +49,25 @@ test.for([true, false, null])('a past violation and a bug show in every view (%s
     expect.stringMatching(/^1 bug added/),
   ])
   expect(screen.queryAllByRole('button')).toHaveLength(hasDebugger === null ? 0 : 2)
+})
+
+test.for([
+  ['loss', 'loss 40%'],
+  ['duplicate', 'duplication 40%'],
+  ['reorder', 'reordering 40%'],
+] as const)('a network with a %s rate gets a chip that leads to that setting', async ([key, text]) => {
+  await listChips({ ...FRESH_SCENARIO, settings: { ...FRESH_SCENARIO.settings, [key]: 400_000 } }, false)
+  fireEvent.click(screen.getByRole('button', { name: `Unreliable network: ${text}` }))
+  expect(uiStore.getState()).toMatchObject({ dialog: 'settings', focusedSetting: key })
+})
+
+test('the chip names a single lossy link, and leads to its sender’s details', async () => {
+  const { latencyMin, latencyMax } = FRESH_SCENARIO.settings
+  const settings = { latencyMin, latencyMax, loss: 400_000, duplicate: 0, reorder: 0 }
+  const act = { kind: 'SetLink', from: serverId(1), to: serverId(2), settings } as const
+  await listChips({ ...FRESH_SCENARIO, script: [{ at: millis(1), skip: 0, act }] }, false)
+  fireEvent.click(screen.getByRole('button', { name: 'Unreliable network: loss 40% from S1 to S2' }))
+  expect(uiStore.getState().dialog).toBe('inspect')
 })
 
 /** One bug for each kind of harm. */

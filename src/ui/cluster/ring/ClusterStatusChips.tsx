@@ -12,14 +12,16 @@ import { formatServerName } from '../../components/format.ts'
 import { tRich } from '../../components/rich-message.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useIsLessonSuspended, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
+import { findNetworkFaults } from '../selectors/network-faults.ts'
 import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
 const BugsChip = lazyComponent(() => import('./BugsChip.tsx').then((module) => module.BugsChip))
+const NetworkChip = lazyComponent(() => import('./NetworkChip.tsx').then((module) => module.NetworkChip))
 
 /** The number of safety properties in Figure 3 of the Raft paper. */
 export const SAFETY_PROPERTY_COUNT = 5
@@ -34,7 +36,8 @@ interface Props {
 
 /**
  * What the picture does not show, in the corner of the ring's pane: a violation, bugs, unsafe edits, stalled
- * disks and, outside lessons and questions, the required majority. "Safe" appears only in the debugger and in comparisons.
+ * disks and, outside lessons, an unreliable network and the required majority. "Safe"
+ * appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
@@ -56,11 +59,15 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
     ),
   )
   const hasUnsafeEdit = useRunState(({ frame }) => frame?.safety.hasUnsafeEdit === true)
+  const isUnreliable = useRunState(({ frame }) => findNetworkFaults(frame) !== null)
+  // A lesson describes its own network, until the presenter changes the run.
+  const isOwnRun = useIsLessonSuspended() || !isLesson
   return (
     <div ref={ref} className="status-chips">
       {safetyChip ?? (!hidesWarnings && !run.hasProgram && (showsSafe || isBroken) && <SafetyChip />)}
       {hasBug && !run.isRecorded && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
+      {isUnreliable && isOwnRun && <NetworkChip />}
       {stalled.length > 0 && (
         <span className="chip unsafe stalled">
           {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}

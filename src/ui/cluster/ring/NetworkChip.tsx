@@ -1,0 +1,55 @@
+import { WifiOff } from 'lucide-react'
+import { describeSettingsChange } from '#content/narration/settings.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { setSelection } from '#services/selection/selection.ts'
+import { openDialog } from '#services/ui-state/ui-store.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { showSelectionDetails } from '../panels/show-panel.ts'
+import { findNetworkFaults, type NetworkFaults } from '../selectors/network-faults.ts'
+import { ChipWithDetails } from './ChipWithDetails.tsx'
+import './status-chips.css'
+
+/** Says that the network loses, duplicates or reorders messages, and leads to the setting that makes it do so. */
+export function NetworkChip() {
+  const run = useRun()
+  const details = useRunState(({ frame }) => {
+    const faults = findNetworkFaults(frame)
+    return faults && describeFaults(faults)
+  })
+  if (details === null) return null
+  const status = t('Unreliable network')
+  return (
+    <ChipWithDetails
+      className="chip altered network"
+      label={t('{status}: {details}', { status, details })}
+      onClick={() => showSetting(run)}
+    >
+      <WifiOff size={13} aria-hidden="true" />
+      <span>
+        {status}
+        <small>{details}</small>
+      </span>
+    </ChipWithDetails>
+  )
+}
+
+function describeFaults({ keys, settings, link }: NetworkFaults): string {
+  const rates = describeSettingsChange(Object.fromEntries(keys.map((key) => [key, settings[key]])))
+  if (link === null) return rates
+  return t('{rates} from {sender} to {recipient}', {
+    rates,
+    sender: formatNodeName(link.from),
+    recipient: formatNodeName(link.to),
+  })
+}
+
+/** A single link's rates are among its sender's details. */
+function showSetting(run: Run): void {
+  const faults = findNetworkFaults(run.state.getState().frame)
+  if (faults === null) return
+  if (faults.link === null) return openDialog('settings', faults.keys[0])
+  setSelection(run, { kind: 'server', server: faults.link.from })
+  showSelectionDetails()
+}
