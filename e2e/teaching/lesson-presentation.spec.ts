@@ -194,3 +194,29 @@ test('all text in a lesson, including answers, is at least 20 px', async ({ page
     }
   }
 })
+
+for (const language of ['en', 'zh-CN'])
+  test(`the presenter’s actions each fit on one line in ${language}`, async ({ page }) => {
+    await openApp(page, `?lang=${language}#/learn/raft-in-45-minutes/18`)
+    await press(page, 'p')
+    // One server is down already, so splitting the network fills the bar.
+    await page.locator('.quick-actions > .button').nth(1).click()
+    const buttons = page.locator('.quick-actions .button:not([aria-haspopup])')
+    await expect(buttons).toHaveCount(5)
+    await press(page, 'Space')
+    for (const width of [1280, 1920]) {
+      await page.setViewportSize({ width, height: (width * 9) / 16 })
+      await expect.poll(() => buttons.evaluateAll(listCrampedLabels)).toEqual([])
+    }
+  })
+
+/** Runs in the page. Returns the labels that wrap, or come within four pixels of their button's sides. */
+function listCrampedLabels(buttons: Element[]): (string | null)[] {
+  return buttons.flatMap((button) => {
+    const label = new Range()
+    label.selectNodeContents(button)
+    const fits =
+      label.getClientRects().length === 1 && label.getBoundingClientRect().width <= button.clientWidth - 8
+    return fits ? [] : [button.textContent]
+  })
+}

@@ -1,4 +1,4 @@
-import { ChevronLeft, ChevronRight, ChevronUp, Pause, Play, X } from 'lucide-react'
+import { ChevronLeft, ChevronRight, ChevronUp, X } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
@@ -14,6 +14,7 @@ import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
 import { useDetourEndLabel } from '#ui/lesson/layout/ExperimentStep.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getPresentationNextLabel } from './control/navigation.ts'
+import { PlaybackButtons } from './control/PlaybackButtons.tsx'
 import { QuestionActions } from './control/QuestionActions.tsx'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
@@ -30,15 +31,23 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)
   const isAtTitle = useLessonState((state) => state.isAtTitle)
+  const isPlaying = useRunState((state) => state.playing)
   return (
     <footer className="presentation-footer">
       {!isAtTitle && <h1 className="visually-hidden">{title}</h1>}
       <div className="presentation-controls presenter-only">
-        {hasCluster && <ActionBar hasDetails={false} />}
+        {hasCluster && (
+          <>
+            <div className="presentation-playback">
+              <PlaybackButtons isPlaying={isPlaying} />
+            </div>
+            <SeekBar />
+            <ActionBar hasDetails={false} />
+          </>
+        )}
         <div className="presentation-slide-actions">
           <SlideActions endAction={endAction} />
         </div>
-        {hasCluster && <SeekBar />}
         <Navigation hasCluster={hasCluster} />
       </div>
       {typedStep !== '' && (
@@ -50,7 +59,7 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
   )
 }
 
-/** What only the current slide offers, if anything. It takes the place of the seek bar. */
+/** What only the current slide offers, if anything. */
 function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const run = useRun()
   const isAtTitle = useLessonState((state) => state.isAtTitle)
@@ -64,7 +73,6 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
 
 function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
   const run = useRun()
-  const playing = useRunState((state) => state.playing)
   const { lesson, isAtTitle } = useLessonState((state) => state)
   const nextLabel = useRunState(() => getPresentationNextLabel(run))
   const stepIndex = useStepIndex()
@@ -72,11 +80,6 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
   const quiet = { variant: 'quiet', hideShortcut: true } as const
   return (
     <div className="presentation-navigation">
-      {hasCluster && (
-        <CommandButton {...quiet} command="time.play" label={playing ? t('Pause') : t('Play')}>
-          {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
-        </CommandButton>
-      )}
       <CommandButton {...quiet} command="presentation.back" label={tInContext('previous step', 'Back')}>
         <ChevronLeft />
       </CommandButton>
