@@ -275,3 +275,45 @@ test('a saved lesson has its own notes, through an edit in another tab and a rel
   await press(speaker, 'PageDown')
   await expect(notes).toContainText('For Tuesday.')
 })
+
+for (const side of ['audience', 'speaker'] as const)
+  test(`an improvised run is paused, stepped and scrubbed in the ${side} window`, async ({ page }) => {
+    await openApp(page, '#/learn/raft-in-90-minutes/win')
+    const speaker = await presentWithSpeakerWindow(page)
+    const window = side === 'speaker' ? speaker : page
+    const heading = (each: Page) => each.locator('main .slide-heading h2:visible').last()
+    const expectPausedAt = async (text: string | RegExp) => {
+      for (const each of [page, speaker]) {
+        await expect(heading(each)).toHaveText(text, { timeout: 20_000 })
+        await expect(button(each, /^Play$/)).toBeVisible({ timeout: 20_000 })
+      }
+    }
+    const title = await heading(page).innerText()
+
+    await button(window, 'Crash the leader').click()
+    await expect(button(window, /^Pause$/)).toBeVisible()
+    await window.keyboard.press('Space')
+    await expect(button(window, /^Play$/)).toBeVisible()
+    await expect(button(window, 'Crash the leader')).toBeVisible()
+
+    // How many steps are left depends on when the pause came.
+    await expect(async () => {
+      await button(window, 'Step forward').click()
+      await expect(button(page, /^Pause$/)).toBeVisible()
+      await expect(button(page, /^Play$/)).toBeVisible({ timeout: 20_000 })
+      await expect(heading(page)).toHaveText(/is now the leader/, { timeout: 500 })
+    }).toPass()
+    await expectPausedAt(/is now the leader/)
+    await button(window, 'Step back').click()
+    await expectPausedAt(/votes? for/)
+
+    await playheadSlider(window).click({ position: { x: 1, y: 12 } })
+    await expect
+      .poll(async () => Number(await playheadSlider(page).getAttribute('aria-valuenow')))
+      .toBeLessThan(50)
+    await window.getByRole('toolbar', { name: 'Episodes' }).getByRole('button').last().press('Enter')
+    await expect(button(page, /^Pause$/)).toBeVisible()
+
+    await window.keyboard.press('PageDown')
+    await expectPausedAt(title)
+  })

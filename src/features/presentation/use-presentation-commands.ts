@@ -8,6 +8,7 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { experimentControlOwnsKey } from '#ui/lesson/layout/ExperimentStep.tsx'
 import { advancePresentation, goBackInPresentation, goToPresentationStep } from './control/navigation.ts'
+import { createSlideKeyBindings } from './control/slide-keys.ts'
 import { useTypedStep } from './control/use-typed-step.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
@@ -33,9 +34,7 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
     bindings: [
       ...createPresentationKeyBindings(next, back),
       ...(hasCluster ? DEBUGGER_BINDINGS : []),
-      { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
-      { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftLesson(), run: next },
-      { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
+      ...createSlideKeyBindings({ next, back, hasSteps, hasLeftLesson }),
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       ...(hasCluster && prefersSingleEvents ? SINGLE_EVENT_BINDINGS : []),

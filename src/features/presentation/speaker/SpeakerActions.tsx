@@ -1,12 +1,21 @@
+import { t } from '#core/i18n/translate.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
+import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { PlaybackButtons } from '../control/PlaybackButtons.tsx'
 import { QuestionActions } from '../control/QuestionActions.tsx'
 import { showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresenterCommand } from './channel.ts'
 import '#ui/lesson/question/step-content.css'
 
+interface Props {
+  /** Whether the audience window is playing. This window's own run only follows it. */
+  readonly isPlaying: boolean
+  readonly send: (command: PresenterCommand) => void
+}
+
 /** The bars below the speaker's slide. They have the controls of the audience window's footer. */
-export function SpeakerActions({ send }: { readonly send: (command: PresenterCommand) => void }) {
+export function SpeakerActions({ isPlaying, send }: Props) {
   if (!useLessonState(showsCluster)) return null
   return (
     <div>
@@ -14,6 +23,13 @@ export function SpeakerActions({ send }: { readonly send: (command: PresenterCom
         <QuestionActions onDetour={(scenario) => send({ kind: 'detour', scenario })} />
       </div>
       <ActionBar hasDetails={false} />
+      <section className="speaker-playback" aria-label={t('Playback')}>
+        <PlaybackButtons isPlaying={isPlaying} />
+        <SeekBar
+          onSeek={(viewingMs) => send({ kind: 'seek', viewingMs })}
+          onReplay={({ start, end }) => send({ kind: 'replay', start, end })}
+        />
+      </section>
     </div>
   )
 }

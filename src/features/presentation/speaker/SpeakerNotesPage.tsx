@@ -12,9 +12,11 @@ import { tRich } from '#ui/components/rich-message.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '../control/navigation.ts'
+import { createSlideKeyBindings } from '../control/slide-keys.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { useTypedStep } from '../control/use-typed-step.ts'
 import { PresentedSlide } from '../slides/PresentedSlide.tsx'
@@ -35,6 +37,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
   const [run, setRun] = useState<Run | null>(null)
   const [channel, setChannel] = useState<SpeakerWindowChannel<PresenterCommand> | null>(null)
   const [status, setStatus] = useState<PresentationStatus | null>(null)
+  useFocusRecovery()
   useEffect(() => {
     const mirror = new Run()
     pausePlayback(mirror)
@@ -65,7 +68,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
             <div className="speaker-slide">
               <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} />
             </div>
-            <SpeakerActions send={channel.send} />
+            <SpeakerActions isPlaying={status.playback === 'playing'} send={channel.send} />
           </WithServerNames>
         </main>
         <div className="speaker-side" data-side-dialog-container>
@@ -146,15 +149,24 @@ function SpeakerControls({
   const { typed, bindings } = useTypedStep(goToStep)
   useClicker()
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
+  const next = remote('presentation.next')
+  const back = remote('presentation.back')
+  const hasSteps = () => stepCount > 0
   useKeyboardCommands({
     bindings: [
-      { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
-      { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
+      next,
+      back,
+      ...createSlideKeyBindings({
+        next: next.run,
+        back: back.run,
+        hasSteps,
+        hasLeftLesson: () => isSuspended,
+      }),
       ...bindings,
       ...status.commands
         .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
         .map(remote),
-      { id: 'dialog.outline', enabled: () => stepCount > 0, run: () => openDialog('outline') },
+      { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
     ],
   })
   return (

@@ -1,5 +1,7 @@
+import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
+import type { StepKind } from '#engine/client/run/state.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
@@ -14,6 +16,8 @@ export interface PresentationStatus {
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
   readonly playback: PlaybackStatus
+  /** The kind of playback step that is under way or at rest, if any. */
+  readonly stepping: StepKind | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
 
@@ -38,6 +42,9 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
+  /** A use of the speaker window's seek bar. Both windows have the same schedule, and so the same viewing times. */
+  | { readonly kind: 'seek'; readonly viewingMs: number }
+  | ({ readonly kind: 'replay' } & Pick<Episode, 'start' | 'end'>)
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
   /** Plays a scenario's steps, after which the presentation returns to the current step. */

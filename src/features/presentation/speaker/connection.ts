@@ -4,7 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
-import { getPlaybackStatus } from '#services/actions/playback.ts'
+import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
+import { replayEpisode } from '#services/actions/replay.ts'
 import {
   getCurrentStep,
   getLessonStore,
@@ -127,6 +128,10 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return closeDialog()
     case 'goToStep':
       return goToPresentationStep(run, command.stepNumber)
+    case 'seek':
+      return void seekToViewingTime(run, command.viewingMs)
+    case 'replay':
+      return void replayEpisode(run, command)
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
       const state = store.getState()
@@ -151,6 +156,7 @@ function getStatus(run: Run, position: Status['position']): Status {
   return {
     position,
     playback: getPlaybackStatus(run),
+    stepping: run.state.getState().stepping,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,

@@ -36,6 +36,7 @@ export function mirrorPresentation(
     isSuspended = status.isSuspended
     playback = status.playback
     showPosition(run, status)
+    run.state.setState({ stepping: status.stepping })
     showLesson()
     onStatus(status)
   })

@@ -14,7 +14,6 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import { describeEpisode, formatEpisodeLabel } from '#content/narration/episodes.ts'
 import { t } from '#core/i18n/translate.ts'
 import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
-import { replayEpisode } from '#services/actions/replay.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
 
@@ -26,10 +25,11 @@ interface Props {
   /** The viewing time that the bar covers, in milliseconds, and its width in pixels. */
   readonly spanMs: number
   readonly width: number
+  readonly onReplay: (mark: EpisodeMark) => void
 }
 
 /** The episodes of a run, as buttons that replay them. They are one tab stop, with the arrow keys moving between them. */
-export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width }: Props) {
+export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width, onReplay }: Props) {
   const { player } = useRun()
   const row = useRef<HTMLDivElement>(null)
   const [minWidth, setMinWidth] = useState(MIN_MARK_WIDTH_PX)
@@ -71,6 +71,7 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
           isTabStop={i === tabStop}
           isOnRight={mark.left > width / 2}
           onFocus={() => setFocused(i)}
+          onClick={() => onReplay(mark)}
         />
       ))}
     </div>
@@ -83,10 +84,10 @@ interface MarkButtonProps {
   readonly isTabStop: boolean
   readonly isOnRight: boolean
   readonly onFocus: () => void
+  readonly onClick: () => void
 }
 
-function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButtonProps) {
-  const run = useRun()
+function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }: MarkButtonProps) {
   const { episode, count, left, right } = mark
   const Icon = chooseIcon(mark)
   const name = describeEpisode(episode, count - 1)
@@ -102,7 +103,7 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus }: MarkButt
       onFocus={onFocus}
       // A click leaves the focus alone, so that the arrow keys go on stepping through the run.
       onMouseDown={(event) => event.preventDefault()}
-      onClick={() => void replayEpisode(run, mark)}
+      onClick={onClick}
     >
       <span className="episode-mark-label">
         <Icon aria-hidden="true" />

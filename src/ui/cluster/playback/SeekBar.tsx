@@ -1,10 +1,10 @@
-import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
 import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
-import { listEpisodes } from '#services/actions/replay.ts'
+import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -13,7 +13,7 @@ import { useLessonPlayback } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
-import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
+import { type EpisodeMark, fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
 import { usePrefersSingleEvents } from './step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
@@ -21,12 +21,18 @@ import './seek-bar.css'
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
 const DRAG_THRESHOLD_PX = 6
 
+/** By default, the bar moves its own run. A window that only mirrors a run passes these on instead. */
+interface Props {
+  readonly onSeek?: (viewingMs: number) => void
+  readonly onReplay?: (mark: EpisodeMark) => void
+}
+
 /**
  * A slider for the position in a run, below the marks of its episodes. It is linear in viewing time, so idle time
  * takes little room, and it shows each term up to the playhead in that term's color. Recorded interventions are
  * marked ahead of the playhead.
  */
-export function SeekBar() {
+export function SeekBar({ onSeek, onReplay }: Props) {
   const run = useRun()
   const prefersSingleEvents = usePrefersSingleEvents()
   const bar = useRef<HTMLDivElement>(null)
@@ -46,7 +52,9 @@ export function SeekBar() {
       }),
     [run, spanMs],
   )
-  const scrubbing = useScrubbing((share) => seekToViewingTime(run, share * spanMs))
+  const seek = onSeek ?? ((viewingMs: number) => seekToViewingTime(run, viewingMs))
+  const replay = useCallback((mark: EpisodeMark) => void replayEpisode(run, mark), [run])
+  const scrubbing = useScrubbing((share) => seek(share * spanMs))
   return (
     <div
       className="seek-bar"
@@ -65,7 +73,7 @@ export function SeekBar() {
       >
         <Terms spanMs={spanMs} width={width} />
       </div>
-      <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} />
+      <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} onReplay={onReplay ?? replay} />
       {upcoming.length > 0 && <UpcomingInterventions items={upcoming} spanMs={spanMs} width={width} />}
     </div>
   )

@@ -110,43 +110,6 @@ test('the marks are one tab stop, and the arrow keys move between them', async (
   expect([document.activeElement, listTabStops()]).toEqual([marks[2], [2]])
 })
 
-const listUpcoming = () => screen.queryAllByRole('img', { name: /^Coming up/ })
-
-async function openWithUpcoming(): Promise<void> {
-  await open('minority-leader', 0, <SeekBar />)
-  await act(() => vi.dynamicImportSettled())
-  await wait(200)
-}
-
-test('a run that has just been opened marks its interventions ahead, where they will happen', async () => {
-  await openWithUpcoming()
-  const { script } = run.state.getState().scenario
-  const heal = await screen.findByRole('img', { name: /heals/ })
-  const { left } = heal.style
-  expect(run.player.now).toBe(0)
-  void run.player.seek({ kind: 'time', at: micros((script.at(-1)?.at ?? 0) - 1), skip: null })
-  await wait(200)
-  await waitFor(() => expect(listUpcoming().map(({ style }) => style.left)).toEqual([left]))
-})
-
-test('an edit removes the marks ahead, and undo brings them back', async () => {
-  await openWithUpcoming()
-  act(() => addIntervention(run, { kind: 'Crash', server: serverId(1) }))
-  await wait(200)
-  expect(listUpcoming()).toEqual([])
-  act(() => undoEdit(run))
-  await wait(200)
-  await screen.findByRole('img', { name: /heals/ })
-})
-
-test('a run with steps does not give away what is coming', async () => {
-  await openWithUpcoming()
-  const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO
-  expect(listUpcoming()).not.toEqual([])
-  act(() => getLessonStore(run).setState({ lesson: toLesson(scenario) }))
-  expect(listUpcoming()).toEqual([])
-})
-
 /** Plays the first election, and returns each text of the live region. */
 async function listenToElection(autoRate: number): Promise<string[]> {
   const region = await open('first-election', 0, <ScreenReaderAnnouncer />)
@@ -205,4 +168,41 @@ test('opening a later moment never shows the caption of the start', async () => 
   await wait(200, read)
   expect(headlines).not.toContain(opening)
   expect(container.querySelector('b')?.textContent).toBeTruthy()
+})
+
+const listUpcoming = () => screen.queryAllByRole('img', { name: /^Coming up/ })
+
+async function openWithUpcoming(): Promise<void> {
+  await open('minority-leader', 0, <SeekBar />)
+  await act(() => vi.dynamicImportSettled())
+  await wait(200)
+}
+
+test('a run that has just been opened marks its interventions ahead, where they will happen', async () => {
+  await openWithUpcoming()
+  const { script } = run.state.getState().scenario
+  const heal = await screen.findByRole('img', { name: /heals/ })
+  const { left } = heal.style
+  expect(run.player.now).toBe(0)
+  void run.player.seek({ kind: 'time', at: micros((script.at(-1)?.at ?? 0) - 1), skip: null })
+  await wait(200)
+  await waitFor(() => expect(listUpcoming().map(({ style }) => style.left)).toEqual([left]))
+})
+
+test('an edit removes the marks ahead, and undo brings them back', async () => {
+  await openWithUpcoming()
+  act(() => addIntervention(run, { kind: 'Crash', server: serverId(1) }))
+  await wait(200)
+  expect(listUpcoming()).toEqual([])
+  act(() => undoEdit(run))
+  await wait(200)
+  await screen.findByRole('img', { name: /heals/ })
+})
+
+test('a run with steps does not give away what is coming', async () => {
+  await openWithUpcoming()
+  const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario ?? DEFAULT_SCENARIO
+  expect(listUpcoming()).not.toEqual([])
+  act(() => getLessonStore(run).setState({ lesson: toLesson(scenario) }))
+  expect(listUpcoming()).toEqual([])
 })

@@ -3,7 +3,7 @@
 import type { KeyboardEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { pauseAtTime, seekToStart, stepPlaybackByTime } from '#services/actions/playback.ts'
+import { stepPlaybackByTime } from '#services/actions/playback.ts'
 import { executeUiCommand } from '../../extensions/command-table.ts'
 import { getStepCommand } from './step-commands.ts'
 
@@ -57,9 +57,9 @@ function actionForKey(run: Run, key: string, isByEvent: boolean): (() => void) |
     case 'PageDown':
       return () => stepPlaybackByTime(run, -PAGE_STEP_MICROS)
     case 'Home':
-      return () => seekToStart(run)
+      return () => executeUiCommand(run, 'time.start')
     case 'End':
-      return () => pauseAtTime(run, run.records.knownTo)
+      return () => executeUiCommand(run, 'time.end')
     default:
       return undefined
   }
