@@ -1,4 +1,5 @@
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import type { Episode } from '#analysis/episodes/episode.ts'
 import { isSameScene } from '#content/lessons/lesson.ts'
 import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -32,7 +33,15 @@ interface Props {
  * takes little room, and it shows each term up to the playhead in that term's color. Recorded interventions are
  * marked ahead of the playhead.
  */
-export function SeekBar({ onSeek, onReplay }: Props) {
+export function SeekBar(props: Props) {
+  const run = useRun()
+  // A selector also runs on each render, and this one reads the whole run. So the scale is the state of a child.
+  const episodes = useThrottledRunState(() => listEpisodes(run))
+  return <ScaledSeekBar {...props} episodes={episodes} />
+}
+
+/** Renders whenever the scale changes, which is up to ten times per second once the run fills the bar. */
+function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episodes: readonly Episode[] }) {
   const run = useRun()
   const prefersSingleEvents = usePrefersSingleEvents()
   const bar = useRef<HTMLDivElement>(null)
@@ -40,7 +49,6 @@ export function SeekBar({ onSeek, onReplay }: Props) {
   const { width } = useElementSize(bar, { width: 0 })
   const [isPointedAt, setPointedAt] = useState(false)
   const spanMs = useSpan(isPointedAt)
-  const episodes = useThrottledRunState(() => listEpisodes(run))
   const upcoming = useUpcomingInterventions()
   useEffect(
     () =>
