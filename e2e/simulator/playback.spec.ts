@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
@@ -16,6 +17,7 @@ import {
   readTimeMs,
   reloadApp,
   runCommand,
+  scenarioWithServers,
   settled,
   speedUp,
 } from '../support/app.ts'
@@ -121,4 +123,20 @@ test('the clock takes the focus from the palette or a menu, and goes to a typed 
   await page.getByRole('menuitem', { name: 'Go to a time' }).click()
   await expect(page.getByRole('menu')).toHaveCount(0)
   await expect(clock).toBeFocused()
+})
+
+test('a reloaded run shows what is to come, and its message loss stays in view in a new cluster', async ({
+  page,
+}) => {
+  const script = [{ at: millis(900), skip: 0, act: { kind: 'Heal' } }] as const
+  await openPaused(page, { ...scenarioWithServers(5, { loss: 400_000 }), script }, 100)
+  await reloadApp(page)
+  await expect(page.getByRole('img', { name: /^Coming up: .*heals/ })).toBeVisible()
+  await click(page.getByRole('button', { name: 'Cluster options' }))
+  await click(page.getByRole('menuitem', { name: '5 servers' }))
+  await click(page.getByRole('menuitem', { name: '3 servers' }))
+  await page.getByRole('button', { name: 'Unreliable network: loss 40%' }).click()
+  await expect(
+    page.getByRole('dialog', { name: 'Settings' }).getByText('Loss', { exact: true }),
+  ).toBeInViewport()
 })

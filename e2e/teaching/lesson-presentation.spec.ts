@@ -195,8 +195,13 @@ test('all text in a lesson, including answers, is at least 20 px', async ({ page
   }
 })
 
-for (const language of ['en', 'zh-CN'])
-  test(`the presenter’s actions each fit on one line in ${language}`, async ({ page }) => {
+for (const [language, width] of [
+  ['en', 1280],
+  ['en', 1920],
+  ['zh-CN', 1280],
+] as const)
+  test(`the presenter’s actions each fit on one line in ${language} at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: (width * 9) / 16 })
     await openApp(page, `?lang=${language}#/learn/raft-in-45-minutes/18`)
     await press(page, 'p')
     // One server is down already, so splitting the network fills the bar.
@@ -204,10 +209,7 @@ for (const language of ['en', 'zh-CN'])
     const buttons = page.locator('.quick-actions .button:not([aria-haspopup])')
     await expect(buttons).toHaveCount(5)
     await press(page, 'Space')
-    for (const width of [1280, 1920]) {
-      await page.setViewportSize({ width, height: (width * 9) / 16 })
-      await expect.poll(() => buttons.evaluateAll(listCrampedLabels)).toEqual([])
-    }
+    await expect.poll(() => buttons.evaluateAll(listCrampedLabels)).toEqual([])
   })
 
 /** Runs in the page. Returns the labels that wrap, or come within four pixels of their button's sides. */

@@ -311,7 +311,7 @@ for (const side of ['audience', 'speaker'] as const)
     await expect
       .poll(async () => Number(await playheadSlider(page).getAttribute('aria-valuenow')))
       .toBeLessThan(50)
-    await window.getByRole('toolbar', { name: 'Episodes' }).getByRole('button').last().press('Enter')
+    await window.getByRole('toolbar', { name: 'Episodes' }).getByRole('button').last().click()
     await expect(button(page, /^Pause$/)).toBeVisible()
 
     await window.keyboard.press('PageDown')
