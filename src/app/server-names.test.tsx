@@ -115,6 +115,7 @@ test('the speaker’s slide and answer follow the names, and the timer keeps run
       scenario: scene,
       position: { kind: 'time', at: millis(0), skip: null },
       playback: 'pausedByLesson',
+      stepping: null,
       lessonState: { ...getLessonStore(run).getState(), lesson, index: 0 },
       nextLabel: 'Next',
       upcoming: null,
