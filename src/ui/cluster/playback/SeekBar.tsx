@@ -1,17 +1,20 @@
-import { memo, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { isSameScene } from '#content/lessons/lesson.ts'
+import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
-import { listEpisodes } from '#services/actions/replay.ts'
-import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
+import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useLessonPlayback } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
-import { fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
+import { type EpisodeMark, fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
 import { usePrefersSingleEvents } from './step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
 import './seek-bar.css'
@@ -19,19 +22,26 @@ import './seek-bar.css'
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
 const DRAG_THRESHOLD_PX = 6
 
+/** By default, the bar moves its own run. A window that only mirrors a run passes these on instead. */
+interface Props {
+  readonly onSeek?: (viewingMs: number) => void
+  readonly onReplay?: (mark: EpisodeMark) => void
+}
+
 /**
  * A slider for the position in a run, below the marks of its episodes. It is linear in viewing time, so idle time
- * takes little room, and it shows each term up to the playhead in that term's color.
+ * takes little room, and it shows each term up to the playhead in that term's color. Recorded interventions are
+ * marked ahead of the playhead.
  */
-export function SeekBar() {
+export function SeekBar(props: Props) {
   const run = useRun()
   // A selector also runs on each render, and this one reads the whole run. So the scale is the state of a child.
   const episodes = useThrottledRunState(() => listEpisodes(run))
-  return <ScaledSeekBar episodes={episodes} />
+  return <ScaledSeekBar {...props} episodes={episodes} />
 }
 
 /** Renders whenever the scale changes, which is up to ten times per second once the run fills the bar. */
-function ScaledSeekBar({ episodes }: { readonly episodes: readonly Episode[] }) {
+function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episodes: readonly Episode[] }) {
   const run = useRun()
   const prefersSingleEvents = usePrefersSingleEvents()
   const bar = useRef<HTMLDivElement>(null)
@@ -39,6 +49,7 @@ function ScaledSeekBar({ episodes }: { readonly episodes: readonly Episode[] }) 
   const { width } = useElementSize(bar, { width: 0 })
   const [isPointedAt, setPointedAt] = useState(false)
   const spanMs = useSpan(isPointedAt)
+  const upcoming = useUpcomingInterventions()
   useEffect(
     () =>
       onThrottledTick(run, (now) => {
@@ -49,7 +60,9 @@ function ScaledSeekBar({ episodes }: { readonly episodes: readonly Episode[] }) 
       }),
     [run, spanMs],
   )
-  const scrubbing = useScrubbing((share) => seekToViewingTime(run, share * spanMs))
+  const seek = onSeek ?? ((viewingMs: number) => seekToViewingTime(run, viewingMs))
+  const replay = useCallback((mark: EpisodeMark) => void replayEpisode(run, mark), [run])
+  const scrubbing = useScrubbing((share) => seek(share * spanMs))
   return (
     <div
       className="seek-bar"
@@ -68,8 +81,30 @@ function ScaledSeekBar({ episodes }: { readonly episodes: readonly Episode[] }) 
       >
         <Terms spanMs={spanMs} width={width} />
       </div>
-      <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} />
+      <EpisodeMarks episodes={episodes} spanMs={spanMs} width={width} onReplay={onReplay ?? replay} />
+      {upcoming.length > 0 && <UpcomingInterventions items={upcoming} spanMs={spanMs} width={width} />}
     </div>
+  )
+}
+
+const UpcomingInterventions = lazyComponent(() =>
+  import('./UpcomingInterventions.tsx').then((module) => module.UpcomingInterventions),
+)
+
+/** Returns the rest of the script. That of a lesson or a comparison is withheld, because it may answer a question. */
+function useUpcomingInterventions(): readonly ScriptItem[] {
+  const run = useRun()
+  const isLesson = useLessonPlayback(
+    (run, state) => state.lesson.steps.length > 0 && !isLessonSuspended(run, state),
+  )
+  const isWithheld = isLesson || run.player.isFollowing()
+  const script = useThrottledRunState(({ scenario }) => scenario.script)
+  const doneCount = useThrottledRunState(({ frame }) =>
+    frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : Infinity,
+  )
+  return useMemo(
+    () => (isWithheld ? [] : script.slice(doneCount).filter((item) => !isInitialSettingsChange(item))),
+    [isWithheld, script, doneCount],
   )
 }
 
