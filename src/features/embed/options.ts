@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
-import { PERSISTENT_DEBUGGER_TABS } from '#ui/debugger/debugger-state.ts'
+import { PERSISTENT_DEBUGGER_TABS } from '#ui/hooks/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {

@@ -8,10 +8,6 @@ import { EventCaption } from '../cluster/caption/EventCaption.tsx'
 import { Button } from '../components/Button.tsx'
 import type { MenuItem } from '../components/menu/menu-item.ts'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
-import { useRun, useRunState } from '../hooks/run-context.ts'
-import { useLessonState } from '../hooks/use-lesson-state.ts'
-import { lazyPane } from '../lazy/lazy-component.tsx'
-import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import {
   type DebuggerTab,
   getDebuggerStore,
@@ -19,7 +15,11 @@ import {
   setDebuggerTab,
   toggleDebuggerTab,
   whyCannotShowDebugger,
-} from './debugger-state.ts'
+} from '../hooks/debugger-state.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useLessonState } from '../hooks/use-lesson-state.ts'
+import { lazyPane } from '../lazy/lazy-component.tsx'
+import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import '../cluster/panels/panels.css'
 import './debugger.css'
 

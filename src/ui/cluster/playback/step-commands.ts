@@ -4,8 +4,8 @@ import { useContext } from 'react'
 import { useStore } from 'zustand'
 import { stepPlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import type { UiCommandId, ViewCommandHandler } from '#services/commands/command.ts'
-import { getDebuggerStore } from '../../debugger/debugger-state.ts'
 import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
+import { getDebuggerStore } from '../../hooks/debugger-state.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /** Returns the command that moves forward (1) or back (−1), by a single event or by a step. */
