@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { pausePlayback, resumePlayback } from '#services/actions/playback.ts'
+import { isPlayingOn, pausePlayback, resumePlayback } from '#services/actions/playback.ts'
 import { currentUrlFragment, onNavigation } from '#services/routing/navigation.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { LANGUAGE_PARAMETER } from '#services/ui-state/language.ts'
@@ -122,7 +122,7 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
       isWaitingToResume = false
     })
     return () => {
-      shouldResume.current = isWaitingToResume || run.state.getState().playing
+      shouldResume.current = isWaitingToResume || isPlayingOn(run)
       isWaitingToResume = false
       pausePlayback(run)
     }
@@ -131,7 +131,7 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
     if (run === null || to === null) return
     const end = (to * 1000) as Micros
     return run.player.onTick((now) => {
-      if (now < end || !run.state.getState().playing) return
+      if (now < end || !isPlayingOn(run)) return
       pausePlayback(run)
       void run.player.seek({ kind: 'time', at: end, skip: null })
     })

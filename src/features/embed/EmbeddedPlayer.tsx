@@ -62,6 +62,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         )}
         {(hasCluster || needsCaption(step)) && <EmbedCaption />}
         <ScreenReaderAnnouncer />
+        <FeatureSlot name="help" />
         <ToastRegion />
         {options.hasControls && <Footer hasCluster={hasCluster} fullAppUrl={fullAppUrl} />}
       </main>
@@ -140,7 +141,7 @@ function EmbedCaption(): ReactNode {
   )
 }
 
-/** An embed has no other shortcuts. */
+/** The commands whose shortcuts work in an embed, besides the help. */
 const PLAYBACK_COMMANDS = [
   'time.play',
   'time.stepForward',

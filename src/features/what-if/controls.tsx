@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { pausePlayback } from '#services/actions/playback.ts'
+import { isPlayingOn, pausePlayback } from '#services/actions/playback.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { activeComparison, isPresenting, startComparison, useUiState } from '#services/ui-state/ui-store.ts'
 import { listPossibleServerInterventions } from '#ui/cluster/actions/server-actions.ts'
@@ -13,7 +13,7 @@ import { useRun } from '#ui/hooks/run-context.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 export function tryWhatIf(run: Run, intervention?: Intervention): void {
-  const autoplay = run.state.getState().playing || isPresenting()
+  const autoplay = isPlayingOn(run) || isPresenting()
   // Hold the current time until the second run has started.
   pausePlayback(run)
   const page = currentRoute().kind

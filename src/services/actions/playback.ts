@@ -35,6 +35,12 @@ export function autoplay(run: Run, isWanted = true): void {
 const prefersReducedMotion = (): boolean =>
   globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
+/** Whether a run plays on, as opposed to being paused or playing one step. Only then should an interruption resume it. */
+export function isPlayingOn(run: Run): boolean {
+  const { playing, stepping } = run.state.getState()
+  return playing && stepping === null
+}
+
 /** Pauses a playing run, or starts a paused one. */
 export function togglePlayback(run: Run): void {
   if (run.state.getState().playing) pausePlayback(run)
@@ -107,8 +113,10 @@ export function seekToEvent(run: Run, eventCount: number): void {
  */
 export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promise<void> {
   const { player, state } = run
-  if (state.getState().stepping === null) pausePlayback(run)
+  if (isPlayingOn(run)) pausePlayback(run)
+  getAutoResumeState(run).isHeld = false
   return enqueueStep(run, async (_, isCancelled) => {
+    // A step that is still playing is finished on the way forward, and abandoned on the way back.
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
     pausePlayback(run)
     await player.settled()

@@ -3,7 +3,7 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { Position } from '#engine/protocol/protocol.ts'
-import { pausePlayback, seekToViewingTime } from './playback.ts'
+import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
 /** The viewing time before an episode with which its replay starts, so that the viewer can find their bearings. */
 const LEAD_IN_MS = 900
@@ -34,7 +34,8 @@ export function listEpisodes(run: Run): readonly Episode[] {
  */
 export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'start' | 'end'>): Promise<void> {
   const { player, state } = run
-  const { scenario, playing } = state.getState()
+  const { scenario } = state.getState()
+  const playsOn = isPlayingOn(run)
   const fromMs = Math.max(0, player.schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
   pausePlayback(run)
   await seekToViewingTime(run, fromMs)
@@ -42,7 +43,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
   // Another seek or an edit may have come first.
   const isPastStart = frame === null || (frame.eventCount > start.event + 1 && !player.isFollowing())
   if (current !== scenario || isPastStart) return
-  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn: playing })
+  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn })
 }
 
 /** Returns the position at which the marks of an episode that ends at `end` have faded, or the next episode is due. */

@@ -5,6 +5,7 @@ import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scena
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { isPlayingOn } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { setToast, showToast } from '../ui-state/ui-store.ts'
@@ -121,7 +122,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
  */
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)
-  const { scenario, operations, edited, playing, replayMismatchWarning } = run.state.getState()
+  const { scenario, operations, edited, replayMismatchWarning } = run.state.getState()
   const { id, link, opened } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
@@ -137,7 +138,12 @@ export function saveOpenScenario(run: Run, left = false): void {
     // Until the user dismisses the notice of an older engine or makes an edit, it returns with the scenario.
     engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
   }
-  saveScenarioToSessionStorage({ ...record, edited, playing, strayed: replayMismatchWarning })
+  saveScenarioToSessionStorage({
+    ...record,
+    edited,
+    playing: isPlayingOn(run),
+    strayed: replayMismatchWarning,
+  })
   if (!edited) return
   if (left) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
   else

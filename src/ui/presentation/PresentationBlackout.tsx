@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { pausePlayback, setPlaying } from '#services/actions/playback.ts'
+import { isPlayingOn, pausePlayback, setPlaying } from '#services/actions/playback.ts'
 import { isModifierKey } from '#services/commands/keys.ts'
 import { toggleBlankScreen } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -10,7 +10,7 @@ import './presentation-blackout.css'
 export function PresentationBlackout() {
   const run = useRun()
   useEffect(() => {
-    const { playing } = run.state.getState()
+    const playing = isPlayingOn(run)
     pausePlayback(run)
     const leave = (event: KeyboardEvent) => {
       if (isModifierKey(event.key)) return

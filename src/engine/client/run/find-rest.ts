@@ -11,7 +11,9 @@ import type { Run } from './run.ts'
  * If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle.
  * Looking further than necessary would stretch the seek bar.
  */
-const IDLE_TIMEOUTS = { usual: 10, patient: 100 } as const
+const IDLE_TIMEOUTS = { usual: 10, patient: 40 } as const
+/** Where heartbeats are very frequent, the search gives up after this many rounds, so that a press is answered at once. */
+const MAX_IDLE_HEARTBEATS = 1000
 const SMALLEST_WINDOW: LogWindow = { first: 'head', columns: 1 }
 
 /** Orders positions of one run. Between two events, `at` is later than the time of the first. */
@@ -24,30 +26,39 @@ export async function findNextRest(
   from: RestPosition,
   isCancelled: () => boolean,
 ): Promise<RestPosition | null> {
-  const { frame, scenario } = run.state.getState()
+  const { frame } = run.state.getState()
   if (frame === null) return null
   const { electionTimeoutMax, latencyMax } = frame.settings
-  const idleTimeouts = IDLE_TIMEOUTS[canMissHeartbeats(frame) || isAnyoneWaiting(frame) ? 'patient' : 'usual']
-  const lastInterventionAt = Math.max(from.at, scenario.script.at(-1)?.at ?? 0)
-  const idleAt = Math.max(run.records.knownTo, lastInterventionAt + idleTimeouts * electionTimeoutMax)
-  let at = from.at
-  let rest: RestPosition | undefined
-  for (let stride = Math.max(1, latencyMax); rest !== undefined || at < idleAt; stride *= 2) {
-    at = rest === undefined ? Math.min(at + stride, idleAt) : at + electionTimeoutMax
-    const ahead = await run.frameAt(
-      { kind: 'time', at: micros(at), skip: null },
-      SMALLEST_WINDOW,
-      isCancelled,
-    )
+  const idleAt = findIdleTime(run, frame, from)
+  // Until a rest turns up, the search doubles its reach. Then it goes on for as long as events join that step.
+  for (let at = from.at + Math.max(1, latencyMax); ; ) {
+    const ahead = await fetchFrame(run, at, isCancelled)
     if (ahead === null) return null
-    rest = least(
+    const rest = least(
       listRests(run, ahead).filter((other) => comparePositions(other, from) > 0),
       comparePositions,
     )
-    if (ahead.end !== null) return rest ?? null
-    if (rest !== undefined && run.player.schedule.isRestFinal(rest, at)) return rest
+    if (rest === undefined) {
+      if (at >= idleAt || ahead.end !== null) return null
+      at = Math.min(idleAt, at + (at - from.at))
+    } else {
+      // The steps may be known further ahead, but only a frame tells of the violations before it.
+      if (ahead.end !== null || (rest.at <= at && run.player.schedule.isRestFinal(rest, at))) return rest
+      at = Math.max(at, rest.at) + electionTimeoutMax
+    }
   }
-  return null
+}
+
+const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
+  run.frameAt({ kind: 'time', at: micros(at), skip: null }, SMALLEST_WINDOW, isCancelled)
+
+/** Returns the time at which a search for the next key event gives up, in µs. */
+function findIdleTime({ state, records }: Run, frame: Frame, from: RestPosition): number {
+  const { electionTimeoutMax, heartbeatInterval } = frame.settings
+  const timeouts = IDLE_TIMEOUTS[canMissHeartbeats(frame) || isAnyoneWaiting(frame) ? 'patient' : 'usual']
+  const affordable = Math.max(MAX_IDLE_HEARTBEATS * heartbeatInterval, 2 * electionTimeoutMax)
+  const lastInterventionAt = Math.max(from.at, state.getState().scenario.script.at(-1)?.at ?? 0)
+  return Math.max(records.knownTo, lastInterventionAt + Math.min(timeouts * electionTimeoutMax, affordable))
 }
 
 /** Whether a follower of a healthy leader may time out by chance, after any length of quiet. */
@@ -62,16 +73,21 @@ const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
   clients.some(({ open }) => open.length > 0) || servers.some(({ stalledUntil }) => stalledUntil !== null)
 
 /** Returns the last rest before a position, or else the start of the run. */
-export async function findPreviousRest(run: Run, from: RestPosition): Promise<RestPosition> {
-  const find = (frame: Frame | null) =>
-    frame &&
+export async function findPreviousRest(
+  run: Run,
+  from: RestPosition,
+  isCancelled: () => boolean,
+): Promise<RestPosition> {
+  // In the middle of a round of votes, the latest one looks like a rest until the others are known.
+  const { frame, scenario } = run.state.getState()
+  await run.simulateTo(micros(from.at + (frame ?? scenario).settings.electionTimeoutMax), isCancelled)
+  const find = (known: Frame | null) =>
+    known &&
     greatest(
-      listRests(run, frame).filter((rest) => comparePositions(rest, from) < 0),
+      listRests(run, known).filter((rest) => comparePositions(rest, from) < 0),
       comparePositions,
     )
-  return (
-    find(run.state.getState().frame) ?? find(await fetchEarlierRecords(run, from)) ?? { at: 0, eventCount: 0 }
-  )
+  return find(frame) ?? find(await fetchEarlierRecords(run, from)) ?? { at: 0, eventCount: 0 }
 }
 
 /** The page has only the recent records of a long run. This fetches those around the last notable event before them. */
@@ -97,5 +113,7 @@ export function findEndOfHeartbeatRound({ records, state }: Run, from: RestPosit
   const heartbeat = records.messages.find(
     ({ kind, event }) => event >= from.eventCount && kind === 'AppendEntries',
   )
-  return (heartbeat?.sentAt ?? from.at + 1) + (frame ?? scenario).settings.heartbeatInterval - 1
+  const { heartbeatInterval } = (frame ?? scenario).settings
+  const startsAt = Math.min(heartbeat?.sentAt ?? Infinity, from.at + heartbeatInterval)
+  return startsAt + heartbeatInterval - 1
 }

@@ -103,8 +103,9 @@ export class Player {
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing) this.playhead.cancelPlaybackRequest()
       if (playing && state.getState().ruleStop !== null) state.setState({ ruleStop: null })
-      // Pausing abandons a step, and playing on leaves its rest.
-      if (playing !== before.playing && playing !== (this.mode.kind === 'stepping')) this.stopStepping()
+      const pausesStep = before.playing && !playing && this.mode.kind === 'stepping'
+      const playsOnFromRest = !before.playing && playing && this.mode.kind !== 'stepping'
+      if (pausesStep || playsOnFromRest) this.stopStepping()
       requestRedraw()
     })
   }
@@ -269,7 +270,7 @@ export class Player {
   playStep(kind: StepKind, end: RestPosition): void {
     this.dropDestination()
     const position = toPosition(end)
-    const rate = Math.min(1, (this.schedule.viewingTimeOf(end) - this.getViewingTime()) / MIN_STEP_MS[kind])
+    const rate = Math.min(1, this.measureTimeUntil(end) / MIN_STEP_MS[kind])
     this.mode = {
       kind: 'stepping',
       destination: { position, playsOn: false, resolve: () => undefined },
@@ -403,14 +404,21 @@ export class Player {
     if (mode.kind === 'ordinary') {
       if (this.hasFinished(frame)) this.state.setState({ playing: false })
       else this.advanceBySchedule(frame, elapsedMs)
-    } else if (mode.kind === 'approaching' || mode.kind === 'stepping') {
-      const stepMs =
-        mode.kind === 'stepping' ? this.measureStepAdvance(elapsedMs * mode.rate) : elapsedMs * mode.speedup
-      const remainingMs = this.schedule.viewingTimeOf(mode.end) - this.getViewingTime()
-      const isArriving = remainingMs <= stepMs * this.state.getState().autoRate
-      if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
-      else this.advanceBySchedule(frame, stepMs)
-    }
+    } else if (mode.kind === 'approaching')
+      this.approach(
+        frame,
+        elapsedMs * mode.speedup,
+        this.schedule.viewingTimeOf(mode.end) - this.getViewingTime(),
+      )
+    else if (mode.kind === 'stepping')
+      this.approach(frame, this.measureStepAdvance(elapsedMs * mode.rate), this.measureTimeUntil(mode.end))
+  }
+
+  /** Advances by `stepMs` toward a destination that is `remainingMs` of viewing time away, or arrives there. */
+  private approach(frame: Frame, stepMs: number, remainingMs: number): void {
+    const isArriving = remainingMs <= stepMs * this.state.getState().autoRate
+    if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
+    else this.advanceBySchedule(frame, stepMs)
   }
 
   /** Returns the viewing time that a step covers in `elapsedMs`. It hurries only where a compared run can too. */
@@ -420,6 +428,12 @@ export class Player {
     if (stepping === 'heartbeats' && this.schedule.pointAt(viewingMs).eventCount === null) return elapsedMs
     const ownMs = this.schedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
     return Math.min(ownMs, this.companion?.measureStepAdvance(elapsedMs) ?? Infinity)
+  }
+
+  /** Returns the viewing time that is left until `end`, in this run or a compared one, whichever is longer. */
+  private measureTimeUntil(end: RestPosition): number {
+    const ownMs = this.schedule.viewingTimeOf(end) - this.getViewingTime()
+    return Math.max(ownMs, this.companion?.measureTimeUntil({ at: end.at, eventCount: Infinity }) ?? 0)
   }
 
   /** Whether the run has ended and its last transition has been shown. */

@@ -3,11 +3,12 @@
 import { range } from 'd3-array'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis } from '#core/base/ids.ts'
+import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { crash, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -15,7 +16,13 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { pausePlayback, resumePlayback, seekToStart, stepPlayback } from '#services/actions/playback.ts'
+import {
+  isPlayingOn,
+  pausePlayback,
+  resumePlayback,
+  seekToStart,
+  stepPlayback,
+} from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { findCaptionSubject } from '../caption/caption-subject.ts'
 import { chooseCaption } from '../caption/caption-text.ts'
@@ -141,6 +148,14 @@ test('a split vote rests when its votes have arrived, so that the tallies agree 
   expect(getMoment().frame.inFlightMessages).toEqual([])
 })
 
+test('going back from the middle of a round of votes leaves that round', async () => {
+  await open()
+  await run.player.seek({ kind: 'events', eventCount: 3 })
+  await run.player.seek({ kind: 'time', at: micros(run.player.now + 1), skip: null })
+  expect(readHeadline()).toBe('groupVoted')
+  expect(await press(-1)).toEqual(['startsElection'])
+})
+
 test('with reduced motion, a step jumps', async () => {
   reduceMotion()
   await open()
@@ -158,6 +173,7 @@ test.for([
     await open(FRESH_SCENARIO, 500)
     await stepPlayback(run, 1)
     await play(300)
+    expect([isPlaying(), isPlayingOn(run)]).toEqual([true, false])
     await interrupt()
     await run.player.settled()
     expect(run.state.getState()).toMatchObject({ playing: false, stepping: null })
@@ -184,6 +200,17 @@ describe('stepping rests in every group for which Auto speed holds, and retraces
 
   test.for([
     ...library.map(({ id, scenario }) => [id, scenario] as const),
+    [
+      'a violation within a step',
+      shortRun(
+        { servers: 1 },
+        ELECT_S1,
+        [100, put(1)],
+        [600, { kind: 'RestartWithoutTail', server: 1, count: 1 }],
+        [635, crash(1)],
+        [640, put(1)],
+      ),
+    ] as const,
     ...seeds.map((seed) => [`random run ${seed}`, createRandomRun(seed)] as const),
   ])('%s', { tags: 'sized' }, async ([, setup]) => {
     reduceMotion()
@@ -193,11 +220,11 @@ describe('stepping rests in every group for which Auto speed holds, and retraces
     const last = rests.at(-1) ?? 0
 
     const auto = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
-    // If stepping found nothing more, neither may Auto speed.
-    const { eventCount, safety } = auto.frameAt({
-      kind: 'events',
-      eventCount: rests.length < PRESSES ? last + 300 : last,
-    })
+    // If stepping found nothing more, neither may Auto speed for a good while.
+    const atLast = auto.frameAt({ kind: 'events', eventCount: last })
+    const later = micros(atLast.at + 40 * atLast.settings.electionTimeoutMax)
+    const { eventCount, safety } =
+      rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later, skip: null }) : atLast
     const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
     expect([...new Set(rests.flatMap((rest) => auto.schedule.findKeyEventGroup(rest) ?? []))]).toEqual(groups)
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))

@@ -2,7 +2,13 @@ import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from '#services/actions/playback.ts'
+import {
+  isPlayingOn,
+  pausePlayback,
+  resumePlayback,
+  seekToEvent,
+  seekToTime,
+} from '#services/actions/playback.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { createMeasureContext } from '../../components/dom.ts'
@@ -136,7 +142,7 @@ export class TimelineController {
   }
 
   private startScrubbing(): void {
-    this.wasPlaying = this.run.state.getState().playing
+    this.wasPlaying = isPlayingOn(this.run)
     timelineCamera.isScrubbing = true
     pausePlayback(this.run)
     this.elements.playhead.focus({ preventScroll: true })
