@@ -116,7 +116,7 @@ test.describe('Space', () => {
 
 test('a button keeps focus when it becomes disabled', async ({ page }) => {
   await openPaused(page)
-  const back = playbackControls(page).getByRole('button', { name: 'Previous event' })
+  const back = playbackControls(page).getByRole('button', { name: 'Step back' })
   await press(page, 'Home')
   await expect(back).toBeDisabled()
   await press(page, 'ArrowRight')

@@ -48,7 +48,9 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
   const first = await readLeaderId(page)
   const follower = (first % 5) + 1
   await runCommand(page, 'Events')
-  await test.step('step by event and by key event, and jump to the start and end', async () => {
+  await test.step('step by event and by caption, and jump to the start and end', async () => {
+    // Steps then jump, so that each press has a definite result.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     const between = await readDisplayedState(page)
     await press(page, 'ArrowLeft')
     expect(await readDisplayedState(page)).not.toEqual(between)
@@ -131,13 +133,8 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText(sourcePattern('startsElection'))
-    const votes = [
-      sourcePattern('votesFor', { server: 'S5' }),
-      ...['S4 and S5', 'S2, S4 and S5', 'S1, S2, S4 and S5'].map((servers) =>
-        sourcePattern('groupVoted', { servers }),
-      ),
-    ]
-    for (const sentence of [...votes, sourcePattern('isNowLeader', { server: 'S3' })]) {
+    const votes = sourcePattern('groupVoted', { servers: 'S1, S2, S4 and S5', candidate: 'S3' })
+    for (const sentence of [votes, sourcePattern('isNowLeader', { server: 'S3' })]) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
     }

@@ -94,6 +94,8 @@ const scenarioName = (page: Page, name: string) => page.getByRole('button', { na
 test.describe('a reload', () => {
   test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {
     await openApp(page, await scenarioLinkAt(libraryScenarioWithoutSteps('leader-crash'), 400))
+    // Steps then jump, so that each press has a definite result.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     const stepForward = async (key: string) => {
       const from = await readTimeMs(page)
       await press(page, key)

@@ -24,6 +24,8 @@ test('the whole page stays current under a page translator', async ({ page, newI
   await both(async (it) => {
     await openPaused(it, scenarioWithServers(5, { clientRate: 20 }))
     await openTimeline(it)
+    // Steps then jump, so that each press has a definite result.
+    await it.emulateMedia({ reducedMotion: 'reduce' })
   })
   const textOf = (it: Page) => it.locator('#root').textContent()
   for (const key of ['ArrowRight', '3', 'ArrowRight', '2', 'Home', 'p', 'PageDown']) {

@@ -60,7 +60,7 @@ test.describe('a simulation worker failure', () => {
 
   test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
     await openPaused(page)
-    await press(page, 'ArrowRight')
+    await press(page, 'Shift+ArrowRight')
     const at = await readTimeMs(page)
     await breakSimulationWorker(page, 'throw')
     await press(page, 'ArrowRight')
@@ -246,7 +246,7 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   await expect(banner).toContainText(sourceText('twoLeadersInTerm', { server: 'S3', other: 'S4', term: 1 }))
   await expectPaused(page)
   await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
-  await expect(playbackControls(page).getByRole('button', { name: 'Next event' })).toBeDisabled()
+  await expect(playbackControls(page).getByRole('button', { name: 'Step forward' })).toBeDisabled()
   await banner.getByRole('button', { name: 'Details' }).click()
   const safety = debuggerPanel(page, 'Safety')
   await expect(safety).toContainText('4 of 5 safety properties hold')

@@ -133,7 +133,7 @@ test('a link from another copy opens from Scenarios and from Search', async ({ p
     await page.getByRole('combobox', { name: 'Search' }).fill(text)
     await press(page, 'Enter')
   }
-  await press(page, 'ArrowRight')
+  await press(page, 'Shift+ArrowRight')
   expect(await readTimeMs(page)).toBeGreaterThan(300)
   await search(HOSTED + scenario)
   await expect.poll(() => readTimeMs(page)).toBe(300)

@@ -135,7 +135,11 @@ test('a typed command is committed, and a copied link continues identically in a
   expect(await other.getByText(sourcePattern('replayMismatch')).count()).toBe(0)
   expect(await hashOf(link)).not.toBeNull()
 
-  for (const visitor of [page, other]) await press(visitor, 'ArrowRight', 'ArrowRight', 'ArrowRight')
+  for (const visitor of [page, other]) {
+    // Steps then jump, so that each press has a definite result.
+    await visitor.emulateMedia({ reducedMotion: 'reduce' })
+    await press(visitor, 'ArrowRight', 'ArrowRight', 'ArrowRight')
+  }
   expect(await readDisplayedState(page)).not.toEqual(state)
   expect(await readDisplayedState(other)).toEqual(await readDisplayedState(page))
 })

@@ -28,6 +28,7 @@ export const LONG_TEST_PARTS = {
   variables: 'src/ui/cluster/variables/',
   captions: 'src/ui/cluster/caption/caption-',
   completeness: 'src/ui/cluster/caption/completeness.',
+  stepping: 'src/ui/cluster/playback/',
   verdicts: 'src/ui/cluster/ring/',
 }
 

@@ -15,7 +15,7 @@ import { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { undoEdit } from '#services/actions/edit.ts'
-import { seekToTime, togglePlayback } from '#services/actions/playback.ts'
+import { seekToTime, stepPlayback, togglePlayback } from '#services/actions/playback.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
@@ -78,7 +78,6 @@ afterEach(() => {
   open?.original.close()
   open = null
   ports.length = 0
-  ticks.clear()
   endComparison()
 })
 
@@ -383,4 +382,21 @@ test('a commit that one run never reaches is a different outcome', { tags: 'slow
   expect(shown.at(-1)).toMatch(
     inOrder(sourceText('committedCount', { count: 1 }), sourceText('committedCount', { count: 0 })),
   )
+})
+
+test('a step stops for what happens in the what-if run alone, and takes the usual time', {
+  tags: 'slow',
+}, async () => {
+  const { original, variant } = await compareWithS1Isolated({ ...DEFAULT_SCENARIO, script: ELECT_S1_SCRIPT })
+  const SETTLE_MS = 6 * 16
+  for (const fact of ['BecameCandidate', 'VoteGranted']) {
+    void stepPlayback(original, 1, variant)
+    for (let i = 0; i < 20 && !original.state.getState().playing; i++) await settle()
+    let elapsedMs = 0
+    for (; original.state.getState().playing && elapsedMs < 10_000; elapsedMs += SETTLE_MS) await settle()
+    await settle()
+    expect(variant.state.getState().frame?.lastEvent?.facts.map(({ kind }) => kind)).toContain(fact)
+    expect(elapsedMs).toBeGreaterThan(500)
+    expect(elapsedMs).toBeLessThan(5000)
+  }
 })
