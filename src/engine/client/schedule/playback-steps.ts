@@ -22,6 +22,8 @@ export class PlaybackStepRecorder {
   readonly steps: PlaybackStep[] = []
   private readonly grouper = new KeyEventGrouper({ wearsOff: false })
   private restTravelMs = 0
+  /** The term of a split vote, for as long as only its refusals have followed. */
+  private splitTerm: number | null = null
 
   /**
    * Adds a key event to its step, given all the facts of the event.
@@ -35,6 +37,8 @@ export class PlaybackStepRecorder {
   ): void {
     const { event, at } = facts[0] as FactRecord
     const rest = { at, eventCount: event + 1 }
+    if (subject.topic !== 'voteRefused')
+      this.splitTerm = facts.map(({ fact }) => fact).find((fact) => fact.kind === 'VoteSplit')?.term ?? null
     const latest = this.steps.at(-1)
     if (startsGroup || latest === undefined || !this.grouper.join(subject, facts, travelMs)) {
       const collected = [...facts]
@@ -56,9 +60,10 @@ export class PlaybackStepRecorder {
    */
   awaitTally(facts: readonly FactRecord[]): void {
     const latest = this.steps.at(-1)
-    if (latest?.topic !== 'splitVote') return
+    const term = this.splitTerm
+    if (latest === undefined || term === null) return
     const reply = facts.find(
-      ({ fact }) => (fact.kind === 'VoteCounted' || fact.kind === 'VoteDenied') && fact.term === latest.term,
+      ({ fact }) => (fact.kind === 'VoteCounted' || fact.kind === 'VoteDenied') && fact.term === term,
     )
     if (reply)
       this.steps[this.steps.length - 1] = { ...latest, rest: { at: reply.at, eventCount: reply.event + 1 } }

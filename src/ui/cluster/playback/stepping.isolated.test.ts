@@ -8,7 +8,7 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
-import { crash, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { crash, ELECT_S1, put, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -146,6 +146,16 @@ test('a split vote rests when its votes have arrived, so that the tallies agree 
   await open(SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario)
   expect((await press(1, 4)).at(-1)).toBe('voteIsSplit')
   expect(getMoment().frame.inFlightMessages).toEqual([])
+})
+
+test('so does one that also deposes the leader', async () => {
+  reduceMotion()
+  await open(shortRun({ servers: 5 }, ELECT_S1, [100, ...[2, 3, 4, 5].map(timeOut)]), 100)
+  const isWaitingForVotes = () =>
+    getMoment().frame.inFlightMessages.some(({ message }) => message.kind.includes('Vote'))
+  for (let presses = 0; presses < 5 && isWaitingForVotes(); presses++) await press(1)
+  expect(isWaitingForVotes()).toBe(false)
+  expect(getMoment().frame.servers.map(({ currentTerm }) => currentTerm)).toEqual([2, 2, 2, 2, 2])
 })
 
 test('going back from the middle of a round of votes leaves that round', async () => {
