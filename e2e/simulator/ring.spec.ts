@@ -136,6 +136,7 @@ test('a right-click or the menu key opens the actions of a server or link', asyn
   await expectNoAxeViolations(page, 'a context menu', '.menu')
   await menuItem(page, 'Crash').click()
   await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Send a command', exact: true })).toBeVisible()
 
   await page.mouse.click(...(await pointOnLink(page, 3, 4)), { button: 'right' })
   await menuItem(page, 'Cut both').click()
@@ -203,6 +204,17 @@ test.describe('messages', () => {
     await expect(page.getByRole('menuitem')).toHaveText(['Drop', 'Hold', 'Duplicate', 'Deliver'])
     await menuItem(page, 'Drop').click()
     await expect(playbackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
+  })
+
+  test('the keyboard selects one after another, and drops one', async ({ page }) => {
+    await openPaused(page, election, 20)
+    const selected = (name: string) => expect(page.getByText(`${name} RequestVote`)).toBeVisible()
+    await press(page, 'n')
+    await selected('S1 → S2')
+    await press(page, 'n')
+    await selected('S1 → S3')
+    await press(page, 'Delete', 'n', 'n')
+    await selected('S1 → S2')
   })
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {

@@ -43,7 +43,7 @@ const PictureHelp = () => (
     <RingLegend />
     <p className="help-actions">
       {t(
-        'Select a server, message or link to see its actions. To open them as a menu, right-click it, or touch and hold it.',
+        'Select a server, message or link to see its actions. They are also in its context menu, which the right mouse button or a long press opens.',
       )}
     </p>
   </>

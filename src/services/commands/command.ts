@@ -13,7 +13,7 @@ export type UiCommandId =
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner'}`
-  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split'}`
+  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'selectMessage' | 'dropMessage'}`
   | `edit.${'variables' | 'log' | 'timer' | 'message'}`
   | `sites.${keyof typeof SITE_PRESETS}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`

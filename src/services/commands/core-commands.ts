@@ -26,6 +26,7 @@ import {
 import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
 import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
+import { canDropSelectedMessage, dropSelectedMessage, selectNextMessage } from '../selection/message-keys.ts'
 import {
   applyRingToolToServer,
   getSelectedServerId,
@@ -136,6 +137,19 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       keys: ['m'],
       enabled: canEditRun,
       run: (run) => toggleRingTool(run, 'members'),
+    },
+    {
+      id: 'cluster.selectMessage',
+      label: t('Select the next message in flight'),
+      keys: ['n'],
+      run: selectNextMessage,
+    },
+    {
+      id: 'cluster.dropMessage',
+      label: t('Drop the selected message'),
+      keys: ['Delete', 'Backspace'],
+      enabled: canDropSelectedMessage,
+      run: dropSelectedMessage,
     },
     createQuickCommand('send', t('Send a command')),
     createQuickCommand('crashLeader', t('Crash the leader')),

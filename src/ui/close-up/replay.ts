@@ -6,10 +6,10 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
+import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
-import { isSameMessageId } from '../cluster/selectors/messages.ts'
 
 /** The state of a run at a step. */
 export interface StepReplay {

@@ -14,6 +14,10 @@ export interface MessageId {
   readonly copy: number
 }
 
+/** Compares two message IDs by value. A duplicate has a different ID from its original. */
+export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
+  a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
+
 /** Maps the field type names used in `INTERVENTION_SCHEMAS` to their value types. */
 export interface InterventionFieldTypes {
   readonly server: ServerId

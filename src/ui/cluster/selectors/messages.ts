@@ -4,17 +4,13 @@ import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { MessageId } from '#core/simulation/model/script.ts'
+import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** Whether `selection` refers to the given message. */
 export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {
   return selection?.kind === 'message' && isSameMessageId(selection.message, name)
 }
-
-/** Compares two message IDs by value. A duplicate has a different ID from its original. */
-export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
-  a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
 
 /** Whether an operation returned a value that was known to have been replaced before it was sent. */
 export const isStaleRead = (

@@ -1,9 +1,8 @@
-import type { MessageId } from '#core/simulation/model/script.ts'
+import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { distanceBetween, inflate, lerpPoint } from '../../scene/geometry.ts'
-import { isSameMessageId } from '../../selectors/messages.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 

@@ -1,5 +1,7 @@
+import { dequal } from 'dequal'
 import { type RefObject, useId, useRef, useState } from 'react'
 import { serverId } from '#core/base/ids.ts'
+import { isSameMessageId } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import {
@@ -7,13 +9,14 @@ import {
   isPickingHighlights,
   type PictureTarget,
   selectTarget,
+  setSelection,
 } from '#services/selection/selection.ts'
+import { isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { LazyMenuPopup } from '../../../components/menu/LazyMenuPopup.tsx'
 import type { InitialFocus } from '../../../components/menu/MenuPopup.tsx'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { formatTarget, type ListMenuItems } from '../../actions/target-actions.ts'
 import { centerOf, lerpPoint, type Point } from '../../scene/geometry.ts'
-import { isSameMessageId } from '../../selectors/messages.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import type { RingScene } from '../scene/ring-scene.ts'
 import { type Press, useContextMenuGesture } from './use-context-menu-gesture.ts'
@@ -56,9 +59,15 @@ export function useRingMenu(
     return true
   })
 
-  const menu = openMenu && (
-    <TargetMenu {...openMenu} listItems={listItems} onClose={() => setOpenMenu(null)} />
-  )
+  // A selection hides the bar's usual buttons, so it ends with the menu, unless a tool or the debugger now shows it.
+  const close = () => {
+    const state = run.state.getState()
+    const isInUse = state.tool !== 'select' || isDebuggerOpen(run)
+    if (!isInUse && dequal(findSelectedTarget(state), openMenu?.target)) setSelection(run, null)
+    setOpenMenu(null)
+  }
+
+  const menu = openMenu && <TargetMenu {...openMenu} listItems={listItems} onClose={close} />
   return { menu, gesture }
 }
 

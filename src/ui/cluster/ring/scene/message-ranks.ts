@@ -1,9 +1,10 @@
 // Chooses which messages on the ring may have a label, and which of them get room first.
 
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { isSameMessageId } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Subject } from '../../scene/subject.ts'
-import { isSameMessageId, listUndelivered } from '../../selectors/messages.ts'
+import { listUndelivered } from '../../selectors/messages.ts'
 
 /** The order in which messages get room for their labels, the lowest first. */
 export const MESSAGE_RANK = {
