@@ -204,6 +204,7 @@ export class PlaybackSchedule {
     this.stepRecorder.add(subject, facts, { travelMs: this.pace.unhurriedMs, startsGroup })
     if (startsGroup) this.startGroup(subject, facts)
     else if (!isJoining) return
+    else if (this.isFirstRival(subject, event)) this.waitForReader(event)
     // An event that must be told adds to its group's caption, whose time then starts again.
     if (!isJoining || mustBeTold(subject, facts))
       this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + estimateReadingMs(subject.topic, facts))
@@ -225,6 +226,17 @@ export class PlaybackSchedule {
     const { event, at } = facts[0] as FactRecord
     this.waitForReader(event)
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts })
+  }
+
+  /**
+   * Whether an event adds a second candidate to a repeated election, which replaces both sentences of its caption. In a
+   * first election, the reason only becomes plural.
+   */
+  private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
+    const group = this.groups.at(-1)
+    if (topic !== 'timeout' || group === undefined) return false
+    if (!group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)) return false
+    return group.facts.every((record) => record.event === group.event || record.event === event)
   }
 
   /** The previous hold could not know how soon this event would come, so the rest of its time is spent before it. */

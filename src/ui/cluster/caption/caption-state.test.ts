@@ -38,7 +38,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, 
   const runs = Object.entries(SCRIPTED_RUNS).map(([name, setup]) => ({
     name,
     setup,
-    samples: watchRun(setup, { stepMs: 1000 }),
+    samples: watchRun(setup, { viewingMs: 100_000, stepMs: 1000 }),
   }))
   expect
     .soft(
