@@ -30,7 +30,7 @@ describe('a comparison', () => {
       () => document.querySelector('.what-if p[aria-live]'),
       sourceText('networkIsPartitioned'),
     )
-    expect(button('Heal the network').ariaDisabled).toBeNull()
+    expect((await screen.findByRole('button', { name: 'Heal the network' })).ariaDisabled).toBeNull()
     expect(screen.queryAllByText(sourceText('linkCutInOneRun'))).toEqual([])
     await playUntil(() => run.player.now > millis(500))
     await press('{Escape}')

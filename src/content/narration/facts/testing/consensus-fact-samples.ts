@@ -70,7 +70,10 @@ export const ELECTION_FACT_SAMPLES = {
     { ...s5, voter: 2, granted: true, why: 'CountedBefore' },
     { ...s5, rule: 'Thesis §9.6', voter: 2, granted: true, why: 'PreVoteOver' },
   ],
-  VoteSplit: [{ term: 4, tallies: [2, 5].map((candidate) => ({ candidate, votes: 2 })), needed: 3 }],
+  VoteSplit: [
+    { term: 4, tallies: [2, 5].map((candidate) => ({ candidate, votes: 2 })), needed: 3 },
+    { term: 4, tallies: [1, 2, 3, 4].map((candidate) => ({ candidate, votes: 1 })), needed: 3 },
+  ],
   BecameLeader: [
     { ...s5, server: 3, voters: [3, 1, 2], servers: 5 },
     { ...s5, server: 3, voters: [3, 1], servers: 5 },

@@ -419,6 +419,12 @@ const FAULTS = {
 
 /** Scenarios by name. Each is played until shortly after its last intervention. */
 export const RARE_CAPTION_SCENARIOS: Readonly<Record<string, SimulationConfig>> = {
+  'a vote split four ways': shortRun({ servers: 4 }, [1, ...[1, 2, 3, 4].map(timeOut)]),
+  'two pre-votes that a heartbeat ends': shortRun({ servers: 5, settings: { preVote: true } }, ELECT_S1, [
+    145,
+    timeOut(2),
+    timeOut(3),
+  ]),
   ...ELECTIONS,
   ...REPLICATION,
   ...CLIENTS,
