@@ -14,7 +14,7 @@ import type {
 } from '#features/counterexample/worker/search-messages.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
 import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { button, clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
+import { clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
 import { playUntil, press, renderScenario } from './testing/render-app.tsx'
 import { libraryScenario } from './testing/simulator.ts'
 
