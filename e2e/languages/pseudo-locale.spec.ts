@@ -24,7 +24,7 @@ const UNTRANSLATED = new RegExp(
     'Whitewater|Raft|English',
     // Units, the notation of commands and log entries, and the fields and values of RPCs.
     'ms|put|get|delete|increment|cas|no-op|log|term|success|true|false|null|min',
-    'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab|Page',
+    'Ctrl|Shift|Alt|Esc|Space|Home|End|Enter|Tab|Page|Delete|Backspace',
   ].join('|')})$`,
 )
 
