@@ -90,9 +90,7 @@ interface MarkButtonProps {
 function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }: MarkButtonProps) {
   const { episode, count, left, right } = mark
   const Icon = chooseIcon(mark)
-  // A mark moves with every change of scale, but its words and icon rarely change.
-  const name = useMemo(() => describeEpisode(episode, count - 1), [episode, count])
-  const icon = useMemo(() => <Icon aria-hidden="true" />, [Icon])
+  const name = describeEpisode(episode, count - 1)
   return (
     <button
       type="button"
@@ -108,7 +106,7 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }:
       onClick={onClick}
     >
       <span className="episode-mark-label">
-        {icon}
+        <Icon aria-hidden="true" />
         <span>{formatEpisodeLabel(episode, count - 1)}</span>
       </span>
       <span className="seek-bar-tooltip" aria-hidden="true">
