@@ -87,6 +87,7 @@ function RingPaneContent(props: Props) {
     <section
       className={isFull ? 'ring-pane full' : 'ring-pane'}
       ref={box}
+      data-has-menu={menu !== null || undefined}
       data-invites-cuts={goalAllowsCuts || undefined}
       aria-label={sideBySide?.label ?? t('Cluster')}
       // Receives focus when the focused element is removed.

@@ -67,7 +67,14 @@ export function useRingMenu(
     setOpenMenu(null)
   }
 
-  const menu = openMenu && <TargetMenu {...openMenu} listItems={listItems} onClose={close} />
+  const menu = openMenu && (
+    <TargetMenu
+      key={`${openMenu.at.x} ${openMenu.at.y}`}
+      {...openMenu}
+      listItems={listItems}
+      onClose={close}
+    />
+  )
   return { menu, gesture }
 }
 
