@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { type MouseEvent, useRef } from 'react'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { resetRingTool } from '#services/selection/selection.ts'
@@ -24,9 +24,16 @@ interface Props {
 export function ActionBar({ hasDetails = true }: Props) {
   const run = useRun()
   const tool = useRunState((state) => state.tool)
+  const lastClicked = useRef<Element | null>(null)
+  // The first click of a double-click may put another button under the pointer.
+  const ignoreStrayClick = (event: MouseEvent) => {
+    const button = (event.target as Element).closest('button')
+    if (event.detail > 1 && button !== lastClicked.current) event.stopPropagation()
+    lastClicked.current = button
+  }
   if (!canEditRun(run)) return null
   return (
-    <div className="action-bar">
+    <div className="action-bar" onClickCapture={ignoreStrayClick}>
       <ToastErrorBoundary key={tool} onError={() => resetRingTool(run)}>
         {tool === 'select' ? (
           <SelectionOrQuickActions hasDetails={hasDetails} />
