@@ -490,6 +490,7 @@ export type EventClaimId =
   | 'groupStoodForElection'
   | 'groupVoted'
   | 'groupWasMoreUpToDate'
+  | 'messagesWereDropped'
 
 /** A claim that passes on what a server or the simulator reports, and is checked against that report. */
 export type ReportClaimId =

@@ -1,4 +1,4 @@
-import type { ServerId } from '#core/base/ids.ts'
+import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -24,6 +24,7 @@ export interface FactGroup {
 export function summarizeFactGroup(group: FactGroup): readonly Claim[] {
   const { fact, commands } = group
   if (fact.kind === 'EntriesErased') return summarizeErasures(group, fact.leader)
+  if (fact.kind === 'MessageLost') return summarizeDrops(group, fact.from)
   const [command] = commands
   if (commands.length > 1) return summarizeCommands(fact, commands)
   if (command !== undefined && fact.kind === 'Committed')
@@ -55,6 +56,14 @@ function summarizeErasures(
       claim('groupDeleted', '{servers} {count, plural, one {deletes} other {delete}} {commands}.', values),
     ]
   return servers.length > 1 ? [claim('groupDeleted', '{servers} delete conflicting entries.', values)] : []
+}
+
+function summarizeDrops({ records }: FactGroup, sender: NodeId): readonly Claim[] {
+  const total = records.length
+  if (total === 1) return []
+  return records.every(({ fact }) => 'from' in fact && fact.from === sender)
+    ? [claim('messagesWereDropped', '{total} messages from {sender} were dropped.', { total, sender })]
+    : [claim('messagesWereDropped', '{total} messages were dropped.', { total })]
 }
 
 function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonly Claim[] {

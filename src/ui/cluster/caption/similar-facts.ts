@@ -31,6 +31,8 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
       return fact.role === 'candidate' ? [fact.term] : null
     case 'YieldedToLeader':
       return [fact.leader, fact.term, fact.rule]
+    case 'MessageLost':
+      return fact.why === 'Dropped' ? [] : null
     default:
       return getCommandGroupingKey(fact)
   }

@@ -98,6 +98,15 @@ test.for([
   },
 )
 
+test('the step before a crash that drops four messages tells of them all', async () => {
+  await open(FRESH_SCENARIO, 500)
+  for (const action of ['send', 'crashLeader'] as const) {
+    requestQuickAction(run, action)
+    await run.player.settled()
+  }
+  expect(await press(-1, 2)).toEqual(['messagesWereDropped', 'isCopyingCommand'])
+})
+
 test('one press returns to an election whose records the page does not have', { tags: 'slow' }, async () => {
   await open(FRESH_SCENARIO, 3_000_000)
   expect(await press(-1)).toEqual(['isLeader'])

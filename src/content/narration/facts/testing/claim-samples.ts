@@ -37,12 +37,20 @@ export const SAMPLE_UPDATES: readonly Claim[] = [
   describeOnlyCopy({ kind: 'Put', key: 'x', value: '3' }),
 ]
 
+/** Dropped messages are counted, and may have one sender or several. */
+const listSampleRecords = (fact: Fact): { fact: Fact }[][] =>
+  fact.kind === 'MessageLost' && fact.why === 'Dropped'
+    ? [fact.from, fact.to].map((from) => [{ fact }, { fact: { ...fact, from } }])
+    : [[{ fact }]]
+
 /** Each distinct caption for one or several servers, with none, one or several commands. */
 export const SAMPLE_GROUP_SUMMARIES: readonly (readonly Claim[])[] = SAMPLE_FACTS.flatMap((fact) =>
   [[2], [2, 3, 4]].flatMap((ids) =>
     [[], ['x←3'], ['x←3', 'y←4']].flatMap((commands) =>
-      [false, true].map((hasCaughtUp) =>
-        summarizeFactGroup({ fact, records: [{ fact }], servers: ids.map(serverId), commands, hasCaughtUp }),
+      [false, true].flatMap((hasCaughtUp) =>
+        listSampleRecords(fact).map((records) =>
+          summarizeFactGroup({ fact, records, servers: ids.map(serverId), commands, hasCaughtUp }),
+        ),
       ),
     ),
   ),

@@ -140,7 +140,13 @@ export class ClaimChecker {
         results.flat().some(({ command }) => dequal(command, own)),
       )
       for (const [i, { subject }] of members.entries()) {
-        const named = results[i]?.map((values) => ({ servers, count: servers.length, commands, ...values }))
+        const named = results[i]?.map((values) => ({
+          servers,
+          count: servers.length,
+          total: members.length,
+          commands,
+          ...values,
+        }))
         this.checkClaim(claim, named, { subject })
       }
     }

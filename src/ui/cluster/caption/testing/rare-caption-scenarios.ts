@@ -262,6 +262,16 @@ const CLIENTS = {
     [110, get(2)],
     [140, get(3)],
   ),
+  'several messages are dropped at once': shortRun(
+    {},
+    [1, timeOut(1), timeOut(2)],
+    [
+      2,
+      { kind: 'Drop', message: { from: 1, to: 2, n: 1, copy: 0 } },
+      { kind: 'Drop', message: { from: 1, to: 3, n: 1, copy: 0 } },
+      { kind: 'Drop', message: { from: 2, to: 3, n: 1, copy: 0 } },
+    ],
+  ),
   'a stale follower read': shortRun({ settings: { followerReads: 'stale' } }, [1, get(2)]),
 }
 

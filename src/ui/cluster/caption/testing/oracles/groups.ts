@@ -43,6 +43,7 @@ export const GROUP_ORACLES = {
   commandsSucceeded: CLIENT_ORACLES.commandSucceeded,
   commandsWereGivenUp: CLIENT_ORACLES.clientGaveUp,
   commandsWereLost: CLIENT_ORACLES.commandWasLost,
+  messagesWereDropped: (e) => e.act('Drop') && e.event.lost.map(({ message }) => ({ sender: message.from })),
 } satisfies Oracles
 
 /** A follower deletes the first entry that conflicts and all that follow it, even one that the same request restores. */

@@ -18,6 +18,7 @@ const PLURAL_IDS: Partial<Record<ClaimId, ClaimId>> = {
   clientSent: 'commandsWereSent',
   appendedCommand: 'commandsWereAppended',
   commandIsCommitted: 'commandsAreCommitted',
+  messageWasDropped: 'messagesWereDropped',
   commandSucceeded: 'commandsSucceeded',
 }
 
