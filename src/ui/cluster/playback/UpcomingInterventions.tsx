@@ -24,9 +24,11 @@ export function UpcomingInterventions({ items, spanMs, width }: Props) {
   useSimulateAhead()
   const positions = useThrottledRunState(
     useShallow(() =>
-      items.map(({ at }) =>
-        Math.round((width * player.schedule.viewingTimeOf({ at, eventCount: 0 })) / spanMs),
-      ),
+      items.map(({ at }) => {
+        // An instant with several events takes viewing time, so its start may already lie behind the playhead.
+        const ms = Math.max(player.schedule.viewingTimeOf({ at, eventCount: 0 }), player.getViewingTime())
+        return Math.round((width * ms) / spanMs)
+      }),
     ),
   )
   return layOutUpcomingMarks(positions, width).map(({ index, count, left }) => {
