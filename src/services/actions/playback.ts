@@ -232,8 +232,8 @@ async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancell
 }
 
 /**
- * Pauses and seeks to the event in which a server stored the given log entry. Shows a toast if the server had
- * the entry from the start.
+ * Pauses and seeks to the event in which a server stored the given log entry. A toast says so, and offers the
+ * way back, because an edit from there would discard what followed.
  * @param entryLabel The entry's name in that toast.
  */
 export function seekToLogEntryAppend(
@@ -245,15 +245,21 @@ export function seekToLogEntryAppend(
   pausePlayback(run)
   return enqueueStep(run, async (eventCount, isCancelled) => {
     const response = await run.request({ kind: 'origin', eventCount, server, index })
-    if (response === null || isCancelled()) return
+    const { frame } = run.state.getState()
+    if (response === null || frame === null || isCancelled()) return
+    // A second click on the entry must not replace the way back.
+    if (response.event >= 0 && response.event + 1 === eventCount) return
+    const names = { server: formatNodeName(server), entryLabel }
+    const before = run.player.currentPosition(frame)
+    const goBack = { label: t('Go back'), run: () => void run.player.seek(before) }
     void run.player.seek({ kind: 'events', eventCount: response.event + 1 })
-    if (response.event < 0)
-      showToast(
-        t('{server} had {entryLabel} on its disk from the start.', {
-          server: formatNodeName(server),
-          entryLabel,
-        }),
-      )
+    showToast(
+      response.event < 0
+        ? t('{server} had {entryLabel} on its disk from the start.', names)
+        : t('Rewound to when {server} stored {entryLabel}.', names),
+      'plain',
+      goBack,
+    )
   })
 }
 

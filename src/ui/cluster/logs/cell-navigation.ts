@@ -27,16 +27,21 @@ export function useLogInteractions(
   const servers = scene.rows.map(({ server }) => server)
   const { first, last, visible } = scene.columns
 
-  const onClick = ({ target }: MouseEvent | KeyboardEvent) => {
+  const activateTarget = ({ target }: MouseEvent | KeyboardEvent) => {
     const { server, index } = (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
     if (server === undefined) return
     if (index === undefined) selectAndOpenSidePanel(run, { kind: 'server', server: serverId(Number(server)) })
     else activateLogCell(run, servers, { server: Number(server), index: Number(index) })
   }
+  const onClick = (event: MouseEvent) => {
+    // A pointer does not leave the focus here, so that the arrow keys go on stepping through the run or the slides.
+    if (event.detail > 0) (event.target as Element).closest<SVGElement>(':focus')?.blur()
+    activateTarget(event)
+  }
   /** Returns whether the key activated something: a button that has the focus, or else the active cell. */
   const activateByKey = (event: KeyboardEvent): boolean => {
     const { key } = event
-    if (isOnButton(event) && (key === 'Enter' || key === ' ')) onClick(event)
+    if (isOnButton(event) && (key === 'Enter' || key === ' ')) activateTarget(event)
     else if (key === 'Enter' && activeCell !== null) activateLogCell(run, servers, activeCell)
     else return false
     return true
