@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { By, Key, type WebDriver } from 'selenium-webdriver'
+import { Command, Name } from 'selenium-webdriver/lib/command.js'
 import { afterEach, beforeAll, expect, inject, onTestFinished, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { getStepFragment } from '#content/lessons/testing/lesson-text.ts'
@@ -34,6 +35,7 @@ import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 
 const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
 const LEADER = '[aria-label*=", leader, term"]'
+const PLAY = 'button[aria-label="Play"]'
 const SERVERS = '.server[aria-label]'
 /** A step may show a close-up or a decision in place of the ring. All are drawn from the simulation. */
 const PICTURE = `${SERVERS}, .close-up .logs-drawing, .decision`
@@ -114,6 +116,15 @@ async function click(name: string): Promise<void> {
   await settled()
 }
 
+/** Returns the middle of an element in the viewport. WebKit's driver cannot measure an SVG group. */
+async function centerOf(selector: string): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = await driver.executeScript<DOMRect>(
+    'return arguments[0].getBoundingClientRect().toJSON()',
+    find(selector),
+  )
+  return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) }
+}
+
 /** Loads a new document, even if only the fragment differs. */
 async function open(url: string): Promise<void> {
   await driver.get('about:blank')
@@ -153,6 +164,33 @@ test('elects a leader, replicates a command, replaces a crashed leader, reloads,
   await expect.poll(() => read(SERVERS)).toEqual(servers)
 })
 
+/** Opens a fresh cluster, paused after its first election. Each test needs its own time, because a link keeps its edits. */
+async function openElected(atMs: number): Promise<void> {
+  const view = { ...FRESH_SCENARIO.view, at: millis(atMs) }
+  await open(site + (await encodeScenarioLink({ ...FRESH_SCENARIO, view }, null)))
+  await expectShown(LEADER)
+}
+
+// WebKitGTK is a desktop browser.
+test.runIf(engine === 'firefox')(
+  'a long press opens a server’s menu, and lifting the finger chooses nothing',
+  async () => {
+    await openElected(600)
+    const servers = await read(SERVERS)
+    const actions = [
+      { type: 'pointerMove', ...(await centerOf(LEADER)) },
+      { type: 'pointerDown', button: 0 },
+      { type: 'pause', duration: 1500 },
+      { type: 'pointerUp', button: 0 },
+    ]
+    const finger = { type: 'pointer', id: 'finger', parameters: { pointerType: 'touch' }, actions }
+    await driver.execute(new Command(Name.ACTIONS).setParameter('actions', [finger]))
+    await settled()
+    await expectShown('[role=menu]')
+    expect(await read(SERVERS)).toEqual(servers)
+  },
+)
+
 test('simulates the same histories as Node', async () => {
   writeFileSync(join(folder, 'corpus.js'), await bundleClassicScript('e2e/fixtures/corpus-worker.ts'))
   await driver.get(`${site}other.html`)
@@ -163,14 +201,7 @@ test('simulates the same histories as Node', async () => {
 })
 
 test('edits a variable in the debugger, and refuses a bad value', async () => {
-  await open(
-    site +
-      (await encodeScenarioLink(
-        { ...FRESH_SCENARIO, view: { ...FRESH_SCENARIO.view, at: millis(185) } },
-        null,
-      )),
-  )
-  await expectShown(LEADER)
+  await openElected(185)
   await click('Debugger')
   const value = `.state-table [title*="${sourceText('variableOfServer', { variable: 'currentTerm', server: 'S2' })}"]`
   await expectShown(value)
@@ -524,4 +555,25 @@ test('runs a saved assignment in a sandboxed frame, and says that it cannot stor
   } finally {
     await driver.switchTo().defaultContent()
   }
+})
+
+// This comes last, because WebKit's driver never releases the right button.
+test('crashes the leader from its own menu, steps to the next leader, and steps back', async () => {
+  await openElected(500)
+  await driver
+    .actions()
+    .move(await centerOf(LEADER))
+    .contextClick()
+    .perform()
+  await expectShown('[role=menu]')
+  await settled()
+  await driver.findElement(By.xpath('//*[@role="menuitem"][contains(., "Crash")]')).click()
+  await expectGone(LEADER)
+  await expectGone('[role=menu]')
+  const crashed = await read(SERVERS)
+  await press(Key.ARROW_RIGHT, Key.ARROW_RIGHT, Key.ARROW_RIGHT)
+  await expectShown(LEADER)
+  await expectShown(PLAY)
+  await press(Key.ARROW_LEFT, Key.ARROW_LEFT, Key.ARROW_LEFT)
+  await expect.poll(() => read(SERVERS)).toEqual(crashed)
 })

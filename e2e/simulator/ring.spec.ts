@@ -8,6 +8,7 @@ import {
   findTextSmallerThan,
   finishAnimations,
   libraryScenarioWithoutSteps,
+  logGrid,
   openApp,
   openPaused,
   playbackControls,
@@ -156,6 +157,69 @@ test('a right-click or the menu key opens the actions of a server or link', asyn
   await menuItem(page, 'Cut or restore links').click()
   await page.getByRole('menuitemcheckbox', { name: 'S1 → S2' }).click()
   await expect(page.getByRole('menuitemcheckbox', { checked: true })).toHaveCount(1)
+})
+
+test('with a menu open, a right-click on another server opens that one’s', async ({ page }) => {
+  await openApp(page, quiet)
+  for (const [id, delay] of [
+    [1, 0],
+    [4, 0],
+    [5, 100],
+    [2, 100],
+  ] as const) {
+    const { x, y } = await serverCenter(page, id)
+    await page.mouse.click(x, y, { button: 'right', delay })
+    await settled(page)
+    await expect(page.getByRole('menu')).toHaveAccessibleName(`S${id}`)
+    await expect(toolbar(page, `S${id}`)).toBeVisible()
+  }
+  await page.mouse.click(10, 300)
+  await expect(page.getByRole('menu')).toHaveCount(0)
+})
+
+test('in present mode, a menu can be read from afar and leaves most of the picture in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await openPaused(page, DEFAULT_SCENARIO, 1000)
+  await press(page, 'p')
+  await serverButton(page, 3, 'leader').click({ button: 'right' })
+  const menu = page.getByRole('menu')
+  await expect(menu).toBeInViewport({ ratio: 0.99 })
+  await expect(menuItem(page, 'Crash')).toHaveCSS('font-size', '30px')
+  expect((await menu.boundingBox())?.width).toBeLessThan(1920 * 0.4)
+})
+
+test('a click on an entry offers the way back, and leaves the arrow keys to playback', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openPaused(page, DEFAULT_SCENARIO, 1000)
+  await logGrid(page)
+    .getByRole('gridcell', { name: /^S1, entry 1:/ })
+    .dblclick()
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(300)
+  const storedAt = await readTimeMs(page)
+  await press(page, 'ArrowLeft')
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(storedAt)
+  await page.getByRole('button', { name: 'Go back' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(1000)
+
+  await logGrid(page).press('ArrowRight')
+  await expect(logGrid(page)).toHaveAttribute('aria-activedescendant')
+})
+
+test('a double-click on Drop does not press the button that takes its place', async ({ page }) => {
+  await openPaused(page, DEFAULT_SCENARIO, 1000)
+  const send = page.getByRole('button', { name: 'Send a command', exact: true })
+  const entries = logGrid(page).getByRole('gridcell', { name: /^S3, entry/ })
+  await send.dblclick({ delay: 100 })
+  await expect(entries).toHaveCount(3)
+  await press(page, 'n')
+  await toolbar(page, 'Message').getByRole('button', { name: 'Drop' }).click()
+  await send.hover()
+  await page.mouse.down({ clickCount: 2 })
+  await page.mouse.up({ clickCount: 2 })
+  await settled(page)
+  await expect(entries).toHaveCount(3)
 })
 
 /** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
