@@ -20,6 +20,7 @@ import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 
 const ISOLATED_TESTS = 'src/**/*.isolated.test.ts'
+const DOM_TESTS = ['src/**/*.test.tsx', 'src/**/*.dom.test.ts']
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 // The tag filter alone would still import these files, and Vitest's `--exclude` does not reach its projects.
@@ -105,10 +106,15 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [ISOLATED_TESTS], isolate: false },
+        test: {
+          name: 'shared',
+          include: ['src/**/*.test.ts'],
+          exclude: [ISOLATED_TESTS, ...DOM_TESTS],
+          isolate: false,
+        },
       },
       { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS] } },
-      { extends: true, test: { name: 'components', include: ['src/**/*.test.tsx'], environment: 'jsdom' } },
+      { extends: true, test: { name: 'dom', include: DOM_TESTS, environment: 'jsdom' } },
     ],
   },
 })

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { expect, test } from 'vitest'
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { listReceivedLessons, rememberReceivedLesson } from './received-lessons.ts'

@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { expect, test, vi } from 'vitest'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { decodeBuildLink } from './build-link.ts'

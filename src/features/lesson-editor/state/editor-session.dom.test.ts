@@ -1,5 +1,3 @@
-// @vitest-environment jsdom
-
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'

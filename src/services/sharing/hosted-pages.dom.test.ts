@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'

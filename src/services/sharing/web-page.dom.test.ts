@@ -1,5 +1,3 @@
-// @vitest-environment jsdom
-
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sourceText } from '#tooling/testing/source-text.ts'

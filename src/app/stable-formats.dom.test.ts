@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // What versions 1.0 to 1.2 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'

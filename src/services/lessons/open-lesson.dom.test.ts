@@ -1,5 +1,3 @@
-// @vitest-environment jsdom
-
 import { expect, test, vi } from 'vitest'
 import { createImageId } from '#content/lessons/image-text.ts'
 import { currentRoute } from '../routing/navigation.ts'

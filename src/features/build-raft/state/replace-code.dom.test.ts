@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'

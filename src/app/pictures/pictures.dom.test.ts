@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 // Keeps some built-in steps as SVG files, so that a change to a picture can be seen in a review.
 
 import { expect, test } from 'vitest'

@@ -1,5 +1,3 @@
-// @vitest-environment jsdom
-
 import { expect, test } from 'vitest'
 import { buildEmbedCode, buildEmbedUrl } from './embed-code.ts'
 import { setHostedAddress } from './public-address.ts'

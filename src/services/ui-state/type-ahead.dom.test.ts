@@ -1,4 +1,3 @@
-// @vitest-environment jsdom
 import { fireEvent } from '@testing-library/react'
 import { expect, onTestFinished, test } from 'vitest'
 import { startTypeAhead } from './type-ahead.ts'
