@@ -94,13 +94,8 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',
-    execArgv: [
-      // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
-      '--min-semi-space-size=64',
-      '--max-semi-space-size=64',
-      // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
-      ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
-    ],
+    // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
+    execArgv: 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [],
     exclude: otherSizeTests,
     // Most files share a process, so that modules load only once. See docs/testing.md for those that must not.
     projects: [
@@ -111,10 +106,13 @@ export default defineConfig({
           include: ['src/**/*.test.ts'],
           exclude: [ISOLATED_TESTS, ...DOM_TESTS],
           isolate: false,
+          // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
+          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
         },
       },
-      { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS] } },
-      { extends: true, test: { name: 'dom', include: DOM_TESTS, environment: 'jsdom' } },
+      // These spend most of their time on starting and on fetching modules, both of which are faster in a thread.
+      { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS], pool: 'threads' } },
+      { extends: true, test: { name: 'dom', include: DOM_TESTS, pool: 'threads', environment: 'jsdom' } },
     ],
   },
 })
