@@ -12,7 +12,8 @@ import {
 } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, Position } from '#engine/protocol/protocol.ts'
-import { isPresenting, setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
+import { isPresenting, showToast } from '../ui-state/ui-store.ts'
+import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
 export const canEditRun = (run: Run): boolean => !run.isRecorded
@@ -94,13 +95,7 @@ function notifyReplaced(run: Run, count: number): void {
 
 /** Offers to undo the latest edit, for as long as it is the latest. */
 function showUndoToast(run: Run, text: string): void {
-  showToast(text, 'plain', { label: t('Undo'), run: () => undoEdit(run) })
-  const { toast } = uiStore.getState()
-  const unsubscribe = run.state.subscribe(({ operations }, before) => {
-    if (operations === before.operations) return
-    unsubscribe()
-    if (uiStore.getState().toast === toast) setToast(null)
-  })
+  showToastUntilRunChanges(run, text, { label: t('Undo'), run: () => undoEdit(run) })
 }
 
 /** Renames the run's scenario, as an undoable edit. */

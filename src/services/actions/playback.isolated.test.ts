@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis } from '#core/base/ids.ts'
+import { logIndex, millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { SEARCH_AHEAD_EVENTS } from '#core/simulation/history/history.ts'
@@ -13,7 +13,8 @@ import {
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { renameScenario } from './edit.ts'
+import { uiStore } from '../ui-state/ui-store.ts'
+import { addIntervention, renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
   type JumpTarget,
@@ -22,6 +23,7 @@ import {
   resumePlayback,
   seekToAdjacentEventOfKind,
   seekToEvent,
+  seekToLogEntryAppend,
   seekToStart,
   seekToTime,
   stepPlaybackByEvent,
@@ -94,6 +96,20 @@ test.for([
   run.state.setState(before)
   stepPlaybackSpeed(run, by)
   expect(run.state.getState()).toMatchObject(after)
+})
+
+test.for([
+  ['another scenario opens', (): void => void run.open(twice)],
+  ['the run is edited', () => addIntervention(run, { kind: 'Crash', server: serverId(1) })],
+] as const)('after a rewind to an entry, the way back is offered until %s', async ([, change]) => {
+  seekToTime(run, millis(1000))
+  await respondToAll()
+  void seekToLogEntryAppend(run, serverId(1), logIndex(1), 'entry 1')
+  await respondToAll()
+  expect(uiStore.getState().toast?.action?.label).toBe('Go back')
+  change()
+  await respondToAll()
+  expect(uiStore.getState().toast).toBeNull()
 })
 
 describe('a jump ahead', () => {

@@ -8,6 +8,7 @@ import { AUTO_RATES } from '#engine/client/run/state.ts'
 import type { RestPosition } from '#engine/client/schedule/playback-steps.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
+import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Starts playback, unless the run has ended or has no frame yet. */
 export function resumePlayback(run: Run): void {
@@ -253,11 +254,11 @@ export function seekToLogEntryAppend(
     const before = run.player.currentPosition(frame)
     const goBack = { label: t('Go back'), run: () => void run.player.seek(before) }
     void run.player.seek({ kind: 'events', eventCount: response.event + 1 })
-    showToast(
+    showToastUntilRunChanges(
+      run,
       response.event < 0
         ? t('{server} had {entryLabel} on its disk from the start.', names)
         : t('Rewound to when {server} stored {entryLabel}.', names),
-      'plain',
       goBack,
     )
   })
