@@ -159,12 +159,14 @@ test('a right-click or the menu key opens the actions of a server or link', asyn
   await expect(page.getByRole('menuitemcheckbox', { checked: true })).toHaveCount(1)
 })
 
-test('with a menu open, a right-click on another server opens that one’s', async ({ page }) => {
+test('with a menu open, a right-click on any server opens that one’s', async ({ page }) => {
   await openApp(page, quiet)
   for (const [id, delay] of [
     [1, 0],
     [4, 0],
+    [4, 0],
     [5, 100],
+    [2, 100],
     [2, 100],
   ] as const) {
     const { x, y } = await serverCenter(page, id)

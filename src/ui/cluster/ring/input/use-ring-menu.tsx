@@ -39,6 +39,8 @@ export function useRingMenu(
 ) {
   const run = useRun()
   const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
+  // The press that opens a menu also closes the previous one, so each must be a new component.
+  const [openCount, setOpenCount] = useState(0)
 
   const findKeyboardMenu = (): OpenMenu | null => {
     const target = findServerTarget(document.activeElement) ?? findSelectedTarget(run.state.getState())
@@ -56,6 +58,7 @@ export function useRingMenu(
     selectTarget(run, menu.target)
     if (menu.target.kind === 'message') pauseUntilNextEdit(run)
     setOpenMenu(menu)
+    setOpenCount(openCount + 1)
     return true
   })
 
@@ -67,14 +70,7 @@ export function useRingMenu(
     setOpenMenu(null)
   }
 
-  const menu = openMenu && (
-    <TargetMenu
-      key={`${openMenu.at.x} ${openMenu.at.y}`}
-      {...openMenu}
-      listItems={listItems}
-      onClose={close}
-    />
-  )
+  const menu = openMenu && <TargetMenu key={openCount} {...openMenu} listItems={listItems} onClose={close} />
   return { menu, gesture }
 }
 
