@@ -8,6 +8,7 @@ import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -32,9 +33,10 @@ beforeAll(loadCaptionSentences)
 vi.mock('#analysis/episodes/find-episodes.ts', { spy: true })
 vi.mock('../../hooks/browser.ts', async (original) => ({
   ...(await original<object>()),
-  useElementSize: () => ({ width: 900, height: 48 }),
+  useElementSize: () => ({ width: BAR_WIDTH_PX, height: 48 }),
 }))
 
+const BAR_WIDTH_PX = 900
 const FRAME_MS = 16
 let run: Run
 let worker: InProcessSimulationWorker
@@ -220,6 +222,23 @@ test('an edit removes the marks ahead, and undo brings them back', async () => {
   act(() => undoEdit(run))
   await wait(200)
   await screen.findByRole('img', { name: /heals/ })
+})
+
+test('among the interventions of one instant, the next is never marked behind the playhead', async () => {
+  await openWithUpcoming()
+  const script = [1, 2].map((server) => scriptItemAt(500, { kind: 'Crash', server }))
+  act(
+    () =>
+      void run.open({
+        ...DEFAULT_SCENARIO,
+        script,
+        view: { ...DEFAULT_SCENARIO.view, at: millis(500), skip: 1 },
+      }),
+  )
+  await wait(500)
+  const mark = await screen.findByRole('img', { name: /^Coming up: S2/ })
+  const playheadPercent = Number.parseFloat(screen.getByRole('slider').style.getPropertyValue('--now'))
+  expect((100 * Number.parseFloat(mark.style.left)) / BAR_WIDTH_PX).toBeCloseTo(playheadPercent, 0)
 })
 
 test('a run with steps does not give away what is coming', async () => {
