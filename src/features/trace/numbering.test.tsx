@@ -1,3 +1,5 @@
+// @module-tag slow
+
 // With a numbering that starts above 1000, any small index or term in a view is one that it forgot to convert.
 
 import { renderToStaticMarkup } from 'react-dom/server'
@@ -29,7 +31,6 @@ const SIZE = { width: 1200, height: 700 }
 
 test.for(['figure-8-overwritten', 'long-absent-snapshot'])(
   'a trace of %s is shown in the program’s numbering',
-  { tags: 'slow' },
   (id) => {
     const numbering = { firstIndex: 1001, firstCommitIndex: 1001, firstTerm: 2001 }
     onTestFinished(activateDisplayFormat({ numbering }))
