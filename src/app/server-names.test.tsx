@@ -113,7 +113,7 @@ test('the speaker’s slide and answer follow the names, and the timer keeps run
     const lesson = { ...BLANK_LESSON, steps: [{ ...BLANK_STEP, scene, question }] }
     channel.send({
       scenario: scene,
-      position: { kind: 'time', at: millis(0), skip: null },
+      position: { at: millis(0), skip: null },
       playback: 'pausedByLesson',
       stepping: null,
       debuggerTab: null,

@@ -41,7 +41,7 @@ const orFail = <Value>(result: Value | string): Value =>
 
 function replay(scenario: Scenario): number {
   const world = new World(scenario)
-  advanceWorldTo(world, scenario.view.at, scenario.view.skip)
+  advanceWorldTo(world, scenario.view.at, scenario.view.skip ?? undefined)
   return hashWorldState(world)
 }
 

@@ -30,7 +30,7 @@ test('--json prints the analysis and a link to a run that produces the logs', as
   const opened = await decodeScenarioLink(link)
   if (!opened.ok) throw new Error(opened.sentence)
   const world = new World(opened.scenario)
-  advanceWorldTo(world, opened.scenario.view.at, null)
+  advanceWorldTo(world, opened.scenario.view.at)
   expect(world.hosts.map(({ server }) => server.log.length)).toEqual([3, 2, 0])
   expect(world.hosts.map(({ up }) => up)).toEqual([true, true, false])
 })

@@ -178,7 +178,7 @@ function readScenarioFile(path: string): string {
 
 function hashAtView(scenario: Scenario): number {
   const world = new World(scenario)
-  advanceWorldTo(world, scenario.view.at, scenario.view.skip)
+  advanceWorldTo(world, scenario.view.at, scenario.view.skip ?? undefined)
   return hashWorldState(world)
 }
 

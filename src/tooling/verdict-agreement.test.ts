@@ -18,7 +18,7 @@ test.for<{ id: string; scenario: Scenario }>([
   ...Object.entries(cases).map(([id, scenario]) => ({ id, scenario })),
 ])('the page, `sim` and experiments agree about $id', ({ scenario }) => {
   const at = (Math.max(scenario.view.at, scenario.steps.at(-1)?.at ?? 0) + 1_000_000) as Micros
-  const position = { kind: 'time', at, skip: null } as const
+  const position = { kind: 'time', at } as const
   const session = new SimulationWorkerSession(() => 0)
   session.load({ scenario, epoch: 1 })
   const { safety, end } = session.frame({ position, window: { first: 'head', columns: 1 }, lastDelta: 0 })

@@ -32,7 +32,7 @@ function scenarioOf(id: string): SimulationConfig {
 function forkAt(setup: SimulationConfig, ms: number): SimulationForkPoint {
   const world = new World(setup)
   const at = millis(ms) as Micros
-  advanceWorldTo(world, at, null)
+  advanceWorldTo(world, at)
   return new SimulationForkPoint(setup, world.snapshot(), at)
 }
 
@@ -45,7 +45,7 @@ function replayFuture(
   { script, until }: ForkedSimulationScript,
 ): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
-  advanceWorldTo(world, until, null)
+  advanceWorldTo(world, until)
   return world
 }
 

@@ -16,7 +16,7 @@ const SEEDS = Array.from({ length: byTestSize({ quick: 5, full: 50 }) }, (_, i) 
 it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'sized' }, (seed) => {
   const { setup, world: end } = runRandomEdits(seed)
   const history = createSafetyCheckedHistory(setup)
-  history.goTo({ kind: 'time', at: end.now, skip: null })
+  history.goTo({ kind: 'time', at: end.now })
   const { world, recording } = history
   const last = world.event
   for (const { start } of findEpisodes(recording)) expect(start.event).toBeLessThanOrEqual(last)

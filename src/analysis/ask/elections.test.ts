@@ -9,7 +9,7 @@ function at(id: string, ms: number) {
   const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   const world = new World(scenario)
-  advanceWorldTo(world, millis(ms) as Micros, null)
+  advanceWorldTo(world, millis(ms) as Micros)
   return forecastElections(scenario, world.snapshot())
 }
 

@@ -23,7 +23,7 @@ import { findViolationCause, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 
 function record(setup: SimulationConfig, at = millis(200)) {
   const history = createSafetyCheckedHistory(setup)
-  history.goTo({ kind: 'time', at, skip: null })
+  history.goTo({ kind: 'time', at })
   return { history, facts: [...history.recording.facts], notes: [...history.notes] }
 }
 

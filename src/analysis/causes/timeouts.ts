@@ -115,7 +115,11 @@ function explainLostQuorum(
   history.seek(check.event)
   const { world } = history
   const { electionTimeoutMin, heartbeatInterval: interval } = world.settings
-  history.goTo({ kind: 'time', at: Math.max(0, check.at - electionTimeoutMin) as Micros, skip: 0 })
+  history.goTo({
+    kind: 'time',
+    at: Math.max(0, check.at - electionTimeoutMin) as Micros,
+    eventCountAtTime: 0,
+  })
   const messages = new MessageLog()
   replay(history, Math.min(world.event, check.event - 1), check, messages)
   const stop = messages.stops.find(({ server }) => server === leader)

@@ -33,7 +33,7 @@ import {
 } from './testing/cases.ts'
 import { findViolationCause } from './violation-causes.ts'
 
-const atMs = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms), skip: null })
+const atMs = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms) })
 
 /** Returns a run's violations up to a position, each with its cause. */
 function listCauses(setup: SimulationConfig, position = atMs(2500)) {
@@ -129,7 +129,7 @@ test('blames the loss of an unsynced entry on the crash, not on an old-term comm
 
 /** Describes a run's first violation and its cause, without the event indexes, which a harmless bug may shift. */
 function describeFirstViolation(setup: SimulationConfig, at: Micros) {
-  const [first] = listCauses(setup, { kind: 'time', at, skip: null }).filter(({ violation }) =>
+  const [first] = listCauses(setup, { kind: 'time', at }).filter(({ violation }) =>
     violatesRaftGuarantee(violation),
   )
   if (first === undefined) return null

@@ -119,10 +119,10 @@ test('a step stops where the server is as the decision found it, and finds the s
       if (next === null) continue
       found++
       const world = new World(setup)
-      advanceWorldTo(world, next.before.at, next.before.skip)
+      advanceWorldTo(world, next.before.at, next.before.skip ?? undefined)
       expect(withOwnEntries(world.hosts[0]?.server as Server)).toEqual(withOwnEntries(next.server))
       expect(world.network.inFlight.all().map(({ name }) => name)).toContainEqual(next.messageId)
-      advanceWorldTo(world, next.until.at, next.until.skip)
+      advanceWorldTo(world, next.until.at, next.until.skip ?? undefined)
       expect(world.network.inFlight.all().map(({ name }) => name)).not.toContainEqual(next.messageId)
       expect(findNextDecision(setup, next.before, { ...query, sender: next.message.from })).toEqual(next)
     }

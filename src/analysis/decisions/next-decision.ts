@@ -6,10 +6,13 @@ import type { DecisionKind, DecisionQuestion } from '#core/scenario/step.ts'
 import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
+import {
+  hasRunAllEventsBefore,
+  type StoredPosition,
+  toRunPosition,
+} from '#core/simulation/history/position.ts'
 import type { MessageId, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { StepPosition } from '../goals/attempt.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import { type Decision, decide } from './decision.ts'
 
@@ -27,7 +30,7 @@ export interface DecisionQuery {
 export interface DecisionInRun extends Decision {
   readonly messageId: MessageId
   /** Where to stop: the message is about to arrive, and nothing else happens to the server until it does. */
-  readonly before: StepPosition
+  readonly before: StoredPosition
   readonly until: DecisionQuestion['until']
 }
 
@@ -43,7 +46,7 @@ const NO_REPORTER: RuleReporter = { report() {} }
 /** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
 export function findNextDecision(
   setup: SimulationConfig,
-  start: StepPosition,
+  start: StoredPosition,
   query: DecisionQuery,
 ): DecisionInRun | null {
   const world = new World(setup)
@@ -51,9 +54,9 @@ export function findNextDecision(
     spendEvents(1)
     return world.eventCount < MAX_EVENTS && world.advance()
   }
-  while (!hasRunAllEventsBefore(world, { kind: 'time', ...start }) && advance());
+  while (!hasRunAllEventsBefore(world, toRunPosition(start)) && advance());
   const position = () => ({ at: world.now, skip: world.eventCountNow })
-  let earliest: StepPosition = { at: start.at, skip: start.skip }
+  let earliest: StoredPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
   let found: DecisionInRun | null = null
   world.observer = {
@@ -102,9 +105,9 @@ const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): bool
 
 function choosePausePosition(
   { sentAt }: InFlightMessage,
-  earliest: StepPosition,
+  earliest: StoredPosition,
   until: DecisionQuestion['until'],
-): StepPosition {
+): StoredPosition {
   const at = micros(until.at - Math.floor(REMAINING_WAY * (until.at - sentAt)))
   if (at === until.at) return { at, skip: until.skip - 1 }
   return at > earliest.at ? { at, skip: null } : earliest

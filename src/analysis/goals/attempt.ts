@@ -4,16 +4,11 @@
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { type GoalMove, type GoalQuestion, listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { watchGoal } from './conditions.ts'
 import { MESSAGE_CONTROLS } from './controls.ts'
 import { WatchedRun } from './watched-run.ts'
-
-/** A position in a run. `skip` is how many of the events at that time have run, or `null` for all of them. */
-export interface StepPosition {
-  readonly at: Micros
-  readonly skip: number | null
-}
 
 /** Bounds the work for an untrusted script. An idle cluster takes several simulated minutes to get there. */
 const MAX_EVENTS = 100_000
@@ -33,7 +28,7 @@ export type GoalOutcome =
 export function findGoalOutcome(
   setup: SimulationConfig,
   goal: ClusterConditions,
-  from: StepPosition,
+  from: StoredPosition,
 ): GoalOutcome {
   const run = new WatchedRun(setup).advanceTo(from)
   run.forgetFacts()
@@ -52,7 +47,7 @@ export function findGoalOutcome(
  * Returns a step's position with the events at its time counted. The user's first move has that time too, and must
  * come after the step.
  */
-export function findAttemptStart(scene: SimulationConfig, step: StepPosition): StepPosition {
+export function findAttemptStart(scene: SimulationConfig, step: StoredPosition): StoredPosition {
   const { world } = new WatchedRun(scene).advanceTo(step)
   return { at: step.at, skip: world.now === step.at ? world.eventCountNow : 0 }
 }
@@ -60,7 +55,7 @@ export function findAttemptStart(scene: SimulationConfig, step: StepPosition): S
 /** Returns a scenario in which the given moves replace whatever its script has after the step. */
 export const withGoalMoves = <Setup extends SimulationConfig>(
   setup: Setup,
-  step: StepPosition,
+  step: StoredPosition,
   moves: readonly GoalMove[],
 ): Setup => ({
   ...setup,
@@ -73,9 +68,9 @@ export const withGoalMoves = <Setup extends SimulationConfig>(
  */
 export function findSolutionEnd(
   setup: SimulationConfig,
-  step: StepPosition,
+  step: StoredPosition,
   question: GoalQuestion,
-): StepPosition {
+): StoredPosition {
   const solved = withGoalMoves(setup, step, question.solution)
   const outcome = findGoalOutcome(solved, question.goal, step)
   if (outcome.kind === 'reached') return { at: outcome.at, skip: outcome.skip }

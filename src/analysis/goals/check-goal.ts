@@ -1,14 +1,9 @@
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
-import {
-  findAttemptStart,
-  findGoalOutcome,
-  findNextPause,
-  type StepPosition,
-  withGoalMoves,
-} from './attempt.ts'
+import { findAttemptStart, findGoalOutcome, findNextPause, withGoalMoves } from './attempt.ts'
 import { isMoveAllowed } from './controls.ts'
 import { createRandomAttempt } from './random-attempts.ts'
 
@@ -31,7 +26,7 @@ export type GoalProblem =
  */
 export function findGoalProblems(
   scene: SimulationConfig,
-  step: StepPosition,
+  step: StoredPosition,
   question: GoalQuestion,
   randomAttempts = 20,
 ): GoalProblem[] {
@@ -78,7 +73,7 @@ const MAX_PLAYTHROUGHS = 64
  */
 function canBePlayedAtPauses(
   scene: SimulationConfig,
-  step: StepPosition,
+  step: StoredPosition,
   question: GoalQuestion,
   moves: readonly GoalMove[],
 ): boolean {

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import { type Micros, serverId } from '#core/base/ids.ts'
+import { serverId } from '#core/base/ids.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import {
   type Amount,
@@ -11,6 +11,7 @@ import {
 } from '#core/scenario/conditions.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { isHostRunning } from '#core/simulation/cluster/host.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
@@ -41,7 +42,7 @@ interface Mismatch {
 /** Runs a scenario up to a position, and returns its world and the conditions that do not hold there. */
 export function runAndCheckConditions(
   setup: SimulationConfig,
-  { at, skip }: { readonly at: Micros; readonly skip: number | null },
+  { at, skip }: StoredPosition,
   conditions: ClusterConditions,
 ): { world: World; unmet: UnmetConditions } {
   const run = new WatchedRun(setup)

@@ -1,10 +1,9 @@
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { advanceWorldTo, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
-import type { StepPosition } from './attempt.ts'
 import { isMoveAllowed } from './controls.ts'
 
 const MAX_MOVES = 12
@@ -14,7 +13,7 @@ const WAITS_MS = [0, 0, 0, 5, 15, 25, 40, 80, 200, 400]
 /** Returns the `n`th random sequence of the moves that a goal allows. */
 export function createRandomAttempt(
   setup: SimulationConfig,
-  step: StepPosition,
+  step: StoredPosition,
   question: GoalQuestion,
   n: number,
 ): GoalMove[] {
@@ -26,7 +25,7 @@ export function createRandomAttempt(
   let [now, lastMoveAt] = [step.at + 1, step.at + 1]
   for (let left = random.between(1, MAX_MOVES); left > 0; left--) {
     now += millis(random.pick(WAITS_MS))
-    advanceWorldTo(world, micros(now - 1), null)
+    advanceWorldTo(world, micros(now - 1))
     const allowed = [
       ...question.buttons,
       ...listInterventions(world, moves.length, () => random.below(2) === 0),

@@ -3,7 +3,11 @@ import { RunChecker } from '#core/check/run-checker.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { recordMessage } from '#core/simulation/history/message-news.ts'
-import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
+import {
+  hasRunAllEventsBefore,
+  type StoredPosition,
+  toRunPosition,
+} from '#core/simulation/history/position.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
@@ -62,11 +66,8 @@ export class WatchedRun {
   }
 
   /** Runs up to a time. `skip` limits how many events at that exact time run (`null` for all). */
-  advanceTo(
-    { at, skip }: { readonly at: Micros; readonly skip: number | null },
-    afterEvent?: () => void,
-  ): this {
-    while (!hasRunAllEventsBefore(this.world, { kind: 'time', at, skip }) && this.advance()) afterEvent?.()
+  advanceTo({ at, skip }: StoredPosition, afterEvent?: () => void): this {
+    while (!hasRunAllEventsBefore(this.world, toRunPosition({ at, skip })) && this.advance()) afterEvent?.()
     return this
   }
 

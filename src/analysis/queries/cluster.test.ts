@@ -29,7 +29,7 @@ function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPo
   )
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
-  advanceWorldTo(world, millis(ms), null)
+  advanceWorldTo(world, millis(ms))
   return new SimulationForkPoint(world.setup, world.snapshot(), millis(ms))
 }
 

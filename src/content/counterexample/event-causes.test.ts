@@ -49,7 +49,7 @@ const isTimeout = (fact: Fact): boolean =>
 /** Returns the causes of the `nth` matching event in the first two seconds, or `null` if there is none. */
 function findCauses(setup: SimulationConfig, matches = isTimeout, nth = 0) {
   const history = simulate(setup)
-  history.goTo({ kind: 'time', at: millis(2000), skip: null })
+  history.goTo({ kind: 'time', at: millis(2000) })
   const record = history.recording.facts.filter(({ fact }) => matches(fact)).at(nth)
   if (record === undefined) return null
   return captionCausalEvents(findEventCauses(history, record.event)).map(({ event, sentences, origin }) => {
@@ -119,7 +119,7 @@ test('an earlier fault that was repaired, or a later one elsewhere, is not blame
     [330, setDiskLatency(3, 500)],
   ]
   const history = simulate(configure(script))
-  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  history.goTo({ kind: 'time', at: millis(1000) })
   const timeout = history.recording.facts.find(({ fact }) => isTimeout(fact))?.event ?? -1
   const interventions = captionCausalEvents(findEventCauses(history, timeout)).filter(
     ({ origin }) => origin !== undefined,
@@ -252,7 +252,7 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
 
 test('a timeout under a leader that skips heartbeats is blamed on the first one that it skipped', () => {
   const history = simulate(configure(ELECT_S1, { skipHeartbeats: true }))
-  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  history.goTo({ kind: 'time', at: millis(1000) })
   const eventOf = (matches: (fact: Fact) => boolean) =>
     history.recording.facts.find(({ fact }) => matches(fact))?.event ?? -1
   const [skip, timeout] = [

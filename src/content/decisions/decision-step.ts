@@ -7,6 +7,7 @@ import {
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { DecisionQuestion, Step } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
@@ -15,7 +16,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
  */
 export function buildDecisionQuestion(
   setup: SimulationConfig,
-  start: Pick<Step, 'at' | 'skip'>,
+  start: StoredPosition,
   { text, reply, ...query }: DecisionQuery & Pick<DecisionQuestion, 'text' | 'reply'>,
 ): DecisionQuestion | string {
   const { server, decision } = query

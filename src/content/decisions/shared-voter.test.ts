@@ -28,7 +28,7 @@ test.each([3, 4, 5, 6])('§5.4.3: every step is true for any two majorities of %
         fact: (fact) => facts.push(fact),
       }
       const all = () => world.hosts.map(({ server }) => server)
-      const visit = (step: number) => advanceWorldTo(world, scenario.steps.at(step)?.at ?? world.now, null)
+      const visit = (step: number) => advanceWorldTo(world, scenario.steps.at(step)?.at ?? world.now)
 
       visit(0)
       expect(all().flatMap(({ id, log }) => (log.length === 2 ? id : []))).toEqual(holders)

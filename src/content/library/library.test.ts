@@ -24,7 +24,7 @@ function play(scenario: Scenario, until: number): { world: World; facts: readonl
   world.observer = {
     fact: (fact) => facts.push({ ...fact, at: world.now }),
   }
-  advanceWorldTo(world, micros(until * 1000), null)
+  advanceWorldTo(world, micros(until * 1000))
   return { world, facts }
 }
 

@@ -27,7 +27,7 @@ function open(question: PracticeQuestion) {
   const scenario = step.scene ?? expect.unreachable()
   expect(validateScenario(scenario)).toMatchObject({ ok: true })
   const world = new World(scenario)
-  advanceWorldTo(world, step.at, step.skip)
+  advanceWorldTo(world, step.at, step.skip ?? undefined)
   const logs = world.hosts.map(({ server: { log } }) =>
     log.buffer.slice(0, log.length).map(({ term }) => term),
   )

@@ -26,7 +26,7 @@ describe('published links', () => {
     if (!opened.ok) throw new Error(opened.sentence)
     const { scenario } = opened
     const world = new World(scenario)
-    advanceWorldTo(world, scenario.view.at, scenario.view.skip)
+    advanceWorldTo(world, scenario.view.at, scenario.view.skip ?? undefined)
     expect(scenario.engine).toBeLessThanOrEqual(ENGINE_VERSION)
     if (!CHANGED_HISTORIES.includes(name)) expect(hashWorldState(world)).toBe(opened.stateHash)
   })

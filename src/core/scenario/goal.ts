@@ -1,4 +1,5 @@
 import { type Micros, micros, millis } from '../base/ids.ts'
+import type { StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
 import type { ClusterConditions } from './conditions.ts'
 
@@ -81,8 +82,5 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
 }
 
 /** Returns the part of a script that has run at a step. An attempt at the step's goal starts from it. */
-export const listScriptUpTo = (
-  script: readonly ScriptItem[],
-  { at, skip }: { readonly at: Micros; readonly skip: number | null },
-): ScriptItem[] =>
+export const listScriptUpTo = (script: readonly ScriptItem[], { at, skip }: StoredPosition): ScriptItem[] =>
   script.filter((item) => item.at < at || (item.at === at && (skip === null || item.skip < skip)))

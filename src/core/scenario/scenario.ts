@@ -1,5 +1,6 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
+import type { StoredPosition } from '../simulation/history/position.ts'
 import {
   isInitialSettingsChange,
   listServersAddedBy,
@@ -51,10 +52,7 @@ export type SelectedServerOrMessage =
   | { readonly kind: 'message'; readonly message: MessageId }
 
 /** The playback position and selection with which a scenario opens. */
-export interface ScenarioViewState {
-  readonly at: Micros
-  /** How many of the events at exactly this time have already run, or `null` for all of them. */
-  readonly skip: number | null
+export interface ScenarioViewState extends StoredPosition {
   readonly selection: SelectedServerOrMessage | null
 }
 

@@ -1,4 +1,5 @@
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
+import type { StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, MessageId } from '../simulation/model/script.ts'
 import type { GoalQuestion } from './goal.ts'
 
@@ -124,10 +125,7 @@ export type Question =
  * One step of a lesson: a position at which playback pauses, with text, highlights and an optional
  * question.
  */
-export interface Step {
-  readonly at: Micros
-  /** How many of the events at exactly this step's time have already run, or `null` for all of them. */
-  readonly skip: number | null
+export interface Step extends StoredPosition {
   /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]

@@ -12,7 +12,7 @@ import {
 } from './testing/observed-run.ts'
 import { World } from './world.ts'
 
-const FAR = { kind: 'time', at: micros(60_000_000), skip: null } as const
+const FAR = { kind: 'time', at: micros(60_000_000) } as const
 const timers = (election: number) => ({
   electionTimeoutMin: election,
   electionTimeoutMax: election,

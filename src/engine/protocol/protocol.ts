@@ -26,7 +26,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Topology } from '#core/simulation/model/topology.ts'
 
-export type { RunPosition as Position, SeekableEventKind as Landmark }
+export type { SeekableEventKind as Landmark }
 
 /**
  * The requests that a worker must answer so that the UI can play back its simulation or recorded trace.

@@ -12,7 +12,7 @@ describe('encoded frames', () => {
   const session = new SimulationWorkerSession()
   beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
   const frameAt = (ms: number): WorkerResponseEnvelope => {
-    const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
+    const position = { kind: 'time', at: micros(ms * 1000) } as const
     const response = session.frame({
       position,
       window: { first: 'head', columns: 10 },

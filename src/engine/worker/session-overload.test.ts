@@ -23,7 +23,7 @@ const storm: Scenario = {
     latencyMax: millis(60_000),
   },
 }
-const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
+const FAR = { kind: 'time', at: millis(60_000) } as const
 
 /** Creates a session whose time slice expires at every clock read, so each request does minimal work. */
 function createTimeStarvedSession(scenario: Scenario) {

@@ -9,13 +9,13 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory, type SimulationHistoryMemoryLimits } from '#core/simulation/history/history.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { advanceWorldTo, type RunPosition } from '#core/simulation/history/position.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { RunRecordsCache } from '../client/run/record-cache.ts'
-import type { Frame, Position } from '../protocol/protocol.ts'
+import type { Frame } from '../protocol/protocol.ts'
 import { SimulationWorkerSession } from './session.ts'
 import { pickRandomIntervention, SeededTestRandom } from './testing/random-interventions.ts'
 
@@ -23,8 +23,8 @@ const STEPS = 12
 
 /** The scenario and position before and after an edit. */
 interface Edit {
-  readonly before: readonly [Scenario, Position]
-  readonly after: readonly [Scenario, Position]
+  readonly before: readonly [Scenario, RunPosition]
+  readonly after: readonly [Scenario, RunPosition]
 }
 
 /** A minimal UI that seeks, caches records, edits the script and undoes edits. */
@@ -44,11 +44,11 @@ class FakeUi {
     this.retainsAllRecords = budget === undefined
     this.scenario = scenario
     this.load(scenario)
-    this.frame = this.show({ kind: 'time', at: millis(0), skip: null })
+    this.frame = this.show({ kind: 'time', at: millis(0) })
   }
 
   /** Repeats the frame request until it is complete. */
-  show(position: Position): Frame {
+  show(position: RunPosition): Frame {
     for (;;) {
       const frame = this.pull(position)
       this.frame = frame
@@ -57,7 +57,7 @@ class FakeUi {
   }
 
   /** Requests a frame and applies only its records, as for a superseded seek. */
-  pull(position: Position): Frame {
+  pull(position: RunPosition): Frame {
     const lastDelta = this.records.lastDeltaNumber()
     const frame = structuredClone(
       this.session.frame({ position, window: { first: 'head', columns: 10 }, lastDelta }),
@@ -66,7 +66,7 @@ class FakeUi {
     return frame
   }
 
-  hash(position: Position): number {
+  hash(position: RunPosition): number {
     for (;;) {
       const { hash } = this.session.hash({ position })
       if (typeof hash === 'number') return hash
@@ -79,15 +79,15 @@ class FakeUi {
   }
 
   /** The displayed position. */
-  here(): Position & { kind: 'time' } {
+  here(): RunPosition & { kind: 'time' } {
     const { time, at: last, eventCountNow } = this.frame
-    return { kind: 'time', at: time, skip: last === time ? eventCountNow : 0 }
+    return { kind: 'time', at: time, eventCountAtTime: last === time ? eventCountNow : 0 }
   }
 
   intervene(act: Intervention): void {
     const { scenario, frame } = this
     const here = this.here()
-    const item = { at: here.at, skip: here.skip ?? 0, act }
+    const item = { at: here.at, skip: here.eventCountAtTime ?? 0, act }
     const next = { ...scenario, script: [...scenario.script.slice(0, frame.scriptDone), item] }
     const after = { kind: 'events', eventCount: frame.eventCount + 1 } as const
     this.past.push({ before: [scenario, here], after: [next, after] })
@@ -152,7 +152,7 @@ class FakeUi {
   private checkPosition(): void {
     const { time, at: last, eventCountNow, eventCount } = this.frame
     const world = new World(this.scenario)
-    advanceWorldTo(world, time, last === time ? eventCountNow : null)
+    advanceWorldTo(world, time, last === time ? eventCountNow : undefined)
     expect(world.eventCount).toBe(eventCount)
   }
 }
@@ -179,10 +179,14 @@ function runRandomActions(seed: number, budget?: SimulationHistoryMemoryLimits):
   }
 }
 
-const randomPosition = (ui: FakeUi, random: SeededTestRandom): Position => {
+const randomPosition = (ui: FakeUi, random: SeededTestRandom): RunPosition => {
   const { time } = ui.frame
   const when = random.below(2) === 0 ? random.below(3_000_000) : time + random.below(200_000)
-  return { kind: 'time', at: when as Micros, skip: random.pick([null, null, random.below(3)]) }
+  return {
+    kind: 'time',
+    at: when as Micros,
+    eventCountAtTime: random.pick([undefined, undefined, random.below(3)]),
+  }
 }
 
 const act = (ui: FakeUi, random: SeededTestRandom): void => {
@@ -248,7 +252,7 @@ describe('regressions found by random testing', () => {
   function withMessageToS2(): { ui: FakeUi; message: InFlightMessage } {
     const ui = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
-      const { inFlightMessages } = ui.show({ kind: 'time', at: millis(ms), skip: null })
+      const { inFlightMessages } = ui.show({ kind: 'time', at: millis(ms) })
       const message = inFlightMessages.find(({ name, lost }) => name.to === S2 && lost === null)
       if (message !== undefined) return { ui, message }
     }
@@ -259,7 +263,7 @@ describe('regressions found by random testing', () => {
     const { ui, message } = withMessageToS2()
     ui.intervene({ kind: 'Crash', server: S2 })
     expect(ui.records.messages[message.serial]?.lost).toBeNull()
-    ui.hash({ kind: 'time', at: millis(6000), skip: null })
+    ui.hash({ kind: 'time', at: millis(6000) })
     ui.rename()
     expect(ui.records.messages[message.serial]?.lost).toBe('ServerDown')
     ui.check()
@@ -270,7 +274,7 @@ describe('regressions found by random testing', () => {
     ui.intervene({ kind: 'Pause', server: S2 })
     const { time } = ui.frame
     ui.intervene({ kind: 'Deliver', message: message.name })
-    ui.show({ kind: 'time', at: millis(6000), skip: null })
+    ui.show({ kind: 'time', at: millis(6000) })
     expect(ui.records.messages[message.serial]?.endsAt).toBe(time)
     ui.rename()
     ui.check()
@@ -284,7 +288,7 @@ test('a long seek responds quickly at first, then uses longer time slices', () =
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const window = { first: 'head', columns: 10 } as const
   session.frame({ position: { kind: 'events', eventCount: 0 }, window, lastDelta: 0 })
-  const far = { kind: 'time', at: millis(1e9), skip: null } as const
+  const far = { kind: 'time', at: millis(1e9) } as const
   const takes = [1, 2, 3].map(() => {
     const before = now
     expect(session.frame({ position: far, window, lastDelta: 0 })).toMatchObject({ reached: false })
@@ -299,7 +303,7 @@ test('the first frame gets a long time slice, because the page has nothing to sh
   let now = 0
   const session = new SimulationWorkerSession(() => now++)
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
-  const position = { kind: 'time', at: millis(1e9), skip: null } as const
+  const position = { kind: 'time', at: millis(1e9) } as const
   session.frame({ position, window: { first: 'head', columns: 10 }, lastDelta: 0 })
   expect(now).toBeGreaterThan(50)
 })

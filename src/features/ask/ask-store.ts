@@ -5,7 +5,8 @@ import type { LogEntryRef } from '#analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { memoizePerRun, type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -110,7 +111,7 @@ async function computeAnswer(
   topic: ClusterQuestionTopic,
   entry: LogEntryRef | null,
 ): Promise<ClusterQuestionResult | null> {
-  const position = viewStateToSeekPosition(getViewStateToSave(run))
+  const position = toRunPosition(getViewStateToSave(run))
   if (topic === 'winners') {
     const found = await run.request({ kind: 'winners', position })
     return found && { kind: 'winners', ...found }
@@ -120,7 +121,7 @@ async function computeAnswer(
 }
 
 const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestionAnswer | null> =>
-  run.request({ kind: 'futures', position: viewStateToSeekPosition(getViewStateToSave(run)), asked })
+  run.request({ kind: 'futures', position: toRunPosition(getViewStateToSave(run)), asked })
 
 /** Shows the run side by side with an alternative future, in which the given interventions happen next. */
 export function openWhatIfScriptComparison(

@@ -133,7 +133,7 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
     return run.player.onTick((now) => {
       if (now < end || !isPlayingOn(run)) return
       pausePlayback(run)
-      void run.player.seek({ kind: 'time', at: end, skip: null })
+      void run.player.seek({ kind: 'time', at: end })
     })
   }, [run, to])
 }

@@ -14,7 +14,7 @@ test('the host page hears once of each violation that a seek passes, and finds t
     void posted.push([type, payload])
   forwardEventsToHostPage(run, post)
   for (const ms of [0, 2000, 2500]) {
-    const position = { kind: 'time', at: millis(ms), skip: null } as const
+    const position = { kind: 'time', at: millis(ms) } as const
     run.state.setState({
       frame: session.frame({ position, window: { first: 'head', columns: 1 }, lastDelta: 0 }),
     })

@@ -139,7 +139,7 @@ export function executeHostPageCommand(
       const at = typeof ms === 'number' ? Math.floor(ms * 1000) : null
       if (timestampCodec.validate(at) !== null) return '“seek” needs “ms”: a time from 0 to 1,000,000,000.'
       pausePlayback(run)
-      void run.player.seek({ kind: 'time', at: at as Micros, skip: null })
+      void run.player.seek({ kind: 'time', at: at as Micros })
       return null
     }
     default:

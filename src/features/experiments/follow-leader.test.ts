@@ -29,7 +29,7 @@ test('"The leader crashes" crashes the leader in every run, also after a slider 
         const opened = buildRunScenario(experiment, series, run)
         const crash = opened.script.find(({ act }) => act.kind === 'Crash')
         const world = new World(opened)
-        advanceWorldTo(world, micros((crash?.at ?? 0) - 1), null)
+        advanceWorldTo(world, micros((crash?.at ?? 0) - 1))
         const leader = world.hosts.find(({ server }) => server.role === 'leader')
         expect(crash?.act).toEqual({ kind: 'Crash', server: leader?.id })
       }

@@ -1,6 +1,7 @@
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -157,7 +158,8 @@ function usePausedState(run: Run): PausedState | null {
       pausePlayback(run)
       await Promise.all([player.settled(), loadExportFonts()])
       const shown = run.state.getState().frame
-      const frame = shown && (await run.frameAt(player.currentPosition(shown), EXPORT_LOG_WINDOW))
+      const frame =
+        shown && (await run.frameAt(toRunPosition(player.currentPosition(shown)), EXPORT_LOG_WINDOW))
       const moment = player.getMoment()
       if (isCanceled || moment === null) return
       const defaultRange = getDefaultVideoRange(run.state.getState(), player.schedule, moment.now)

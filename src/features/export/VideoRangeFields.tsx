@@ -126,7 +126,7 @@ export function useSimulateRange(range: VideoRange | null): void {
   const to = range !== null && validateVideoRange(range, run.player.schedule) === null ? range.to : 0
   useEffect(() => {
     if (to <= run.player.now) return
-    const end = { kind: 'time', at: micros(Math.floor(to)), skip: null } as const
+    const end = { kind: 'time', at: micros(Math.floor(to)) } as const
     let isCancelled = false
     void run.frameAt(end, EXPORT_LOG_WINDOW, () => isCancelled).then((frame) => frame && setSimulatedTo(to))
     return () => {

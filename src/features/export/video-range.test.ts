@@ -16,7 +16,7 @@ import {
 
 const scenario = findLibraryEntry('figure-7')?.scenario as Scenario
 const playback = new HeadlessPlayback(scenario)
-playback.frameAt({ kind: 'time', at: millis(1500), skip: null })
+playback.frameAt({ kind: 'time', at: millis(1500) })
 const { schedule, records } = playback
 const AUTO = { autoRate: 1 } as const
 

@@ -43,7 +43,7 @@ export async function renderVideo(
 ): Promise<{ readonly blob: Blob; readonly extension: string } | null> {
   const { from, to, sections, theme, format } = options
   const fetchFrame = async (time: number): Promise<Frame> => {
-    const position = { kind: 'time', at: Math.floor(time) as Micros, skip: null } as const
+    const position = { kind: 'time', at: Math.floor(time) as Micros } as const
     const frame = await run.frameAt(position, EXPORT_LOG_WINDOW)
     if (frame === null) throw new Error('the simulation does not answer')
     return frame

@@ -45,7 +45,7 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
   const world = new World(scenario)
   const writer = new InMemoryTraceWriter(world)
   world.observer = writer
-  advanceWorldTo(world, millis((scenario.script.at(-1)?.at ?? 0) / 1000 + 300), null)
+  advanceWorldTo(world, millis((scenario.script.at(-1)?.at ?? 0) / 1000 + 300))
   writer.end()
   const replay = new TraceReplay(parseTraceLines(writer.lines))
   const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)

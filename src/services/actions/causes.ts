@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { CauseTopic, Position } from '#engine/protocol/protocol.ts'
+import type { CauseTopic } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from './playback.ts'
 
 /** The open list of causes behind "Why?". */
@@ -9,7 +10,7 @@ export interface OpenCauseList {
   readonly event: number | null
   readonly topic: CauseTopic
   /** Where the playhead was when the list opened. */
-  readonly position: Extract<Position, { kind: 'time' }>
+  readonly position: StoredPosition
 }
 
 /** Returns the store that holds a run's open list of causes. Playing or editing the run closes the list. */

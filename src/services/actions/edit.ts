@@ -3,15 +3,11 @@ import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
+import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
-import {
-  applyEditOperation,
-  type EditOperation,
-  type PlaybackTimePosition,
-  type UndoEntry,
-} from '#engine/client/run/edit-history.ts'
+import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
@@ -133,10 +129,10 @@ export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
  */
 export function editScenario(
   run: Run,
-  before: PlaybackTimePosition,
-  after: PlaybackTimePosition,
+  before: StoredPosition,
+  after: StoredPosition,
   recipe: (draft: Draft<Scenario>) => void,
-  seekTarget?: Position,
+  seekTarget?: RunPosition,
   joins = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
@@ -144,7 +140,7 @@ export function editScenario(
   commitOperation(run, joins ? { ...change, joins } : change, seekTarget)
 }
 
-const toTimePosition = ({ at, skip }: PlaybackTimePosition): PlaybackTimePosition => ({ at, skip })
+const toTimePosition = ({ at, skip }: StoredPosition): StoredPosition => ({ at, skip })
 
 /** Undoes the last scenario edit, if any, and seeks to where it was made. */
 export const undoEdit = (run: Run): void => run.afterQueuedActions(() => commitOperation(run, 'undo'))
@@ -155,12 +151,12 @@ export const redoEdit = (run: Run): void => run.afterQueuedActions(() => commitO
 export const replayEditOperation = (run: Run, operation: EditOperation): void =>
   commitOperation(run, operation)
 
-function commitOperation(run: Run, operation: EditOperation, seekTarget?: Position): void {
+function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPosition): void {
   if (!canEditRun(run)) return
   const edits = run.state.getState()
   const next = applyEditOperation(edits, operation)
   if (next === edits) return
   // Load first, so that subscribers can tell that the displayed frame is outdated.
-  void run.load(next.scenario, seekTarget ?? { kind: 'time', ...next.positionAfterEdit })
+  void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit))
   run.state.setState({ ...next, edited: true, replayMismatchWarning: null })
 }

@@ -1,6 +1,7 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { findEndOfHeartbeatRound, findNextRest, findPreviousRest } from '#engine/client/run/find-rest.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
@@ -99,7 +100,7 @@ export function seekToViewingTime(run: Run, viewingMs: number): Promise<void> {
 }
 
 const showTime = (run: Run, at: number): void =>
-  void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
+  void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros })
 
 /** Pauses and seeks to the point at which the given number of events have happened. */
 export function seekToEvent(run: Run, eventCount: number): void {
@@ -252,7 +253,7 @@ export function seekToLogEntryAppend(
     if (response.event >= 0 && response.event + 1 === eventCount) return
     const names = { server: formatNodeName(server), entryLabel }
     const before = run.player.currentPosition(frame)
-    const goBack = { label: t('Go back'), run: () => void run.player.seek(before) }
+    const goBack = { label: t('Go back'), run: () => void run.player.seek(toRunPosition(before)) }
     void run.player.seek({ kind: 'events', eventCount: response.event + 1 })
     showToastUntilRunChanges(
       run,

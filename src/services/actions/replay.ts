@@ -1,8 +1,8 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Micros } from '#core/base/ids.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
 import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
 /** The viewing time before an episode with which its replay starts, so that the viewer can find their bearings. */
@@ -47,10 +47,10 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
 }
 
 /** Returns the position at which the marks of an episode that ends at `end` have faded, or the next episode is due. */
-function findSettledPosition(run: Run, end: Episode['end']): Position {
+function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const { schedule } = run.player
   const settledAt = schedule.pointAt(schedule.viewingTimeOfEvent(end) + SETTLE_MS).now
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const at = Math.floor(Math.min(settledAt, (next?.start.at ?? Infinity) - 1)) as Micros
-  return at > end.at ? { kind: 'time', at, skip: null } : { kind: 'events', eventCount: end.event + 1 }
+  return at > end.at ? { kind: 'time', at } : { kind: 'events', eventCount: end.event + 1 }
 }

@@ -4,7 +4,6 @@ import {
   findNextPause,
   findSolutionEnd,
   type GoalOutcome,
-  type StepPosition,
   withGoalMoves,
 } from '#analysis/goals/attempt.ts'
 import { isMoveAllowed } from '#analysis/goals/controls.ts'
@@ -13,6 +12,7 @@ import { type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
+import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
@@ -198,7 +198,7 @@ class GoalPlayer {
     const playback = run.player.playTo(
       outcome.kind === 'reached'
         ? { kind: 'events', eventCount: outcome.eventCount }
-        : { kind: 'time', at: findNextPause(scenario, now, pace, cause), skip: null },
+        : { kind: 'time', at: findNextPause(scenario, now, pace, cause) },
       { maxMs: MAX_PLAY_MS },
     )
     this.playback = playback
@@ -216,7 +216,7 @@ class GoalPlayer {
     }
     const scenario = this.open(current, 'showing', question.solution)
     const end = findSolutionEnd(scene, step, question)
-    await this.run.player.playTo({ kind: 'time', ...end }, { maxMs: 2 * MAX_PLAY_MS })
+    await this.run.player.playTo(toRunPosition(end), { maxMs: 2 * MAX_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
   }
 
@@ -226,7 +226,7 @@ class GoalPlayer {
     return this.openAt(withGoalMoves(scene, step, moves), step, phase)
   }
 
-  private openAt(scene: Scenario, { at, skip }: StepPosition, phase: GoalAttempt['phase']): Scenario {
+  private openAt(scene: Scenario, { at, skip }: StoredPosition, phase: GoalAttempt['phase']): Scenario {
     const scenario = { ...scene, steps: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
     this.deadEndOutcome = null

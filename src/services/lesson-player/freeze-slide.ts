@@ -2,10 +2,11 @@ import { completePicks } from '#analysis/decisions/majority-picks.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { freezeRun, seekInScenario } from './frozen-run.ts'
-import { attachStep, getLessonStore, getStepPosition } from './lesson-state.ts'
+import { attachStep, getLessonStore } from './lesson-state.ts'
 
 /** One of the slides of a lesson. */
 export interface SlidePosition {
@@ -38,7 +39,7 @@ export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePo
   if (asks === 'goal')
     store.setState({ attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, resumeAt: null } })
   if (asks === 'winners') {
-    const response = await simulator.request({ kind: 'winners', position: getStepPosition(step) })
+    const response = await simulator.request({ kind: 'winners', position: toRunPosition(step) })
     if (!response) throw new Error('the simulation has failed')
     store.setState({ electionForecasts: response.electionForecasts })
   }
@@ -55,5 +56,5 @@ async function seekToSlide(run: Run, scene: Scenario, step: LessonStep, isAnswer
   await seekInScenario(run, scene, isAnswer && question?.kind === 'decide' ? question.until : step)
   if (!isAnswer || question?.kind !== 'what if') return
   addIntervention(run, question.act)
-  await run.player.seek({ kind: 'time', at: question.until, skip: null })
+  await run.player.seek({ kind: 'time', at: question.until })
 }

@@ -1,5 +1,5 @@
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
+import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
@@ -19,10 +19,10 @@ export function startRunToFreeze(): Run {
 export async function seekInScenario(
   run: Run,
   scenario: Scenario,
-  { at, skip }: PlaybackTimePosition,
+  { at, skip }: StoredPosition,
 ): Promise<void> {
   if (run.state.getState().scenario !== scenario) await run.open(scenario)
-  await run.player.seek({ kind: 'time', at, skip })
+  await run.player.seek(toRunPosition({ at, skip }))
 }
 
 /**
@@ -36,7 +36,7 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   const { state, player, records } = run
   const { frame: shown, scenario } = state.getState()
   // A seek resolves before all records have arrived.
-  const frame = shown && (await run.frameAt(player.currentPosition(shown), FROZEN_LOG_WINDOW))
+  const frame = shown && (await run.frameAt(toRunPosition(player.currentPosition(shown)), FROZEN_LOG_WINDOW))
   if (frame === null) throw new Error('the simulation has failed')
   const frozenRun = new Run({ ...scenario, steps: [] })
   const { facts, messages, statusChanges } = records

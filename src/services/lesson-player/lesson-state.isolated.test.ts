@@ -132,13 +132,13 @@ describe('the steps of a scenario, as a lesson', () => {
   })
 
   test('continues from the current playback position', async () => {
-    void run.player.seek({ kind: 'time', at: millis(300), skip: null })
+    void run.player.seek({ kind: 'time', at: millis(300) })
     await settle()
     expect(stepPosition()).toEqual({ index: 1, isAtStep: false, now: 300 })
     goToAdjacentStep(run, -1)
     await settle()
     expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
-    void run.player.seek({ kind: 'time', at: millis(50), skip: null })
+    void run.player.seek({ kind: 'time', at: millis(50) })
     await settle()
     expect([stepPosition().index, goToAdjacentStep(run, -1)]).toEqual([-1, false])
     goToAdjacentStep(run, 1)

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import {
@@ -11,10 +12,9 @@ import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
-import type { PlaybackTimePosition } from '#engine/client/run/edit-history.ts'
+import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
@@ -175,7 +175,7 @@ function createStateAfterChange(
 function createScenarioState(
   scenario: Scenario,
   minIndex = 0,
-  position: PlaybackTimePosition = scenario.view,
+  position: StoredPosition = scenario.view,
 ): LessonState {
   const { steps } = scenario
   if (steps.length === 0) return NO_LESSON
@@ -270,8 +270,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
 export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
   const { seekTarget } = run.player
   const step = getCurrentStep(state)
-  const isSeekingStep =
-    seekTarget?.kind === 'time' && seekTarget.at === step?.at && seekTarget.skip === step.skip
+  const isSeekingStep = step !== undefined && dequal(seekTarget, toRunPosition(step))
   return isSeekingStep || isAtStep(run, state)
 }
 
@@ -363,7 +362,7 @@ async function showStep(run: Run, step: LessonStep): Promise<void> {
   const { question } = step
   const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
   await (isSceneOpen(run, step)
-    ? run.player.seek({ kind: 'time', at, skip })
+    ? run.player.seek(toRunPosition({ at, skip }))
     : openScene(run, step, { at, skip }))
 }
 
@@ -378,7 +377,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
-  await run.player.playTo(getStepPosition(step), getTransitionLimits(step, isSlide))
+  await run.player.playTo(toRunPosition(step), getTransitionLimits(step, isSlide))
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
 }
 
@@ -391,7 +390,7 @@ function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
 }
 
 /** Opens a step's scene at a position. A step without one leaves the run as it is. */
-function openScene(run: Run, { scene }: LessonStep, { at, skip }: PlaybackTimePosition): Promise<void> {
+function openScene(run: Run, { scene }: LessonStep, { at, skip }: StoredPosition): Promise<void> {
   if (scene === null) return Promise.resolve()
   const scenario = { ...scene, view: { ...scene.view, at, skip } }
   getLessonStore(run).setState({ opened: { scene, scenario } })
@@ -403,13 +402,6 @@ function transitionToScene(run: Run, step: LessonStep): Promise<void> {
   const at = findTransitionStart(run.state.getState().scenario, run.player.now, step)
   return openScene(run, step, { at, skip: null })
 }
-
-/** Returns the playback position that a step shows. */
-export const getStepPosition = ({ at, skip }: Step): Position & { kind: 'time' } => ({
-  kind: 'time',
-  at,
-  skip,
-})
 
 /** Marks the lesson as completed, when the user advances past its last step. */
 export const finishLesson = (run: Run): void => getLessonStore(run).setState({ isFinished: true })

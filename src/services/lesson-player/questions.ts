@@ -3,12 +3,12 @@ import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
 import {
   getCurrentStep,
   getLessonStore,
-  getStepPosition,
   goToAdjacentStep,
   isAtOrSeekingStep,
   jumpToStep,
@@ -93,7 +93,7 @@ async function revealAnswer(run: Run): Promise<void> {
       })
     case 'decide':
       store.setState({ isAnswerRevealed: true })
-      return run.player.playTo({ kind: 'time', ...step.question.until }, { maxMs: MAX_ANSWER_PLAY_MS })
+      return run.player.playTo(toRunPosition(step.question.until), { maxMs: MAX_ANSWER_PLAY_MS })
     case 'winners':
       return revealElectionWinners(run, step)
     default:
@@ -105,7 +105,7 @@ async function revealAnswer(run: Run): Promise<void> {
 async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> {
   const store = getLessonStore(run)
   const { index, chosenAnswers } = store.getState()
-  const found = await run.request({ kind: 'winners', position: getStepPosition(step) })
+  const found = await run.request({ kind: 'winners', position: toRunPosition(step) })
   if (store.getState().index === index)
     store.setState({
       isAnswerRevealed: true,

@@ -4,12 +4,12 @@ import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/interven
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { upgradeScenario } from '#core/scenario/upgrade.ts'
 import { type ScenarioValidationResult, validateScenario } from '#core/scenario/validate.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import {
   applyEditOperation,
   createEditHistory,
   type EditHistory,
   type EditOperation,
-  type PlaybackTimePosition,
 } from '#engine/client/run/edit-history.ts'
 import { upgradeJournal } from '../compatibility/journals.ts'
 
@@ -94,7 +94,7 @@ function isEditOperation(value: unknown): value is EditOperation {
   return Array.isArray(patches) && isTimePosition(before) && isTimePosition(after)
 }
 
-function isTimePosition(value: unknown): value is PlaybackTimePosition {
+function isTimePosition(value: unknown): value is StoredPosition {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
   return (
     timestampCodec.validate(at) === null && (skip === null || nonNegativeIntegerCodec.validate(skip) === null)

@@ -5,7 +5,8 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
-import { memoizePerRun, type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
 import { listEpisodes } from '../actions/replay.ts'
@@ -92,7 +93,7 @@ export function playUpToSharedMoment(
   moment: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
-  void run.player.playTo(viewStateToSeekPosition(moment))
+  void run.player.playTo(toRunPosition(moment))
   autoplay(run, !startsPaused)
 }
 
@@ -101,6 +102,6 @@ export async function replayLeadIn(
   run: Run,
   { from, to }: NonNullable<LinkIntroduction['leadIn']>,
 ): Promise<void> {
-  await run.player.seek(viewStateToSeekPosition(from))
-  await run.player.playTo(viewStateToSeekPosition(to))
+  await run.player.seek(toRunPosition(from))
+  await run.player.playTo(toRunPosition(to))
 }

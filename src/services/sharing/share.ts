@@ -3,7 +3,8 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeSharedReplayMismatch, encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
-import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { retryLinkInNewerVersion } from '../offline/outdated-page.ts'
@@ -55,7 +56,7 @@ export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_IN
 /** Returns the state hash at a position, or `null` if the worker is unavailable. */
 async function fetchStateHash(run: Run, view: ScenarioViewState): Promise<number | null> {
   if (run.state.getState().status.kind !== 'ready') return null
-  const request = { kind: 'hash', position: viewStateToSeekPosition(view) } as const
+  const request = { kind: 'hash', position: toRunPosition(view) } as const
   for (;;) {
     const response = await run.request(request)
     if (response?.hash !== 'later') return response?.hash ?? null

@@ -5,7 +5,7 @@ import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { hasRunAllEventsBefore } from '#core/simulation/history/position.ts'
+import { hasRunAllEventsBefore, toRunPosition } from '#core/simulation/history/position.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -28,7 +28,7 @@ export function replayToStep(scenario: Scenario, step: Step): StepReplay | null 
   const world = new World(scenario)
   const isSubject = matchSubject(step)
   let flight: InFlightMessage | null = null
-  while (!hasRunAllEventsBefore(world, { kind: 'time', at: step.at, skip: step.skip }) && world.advance()) {
+  while (!hasRunAllEventsBefore(world, toRunPosition(step)) && world.advance()) {
     if (world.eventCount > MAX_EVENTS) return null
     if (isSubject === null) continue
     for (const candidate of world.network.inFlight.first(world.network.inFlight.size))

@@ -104,7 +104,7 @@ describe.for(BUGS)('the demonstration of $name', (bug) => {
   if (outcome.kind !== 'violation') return
   it('has its violation blamed on the bug', () => {
     const history = createSafetyCheckedHistory(scenario)
-    history.goTo({ kind: 'time', at: millis(outcome.atMs), skip: null })
+    history.goTo({ kind: 'time', at: millis(outcome.atMs) })
     const { notes } = summarizeSafetyChecks(history)
     const violation = listViolations(notes).find(({ kind }) => kind === outcome.property) ?? null
     const facts = history.recording.facts.filter(({ event }) => event <= (violation?.event ?? -1))

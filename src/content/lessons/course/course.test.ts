@@ -104,7 +104,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     const { scene, claims } = step
 
     const world = new World(scene ?? expect.unreachable())
-    advanceWorldTo(world, step.at, step.skip)
+    advanceWorldTo(world, step.at, step.skip ?? undefined)
     const before = steps.slice(0, steps.indexOf(step)).findLast((other) => other.scene === scene)
     expect(step.at, 'does not come before the previous step').toBeGreaterThanOrEqual(before?.at ?? 0)
     expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)

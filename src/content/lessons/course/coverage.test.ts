@@ -53,7 +53,7 @@ function collectReportedRules(scenario: Scenario, { at, skip }: Step): Set<RuleI
   world.observer = {
     step: () => ({ report: (rule) => reported.add(rule) }),
   }
-  advanceWorldTo(world, at, skip)
+  advanceWorldTo(world, at, skip ?? undefined)
   return reported
 }
 

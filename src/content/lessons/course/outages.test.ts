@@ -33,7 +33,7 @@ const SYMPTOMS: Readonly<Record<string, (world: World) => boolean>> = {
 
 function runToLastStep(scenario: Scenario, steps: readonly Step[], seed: number): World {
   const world = new World({ ...scenario, seed })
-  for (const { at } of steps) advanceWorldTo(world, at, null)
+  for (const { at } of steps) advanceWorldTo(world, at)
   return world
 }
 

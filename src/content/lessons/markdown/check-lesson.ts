@@ -1,11 +1,11 @@
 import { dequal } from 'dequal'
 import { forecastElections } from '#analysis/ask/elections.ts'
-import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.ts'
 import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/conditions.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { describeDuration } from '../../narration/sentence.ts'
 import type { LessonStep, LessonStepAssertions } from '../lesson.ts'
@@ -54,7 +54,7 @@ function findDecisionProblems(scenario: Scenario, step: Step): string[] {
 
 function findFalseClaims(
   scenario: Scenario,
-  position: StepPosition,
+  position: StoredPosition,
   claims: LessonStepAssertions,
 ): UnmetConditions {
   const { winners, afterWhatIf: _, ...conditions } = claims

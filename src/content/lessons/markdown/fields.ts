@@ -1,10 +1,10 @@
 // The fields of a lesson's front matter and of its steps. See docs/lessons.md.
 
-import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
 import { EXPERIMENT_SUMMARIES } from '../../experiments/experiment-summaries.ts'
 import { formatImage, parseImage } from '../image-text.ts'
@@ -104,7 +104,7 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
 
 /** What the block quote below a step's title can say. */
 export interface StepFields extends QuestionFields {
-  readonly at?: StepPosition
+  readonly at?: StoredPosition
   readonly focus?: readonly PictureId[] | 'text'
   /** The ID or encoding of the experiment to show in place of a cluster. */
   readonly experiment?: string

@@ -3,6 +3,7 @@ import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Step } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import { MAX_LESSON_IMAGES } from '../image-text.ts'
 import { makeUniqueStepId } from '../include.ts'
@@ -184,7 +185,7 @@ function rejectClusterFields({ fields: node, image }: Section, { answer, focus }
 }
 
 /** Returns where a step leaves its scene: after its decision or its goal's solution, or else at its own position. */
-function findStepEnd(scenario: Scenario, step: Step): Pick<Step, 'at' | 'skip'> {
+function findStepEnd(scenario: Scenario, step: Step): StoredPosition {
   const { question } = step
   if (question?.kind === 'decide') return question.until
   return question?.kind === 'goal' ? findSolutionEnd(scenario, step, question) : step

@@ -4,6 +4,7 @@ import type { Micros, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DECISION_KINDS, type DecisionKind, type Question } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { MarkdownError } from './error.ts'
@@ -48,13 +49,13 @@ export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
 }
 
 /** A step as it is written, and the run that it shows. */
-export interface QuestionSource extends Pick<Section, 'line' | 'options' | 'hints' | 'reply'> {
+export interface QuestionSource
+  extends StoredPosition,
+    Pick<Section, 'line' | 'options' | 'hints' | 'reply'> {
   readonly fields: QuestionFields
   /** The question or task. */
   readonly text: string
   readonly scenario: Scenario
-  readonly at: Micros
-  readonly skip: number | null
 }
 
 type WrittenQuestion = { readonly fields?: QuestionFields } & Partial<

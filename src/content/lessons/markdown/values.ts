@@ -1,12 +1,12 @@
 // How the simulator's basic values are written in a lesson. See docs/lessons.md.
 
-import type { StepPosition } from '#analysis/goals/attempt.ts'
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { formatClientCommand } from '#core/raft/model/format-command.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { MarkdownError } from './error.ts'
@@ -32,7 +32,7 @@ export const timeSyntax: Syntax<Micros> = patternSyntax(
 )
 
 /** A time, such as `120 ms`. `120 ms +2` is just after the first two events of that microsecond. */
-export const positionSyntax: Syntax<StepPosition> = {
+export const positionSyntax: Syntax<StoredPosition> = {
   read(node) {
     const [, time = '', skip] = /^(.*?)(?: \+(\d{1,9}))?$/s.exec(textSyntax.read(node)) ?? []
     return { at: timeSyntax.read({ ...node, value: time }), skip: skip === undefined ? null : Number(skip) }

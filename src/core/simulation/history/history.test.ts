@@ -31,7 +31,7 @@ const together = [...apart, scriptItemAt(6000, { kind: 'Heal' })]
  */
 const doctored = (script: readonly ScriptItem[] = together) =>
   createTestSimulationConfig({ logs: ['', '5', ''], script })
-const FAR = { kind: 'time', at: millis(20_000), skip: null } as const
+const FAR = { kind: 'time', at: millis(20_000) } as const
 
 function ended() {
   const history = new SimulationHistory(doctored(), createChecker)

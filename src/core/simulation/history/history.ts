@@ -25,7 +25,7 @@ import {
   type SeekableEventKind,
   type ServerStep,
 } from './notable-events.ts'
-import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
+import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition, toRunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
 import { copyVariablesBeforeEvent, listVariableChanges, type VariableChange } from './variables.ts'
@@ -420,7 +420,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     let same = 0
     while (same < old.length && same < script.length && isSameScriptItem(old[same], script[same])) same++
     const next = script[same]
-    const divergence = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
+    const divergence = next === undefined ? null : toRunPosition(next)
     return this.keyframes.lastFirstPass(
       ({ state }) =>
         state.scriptDone <= same && (divergence === null || !hasRunAnyEventAfter(state, divergence)),

@@ -19,8 +19,8 @@ test.each([
   [1001, 0, 3],
 ] as const)('advancing to %i µs with skip %s executes %i events', (time, skip, eventCount) => {
   const world = new World(setup)
-  advanceWorldTo(world, micros(time), skip)
+  advanceWorldTo(world, micros(time), skip ?? undefined)
   expect(world.eventCount).toBe(eventCount)
-  advanceWorldTo(world, micros(time), skip)
+  advanceWorldTo(world, micros(time), skip ?? undefined)
   expect(world.eventCount).toBe(eventCount)
 })

@@ -2,13 +2,35 @@ import type { Micros } from '../../base/ids.ts'
 import type { WorldState } from '../cluster/world-state.ts'
 import type { World } from '../world.ts'
 
-/**
- * A position in a run, given as an event count or a time.
- * Several events can share one time, so `skip` says how many of them have run (`null` for all).
- */
+/** A position between two events of a run, given as the number of events that have run or as a time. */
 export type RunPosition =
   | { readonly kind: 'events'; readonly eventCount: number }
-  | { readonly kind: 'time'; readonly at: Micros; readonly skip: number | null }
+  | {
+      readonly kind: 'time'
+      readonly at: Micros
+      /** Several events can share a time. This limits how many of those at `at` have run. */
+      readonly eventCountAtTime?: number | undefined
+    }
+
+/** A position as links, files and saved work store it. Unlike an event count, a time survives an edit of the script. */
+export interface StoredPosition {
+  readonly at: Micros
+  /** How many of the events at exactly `at` have run, or `null` for all of them. */
+  readonly skip: number | null
+}
+
+/** Converts a stored position, such as a scenario's view or a lesson's step, into one to seek to. */
+export const toRunPosition = ({ at, skip }: StoredPosition): RunPosition =>
+  skip === null ? { kind: 'time', at } : { kind: 'time', at, eventCountAtTime: skip }
+
+/** The inverse of `toRunPosition`. */
+export const toStoredPosition = ({
+  at,
+  eventCountAtTime,
+}: RunPosition & { kind: 'time' }): StoredPosition => ({
+  at,
+  skip: eventCountAtTime ?? null,
+})
 
 /** Whether the world has already executed an event that comes after `position`. */
 export function hasRunAnyEventAfter(
@@ -16,22 +38,20 @@ export function hasRunAnyEventAfter(
   position: RunPosition,
 ): boolean {
   if (position.kind === 'events') return eventCount > position.eventCount
-  const { at, skip } = position
-  return now > at || (now === at && skip !== null && eventCountNow > skip)
+  const { at, eventCountAtTime } = position
+  return now > at || (now === at && eventCountAtTime !== undefined && eventCountNow > eventCountAtTime)
 }
 
 /** Whether the world has executed every event before `position`. */
 export function hasRunAllEventsBefore(world: World, position: RunPosition): boolean {
   if (position.kind === 'events') return world.eventCount >= position.eventCount
   const next = world.nextAt()
-  const { at, skip } = position
+  const { at, eventCountAtTime } = position
   if (next !== at) return next > at
-  return skip !== null && (world.now === at ? world.eventCountNow : 0) >= skip
+  return eventCountAtTime !== undefined && (world.now === at ? world.eventCountNow : 0) >= eventCountAtTime
 }
 
-/**
- * Runs the simulation up to a time. `skip` limits how many events at that exact time run (`null` for all).
- */
-export function advanceWorldTo(world: World, at: Micros, skip: number | null): void {
-  while (!hasRunAllEventsBefore(world, { kind: 'time', at, skip }) && world.advance());
+/** Runs the simulation up to a time. `eventCountAtTime` limits how many of the events at exactly that time run. */
+export function advanceWorldTo(world: World, at: Micros, eventCountAtTime?: number): void {
+  while (!hasRunAllEventsBefore(world, { kind: 'time', at, eventCountAtTime }) && world.advance());
 }

@@ -285,10 +285,10 @@ describe('a message delivered early to a paused server is queued immediately', (
       checkpoint: () => null,
       restore: () => undefined,
     }))
-    history.goTo({ kind: 'time', at: millis(2.5), skip: null })
+    history.goTo({ kind: 'time', at: millis(2.5) })
     const sent = { from: 1, to: 2, kind: 'RequestVote', sentAt: 1000 }
     expect(history.recording.messages[0]).toMatchObject({ ...sent, lost: loss > 0 ? 'Loss' : null })
-    history.goTo({ kind: 'time', at: millis(3), skip: null })
+    history.goTo({ kind: 'time', at: millis(3) })
     expect(history.recording.messages[0]).toMatchObject({
       ...sent,
       endsAt: 3000,

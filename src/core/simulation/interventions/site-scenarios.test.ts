@@ -246,9 +246,9 @@ it.each([
   ['three-zones', 1],
 ])('%s commits without its second site, and has %i leaders without its first', (id, leaders) => {
   const world = new World((SCENARIO_LIBRARY.find((entry) => entry.id === id) as LibraryEntry).scenario)
-  advanceWorldTo(world, millis(160), null)
+  advanceWorldTo(world, millis(160))
   expect([world.hosts.filter(({ up }) => up).length, world.hosts[0]?.server.store.get('x')]).toEqual([3, '1'])
-  advanceWorldTo(world, millis(1000), null)
+  advanceWorldTo(world, millis(1000))
   expect(world.hosts.filter(({ up, server }) => up && server.role === 'leader')).toHaveLength(leaders)
 })
 

@@ -1,5 +1,6 @@
 import { applyPatches, enablePatches, type Patch } from 'immer'
-import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 enablePatches()
 
@@ -7,7 +8,6 @@ enablePatches()
  * A position in a run, given as a time in µs.
  * Several events can share one time, so `skip` says how many of them have run (`null` for all).
  */
-export type PlaybackTimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
 /** One step in a scenario's edit history: a change, an undo or a redo. */
 export type EditOperation = ScenarioChange | 'undo' | 'redo'
@@ -16,9 +16,9 @@ export type EditOperation = ScenarioChange | 'undo' | 'redo'
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
   /** The playback position to show when this change is undone. */
-  readonly before: PlaybackTimePosition
+  readonly before: StoredPosition
   /** The playback position to show when this change is applied or redone. */
-  readonly after: PlaybackTimePosition
+  readonly after: StoredPosition
   /** Merges this change with the previous one into a single undo entry, as while dragging. */
   readonly joins?: true
 }
@@ -36,7 +36,7 @@ export interface EditHistory {
   readonly scenario: Scenario
   readonly operations: readonly EditOperation[]
   /** The position to show after the latest operation; initially the scenario's opening position. */
-  readonly positionAfterEdit: PlaybackTimePosition
+  readonly positionAfterEdit: StoredPosition
   /** The undo stack, most recent last. */
   readonly undoable: readonly UndoEntry[]
   readonly redoable: readonly UndoEntry[]

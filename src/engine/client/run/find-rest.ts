@@ -49,7 +49,7 @@ export async function findNextRest(
 }
 
 const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
-  run.frameAt({ kind: 'time', at: micros(at), skip: null }, SMALLEST_LOG_WINDOW, isCancelled)
+  run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
 
 /** Returns the time at which a search for the next key event gives up, in µs. */
 function findIdleTime({ state, records }: Run, frame: Frame, from: RestPosition): number {

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Position } from '../../protocol/protocol.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
 import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
 import { Run } from './run.ts'
 import { runStubbedAnimationFrames, stubAnimationFrames } from './testing/animation-frames.ts'
@@ -11,7 +11,7 @@ stubAnimationFrames()
 const WINDOW = { first: 'head', columns: 10 } as const
 const MAX_RESPONSES = 400
 
-const at = (ms: number): Position => ({ kind: 'time', at: millis(ms), skip: null })
+const at = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms) })
 
 async function open() {
   const run = new Run(FRESH_SCENARIO)

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
 import { TRANSITION_MS } from '../schedule/schedule.ts'
 import { HeadlessPlayback } from '../schedule/testing/play-moments.ts'
@@ -112,7 +113,7 @@ test.for([true, false])('an edit during a hold is shown at once (playing: %s)', 
   run.state.setState({ playing })
   const { at, eventCountNow: skip } = momentOf(run).frame
   const script = [{ at, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
-  void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at, skip: skip + 1 })
+  void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at, eventCountAtTime: skip + 1 })
   await respond()
   expect(momentOf(run).frame.servers[0]?.state).toBe('down')
   expect(momentOf(run)).toMatchObject({ now: at, transition: playing ? 0 : 1 })
@@ -133,7 +134,7 @@ test('the position while playback waits for an event does not include that event
   run.state.setState({ autoRate: 4 })
   await playUntil(() => run.player.now === momentOf(run).frame.until)
   const { frame } = momentOf(run)
-  void run.player.seek(run.player.currentPosition(frame))
+  void run.player.seek(toRunPosition(run.player.currentPosition(frame)))
   await respond()
   expect(momentOf(run).frame.eventCount).toBe(frame.eventCount)
 })
@@ -143,7 +144,7 @@ test.for([
   [1000, 900, 1300],
 ] as const)('playing to a position within %f ms pauses exactly there', async ([maxMs, least, most]) => {
   const run = await open(FRESH_SCENARIO, false)
-  void run.player.playTo({ kind: 'time', at: millis(190), skip: null }, { maxMs })
+  void run.player.playTo({ kind: 'time', at: millis(190) }, { maxMs })
   let elapsedMs = 0
   await playUntil(() => {
     elapsedMs += 16
@@ -173,7 +174,7 @@ test('a shared clock holds for the key events of either run', async () => {
   const original = await open({ ...FRESH_SCENARIO, script: [crash(400, 1)] })
   const variant = await open({ ...FRESH_SCENARIO, script: [crash(300, 2)] })
   variant.player.follow({
-    getTime: () => ({ now: original.player.now, skip: null }),
+    getTime: () => ({ now: original.player.now, eventCountAtTime: undefined }),
     seek: (position) => original.player.seek(position),
     playTo: (position) => original.player.playTo(position),
   })

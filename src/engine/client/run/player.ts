@@ -2,7 +2,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
+import type { RunPosition, StoredPosition } from '#core/simulation/history/position.ts'
+import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import type { RestPosition } from '../schedule/playback-steps.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
@@ -27,12 +28,12 @@ export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
   afterQueuedActions(action: () => void): void
-  frameAt(position: Position, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
+  frameAt(position: RunPosition, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
 }
 
 /** A `playTo` call that has not resolved yet. */
 interface Destination {
-  readonly position: Position
+  readonly position: RunPosition
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn: boolean
   readonly resolve: () => void
@@ -120,7 +121,7 @@ export class Player {
   }
 
   /** The most recently requested position; `null` once it is displayed. */
-  get seekTarget(): Position | null {
+  get seekTarget(): RunPosition | null {
     return this.playhead.seekTarget
   }
 
@@ -214,7 +215,7 @@ export class Player {
   }
 
   /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
-  seek(position: Position): Promise<void> {
+  seek(position: RunPosition): Promise<void> {
     return this.queueSeek(() => this.requestPosition(position))
   }
 
@@ -236,13 +237,13 @@ export class Player {
     )
   }
 
-  private requestPosition(position: Position, viewingMs: number | null = null): Promise<void> {
+  private requestPosition(position: RunPosition, viewingMs: number | null = null): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.seek(position)
     return this.playhead.requestPosition(position, viewingMs)
   }
 
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
-  seekAfterLoad(position: Position): Promise<void> {
+  seekAfterLoad(position: RunPosition): Promise<void> {
     this.dropDestination()
     return this.playhead.requestAfterLoad(position)
   }
@@ -251,7 +252,7 @@ export class Player {
    * Plays forward and pauses at `position` once its transition has run.
    * Resolves on arrival, or when a seek or an edit interrupts it. It passes breakpoints and violations.
    */
-  playTo(position: Position, options: PlayToOptions = {}): Promise<void> {
+  playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
     const { playsOn = false } = options
     this.dropDestination()
@@ -314,11 +315,11 @@ export class Player {
   }
 
   /** Returns where to start between two viewing times: just before an intervention if there is one, or else at the first. */
-  private findLateStart(earliestMs: number, latestMs: number): Position {
+  private findLateStart(earliestMs: number, latestMs: number): RunPosition {
     const earliest = this.schedule.pointAt(earliestMs)
     const latest = this.schedule.pointAt(latestMs)
     const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.now && at <= latest.now)
-    return item === undefined ? toSeekPosition(earliest) : { kind: 'time', at: item.at, skip: 0 }
+    return item === undefined ? toSeekPosition(earliest) : { kind: 'time', at: item.at, eventCountAtTime: 0 }
   }
 
   private pauseAfterTransition({ at, eventCount }: Frame): void {
@@ -372,8 +373,8 @@ export class Player {
     this.playhead.setLogWindow(window)
   }
 
-  /** Returns the current playback time as a position for `seek`. `frame` is the displayed frame. */
-  currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
+  /** Returns the displayed position. `frame` is the displayed frame. */
+  currentPosition(frame: Frame): StoredPosition {
     return this.playhead.currentPosition(frame)
   }
 
@@ -488,8 +489,8 @@ export class Player {
   }
 }
 
-const toPosition = ({ at, eventCount }: RestPosition): Position =>
-  eventCount === Infinity ? { kind: 'time', at: micros(at), skip: null } : { kind: 'events', eventCount }
+const toPosition = ({ at, eventCount }: RestPosition): RunPosition =>
+  eventCount === Infinity ? { kind: 'time', at: micros(at) } : { kind: 'events', eventCount }
 
 /** Returns how long a message would take to cross its whole link at its current speed, in µs. */
 const messageTransitTime = ({ legAt, legFrom, arrivesAt }: InFlightMessage): number =>

@@ -1,7 +1,8 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
-import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
+import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
 import type { SchedulePoint } from '../schedule/schedule.ts'
 import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../schedule/schedule-point.ts'
@@ -26,7 +27,7 @@ interface PlaybackPolicy {
 /** A position to display, and what asked for it: a seek, an edit or a new scenario, or ongoing playback. */
 interface PositionRequest {
   readonly kind: 'seek' | 'load' | 'playback'
-  readonly position: Position
+  readonly position: RunPosition
 }
 
 /** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
@@ -80,7 +81,7 @@ export class Playhead {
   }
 
   /** The most recently requested position; `null` once it is displayed. */
-  get seekTarget(): Position | null {
+  get seekTarget(): RunPosition | null {
     return this.pending?.position ?? null
   }
 
@@ -99,18 +100,18 @@ export class Playhead {
    * Resolves when `position`, or a later seek's target, is displayed.
    * @param viewingMs The viewing time that `position` is the schedule's best guess for, if any.
    */
-  requestPosition(position: Position, viewingMs: number | null = null): Promise<void> {
+  requestPosition(position: RunPosition, viewingMs: number | null = null): Promise<void> {
     return this.request({ kind: 'seek', position }, viewingMs)
   }
 
   /** Seeks to the position that an edit or a newly loaded scenario opens at. */
-  requestAfterLoad(position: Position): Promise<void> {
+  requestAfterLoad(position: RunPosition): Promise<void> {
     if (this.playback.isFollowing()) this.clock.displayedMs = null
     return this.request({ kind: 'load', position }, null)
   }
 
   /** Like `requestPosition`, for ongoing playback, which stops at breakpoints and violations. */
-  requestForPlayback(position: Position, viewingMs: number): void {
+  requestForPlayback(position: RunPosition, viewingMs: number): void {
     void this.request({ kind: 'playback', position }, viewingMs)
   }
 
@@ -168,10 +169,10 @@ export class Playhead {
     this.pump()
   }
 
-  /** Returns the current playback time as a position for `seek`. `frame` is the displayed frame. */
-  currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
+  /** Returns the displayed position. `frame` is the displayed frame. */
+  currentPosition(frame: Frame): StoredPosition {
     const at = Math.floor(this.now) as Micros
-    return { kind: 'time', at, skip: countEventsShownAt(frame, at) }
+    return { at, skip: countEventsShownAt(frame, at) }
   }
 
   /** Whether `frame` belongs to the current scenario, and no other has been requested. */
@@ -205,9 +206,11 @@ export class Playhead {
     if (this.isSeeking() || !this.state.getState().playing) void trackWork(fetched)
   }
 
-  private findPositionToFetch(): Position | null {
+  private findPositionToFetch(): RunPosition | null {
     const { frame } = this.state.getState()
-    return this.seekTarget ?? (this.stale && frame !== null ? this.currentPosition(frame) : null)
+    return (
+      this.seekTarget ?? (this.stale && frame !== null ? toRunPosition(this.currentPosition(frame)) : null)
+    )
   }
 
   /** Requests and displays the frame that is wanted now, which may have changed during the wait for the lock. */
@@ -304,7 +307,7 @@ export class Playhead {
     frame: Frame,
     request: PositionRequest,
     target: ScheduleTarget | null,
-  ): Position | null {
+  ): RunPosition | null {
     if (target !== null && this.isMissed(frame, target.point, request.position))
       return toSeekPosition(target.point)
     if (!this.playback.isFollowing() || request !== this.pending) return null
@@ -365,7 +368,7 @@ export class Playhead {
    * Whether the frame that was fetched for `requested` is not the one at `point`. The records that came with it can
    * put a viewing time elsewhere, such as in the hold of an event on the way.
    */
-  private isMissed(frame: Frame, point: SchedulePoint, requested: Position): boolean {
+  private isMissed(frame: Frame, point: SchedulePoint, requested: RunPosition): boolean {
     if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
     if (frame.breakpoint) return isFramePast(frame, point)
     return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
@@ -388,7 +391,7 @@ export class Playhead {
    * Returns the time to display for a frame, in µs. It can lie past the run's end while a compared run still
    * plays.
    */
-  private timeAt({ time, end }: Frame, requested: Position): number {
+  private timeAt({ time, end }: Frame, requested: RunPosition): number {
     return end !== null && requested.kind === 'time' && this.playback.canPlayPastEnd()
       ? Math.max(time, requested.at)
       : time

@@ -1,11 +1,11 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
-import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import {
   type Frame,
   type LogWindow,
-  type Position,
   RECORDED_TRACE_EPOCH,
   SMALLEST_LOG_WINDOW,
   type WorkerRequest,
@@ -65,7 +65,7 @@ export class Run {
     this.makePort = makePort
     const { scenario } = this.state.getState()
     this.startWorker()
-    this.load(scenario, viewStateToSeekPosition(scenario.view))
+    this.load(scenario, toRunPosition(scenario.view))
   }
 
   /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
@@ -75,8 +75,8 @@ export class Run {
     // The displayed frame may predate the last edit.
     const isCurrent = frame !== null && this.isCurrentFrame(frame)
     const position = isCurrent
-      ? this.player.currentPosition(frame)
-      : (this.player.seekTarget ?? viewStateToSeekPosition(scenario.view))
+      ? toRunPosition(this.player.currentPosition(frame))
+      : (this.player.seekTarget ?? toRunPosition(scenario.view))
     // Keep only the scenario and its edits: any other state may have caused the failure.
     this.state.setState({
       ...INITIAL_TOOL_STATE,
@@ -103,11 +103,11 @@ export class Run {
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })
-    return this.load(scenario, viewStateToSeekPosition(scenario.view))
+    return this.load(scenario, toRunPosition(scenario.view))
   }
 
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
-  load(scenario: Scenario, position: Position): Promise<void> {
+  load(scenario: Scenario, position: RunPosition): Promise<void> {
     const { client } = this
     if (client !== null && this.isRecorded) {
       this.epoch = RECORDED_TRACE_EPOCH
@@ -178,7 +178,7 @@ export class Run {
    * Resolves to `null` if the request fails or the scenario is edited in the meantime.
    * @param isCancelled Makes it give up and resolve to `null`. Playback and other calls wait until it has finished.
    */
-  async frameAt(position: Position, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
+  async frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
     const { client, epoch, records } = this
     if (client === null) return null
     return client.withFrameLock(async () => {
@@ -199,7 +199,7 @@ export class Run {
   /** Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in `frameAt`. */
   async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
     if (at <= this.records.knownTo) return
-    await trackWork(this.frameAt({ kind: 'time', at, skip: null }, SMALLEST_LOG_WINDOW, isCancelled))
+    await trackWork(this.frameAt({ kind: 'time', at }, SMALLEST_LOG_WINDOW, isCancelled))
     // The records are not part of the state, so a paused run's views would not notice them.
     this.state.setState({})
   }
@@ -211,7 +211,7 @@ export class Run {
    */
   async momentAt(viewingMs: number, window: LogWindow, previous?: Frame): Promise<PlaybackMoment | null> {
     let frame = previous ?? null
-    let requested: Position | null = null
+    let requested: RunPosition | null = null
     for (;;) {
       const { records } = this
       const { schedule } = this.player
@@ -257,13 +257,6 @@ const INITIAL_TOOL_STATE = {
   draftPartition: [],
   replayMismatchWarning: null,
 } as const
-
-/** Converts a scenario's saved view to a position that the player can seek to. */
-export const viewStateToSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({
-  kind: 'time',
-  at,
-  skip,
-})
 
 /** Wraps `make` so that it is called at most once for each `Run`. Later calls return the cached result. */
 export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {

@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import type { Micros } from '#core/base/ids.ts'
-import type { Frame, Position } from '../../protocol/protocol.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Frame } from '../../protocol/protocol.ts'
 
 /** How `Player.playTo` gets to its position. */
 export interface PlayToOptions {
@@ -14,17 +15,18 @@ export interface PlayToOptions {
 
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
 export interface SharedPlaybackClock {
-  getTime(): { readonly now: number; readonly skip: number | null }
+  /** Returns the simulated time in µs, which may be fractional. `eventCountAtTime` is as in `RunPosition`. */
+  getTime(): { readonly now: number; readonly eventCountAtTime: number | undefined }
   /** Called in place of the player's own seek while the player follows this clock. */
-  seek(position: Position): Promise<void>
+  seek(position: RunPosition): Promise<void>
   /** Likewise, in place of `Player.playTo`. */
-  playTo(position: Position, options: PlayToOptions): Promise<void>
+  playTo(position: RunPosition, options: PlayToOptions): Promise<void>
 }
 
 /** Works out what a player must show to keep up with a shared clock. */
 export class SharedClockFollower {
   readonly clock: SharedPlaybackClock
-  private lastRequest: { readonly epoch: number; readonly position: Position } | null = null
+  private lastRequest: { readonly epoch: number; readonly position: RunPosition } | null = null
 
   constructor(clock: SharedPlaybackClock) {
     this.clock = clock
@@ -40,11 +42,13 @@ export class SharedClockFollower {
     frame: Frame | null,
     epoch: number,
     heldEventCount: number | null,
-  ): { readonly now: number } | { readonly position: Position } | null {
-    const { now, skip } = this.clock.getTime()
+  ): { readonly now: number } | { readonly position: RunPosition } | null {
+    const { now, eventCountAtTime } = this.clock.getTime()
     const at = Math.floor(now) as Micros
-    const position: Position =
-      heldEventCount === null ? { kind: 'time', at, skip } : { kind: 'events', eventCount: heldEventCount }
+    const position: RunPosition =
+      heldEventCount === null
+        ? { kind: 'time', at, eventCountAtTime }
+        : { kind: 'events', eventCount: heldEventCount }
     const isRequested = dequal({ epoch, position }, this.lastRequest)
     if (frame !== null && (isRequested || isWithinFrame(position, frame))) return { now }
     if (isRequested) return null
@@ -53,7 +57,7 @@ export class SharedClockFollower {
   }
 }
 
-function isWithinFrame(position: Position, { eventCount, at, until, end }: Frame): boolean {
+function isWithinFrame(position: RunPosition, { eventCount, at, until, end }: Frame): boolean {
   if (position.kind === 'events') return position.eventCount === eventCount
   return at < position.at && (position.at < until || end !== null)
 }

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {
   countScenarioServers,
@@ -6,6 +7,7 @@ import {
   type ScenarioViewState,
   type SelectedServerOrMessage,
 } from '#core/scenario/scenario.ts'
+import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import { countEventsShownAt } from '../schedule/schedule-point.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
@@ -17,7 +19,7 @@ import type { RunState } from './state.ts'
 export function getScenarioForExport(run: Run): Scenario {
   const state = run.state.getState()
   const { seekTarget, now } = run.player
-  const next = seekTarget?.kind === 'time' ? { at: seekTarget.at, skip: seekTarget.skip } : {}
+  const next = seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : {}
   return {
     ...state.scenario,
     engine: ENGINE_VERSION,
@@ -51,8 +53,7 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
 /** Whether an unedited scenario is still seeking to its initial position. */
 function isOpening({ state, player: { seekTarget } }: Run): boolean {
   const { edited, scenario } = state.getState()
-  const { at, skip } = scenario.view
-  return !edited && seekTarget?.kind === 'time' && seekTarget.at === at && seekTarget.skip === skip
+  return !edited && dequal(seekTarget, toRunPosition(scenario.view))
 }
 
 /**

@@ -1,12 +1,11 @@
 import type { Micros } from '#core/base/ids.ts'
-import type { Frame, Position } from '../../protocol/protocol.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Frame } from '../../protocol/protocol.ts'
 import type { SchedulePoint } from './schedule.ts'
 
 /** Returns the position to request from the worker in order to show a point of the schedule. */
-export const toSeekPosition = ({ now, eventCount }: SchedulePoint): Position =>
-  eventCount === null
-    ? { kind: 'time', at: Math.floor(now) as Micros, skip: null }
-    : { kind: 'events', eventCount }
+export const toSeekPosition = ({ now, eventCount }: SchedulePoint): RunPosition =>
+  eventCount === null ? { kind: 'time', at: Math.floor(now) as Micros } : { kind: 'events', eventCount }
 
 /** Whether a frame contains events that playback has not reached at a point of the schedule. */
 export const isFramePast = (frame: Frame, { now, eventCount }: SchedulePoint): boolean =>

@@ -25,7 +25,7 @@ const scenarioWith = (settings: Partial<Settings>, ...acts: [ms: number, act: In
 
 function simulate(scenario: Scenario, until: number): HeadlessPlayback {
   const playback = new HeadlessPlayback(scenario)
-  playback.frameAt({ kind: 'time', at: until as Micros, skip: null })
+  playback.frameAt({ kind: 'time', at: until as Micros })
   return playback
 }
 

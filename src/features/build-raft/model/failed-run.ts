@@ -5,7 +5,7 @@ import { shrinkStepwise } from '#analysis/search/shrink.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
-import { type ProgramFailure, ProgramRun, type RunPosition } from './program-run.ts'
+import { type ProgramFailure, ProgramRun, type RunProgress } from './program-run.ts'
 import { isRecoverableFault } from './sandbox/program-error.ts'
 import type { ProgramSandbox } from './sandbox/sandbox.ts'
 
@@ -27,7 +27,7 @@ export interface FailedRun {
   readonly stage: number
   readonly test: StageTest
   readonly failure: ProgramFailure
-  readonly position: RunPosition
+  readonly position: RunProgress
   /** Leads to the failure. */
   readonly replay: SimulationConfig
   /** The part of `replay` that can be shrunk. For a stall, it lacks the interventions of the goal. */

@@ -39,8 +39,8 @@ export type ProgramFailure = { readonly line: number } & (
   | ({ readonly kind: 'stall' } & ProgramStall & Pick<HandlerFinding, 'missingHandler'>)
 )
 
-/** A position in a run, just after an event. */
-export type RunPosition = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
+/** How far a run and its script had come just after an event. */
+export type RunProgress = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
 
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_RUN_EVENTS = 20_000
@@ -56,7 +56,7 @@ export class ProgramRun {
   private readonly script: ScriptItem[]
   private readonly writer: TraceWriter
   private readonly calls: TracedCall[] = []
-  private readonly positions = new Map<HandlerStep, RunPosition>()
+  private readonly positions = new Map<HandlerStep, RunProgress>()
   private lastProgress = this.getPosition()
   private stallPosition = this.getPosition()
   private lastStep: HandlerStep | null = null
@@ -154,12 +154,12 @@ export class ProgramRun {
   }
 
   /** Returns where the failure from `finish` happened. */
-  locate(failure: ProgramFailure): RunPosition {
+  locate(failure: ProgramFailure): RunProgress {
     if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
     return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
   }
 
-  private getPosition(): RunPosition {
+  private getPosition(): RunProgress {
     // The servers start while the world is still being constructed.
     const { eventCount = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
     return { eventCount, now, scriptDone }

@@ -3,7 +3,8 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM } from '../model/stages/programs.ts'
 import { BUILD_RAFT_STAGES, type Stage } from '../model/stages/stages.ts'
 import { writeProgramWith } from '../model/stages/testing/legal-choices.ts'
@@ -23,13 +24,13 @@ const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate', id: n
 async function open(source: string, scenario: Scenario) {
   const session = await ProgramWorkerSession.open(source)
   session.load({ scenario, epoch: 1 })
-  const frameAt = (position: Position): Frame => {
+  const frameAt = (position: RunPosition): Frame => {
     const frame = session.frame({ position, window: { first: 'head', columns: 50 }, lastDelta: 0 })
     return frame.reached ? frame : frameAt(position)
   }
   return {
     session,
-    at: (ms: number) => frameAt({ kind: 'time', at: millis(ms), skip: null }),
+    at: (ms: number) => frameAt({ kind: 'time', at: millis(ms) }),
     after: (eventCount: number) => frameAt({ kind: 'events', eventCount }),
   }
 }

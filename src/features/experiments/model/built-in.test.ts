@@ -63,9 +63,9 @@ test('a run opened from its link has no leader for exactly the measured time', a
     const world = new World(opened.scenario)
     const electedAt = (opened.scenario.script.at(-1)?.at ?? 0) + millis(value)
     const leaders = () => world.hosts.filter(({ server }) => server.role === 'leader').map(({ id }) => id)
-    advanceWorldTo(world, micros(electedAt - 1), null)
+    advanceWorldTo(world, micros(electedAt - 1))
     expect(leaders()).toEqual([])
-    advanceWorldTo(world, micros(electedAt), null)
+    advanceWorldTo(world, micros(electedAt))
     // Only the two longest logs can get three votes (§5.4.1).
     expect([[2], [3]]).toContainEqual(leaders())
   }

@@ -109,7 +109,7 @@ function countElections(world: World, limit: Micros): Measurement {
       if (fact.kind === 'BecameCandidate') terms.add(fact.term)
     },
   }
-  advanceWorldTo(world, limit, null)
+  advanceWorldTo(world, limit)
   return { value: terms.size, isFinished: world.halted === null }
 }
 
@@ -180,7 +180,7 @@ function observeCommands(world: World, limit: Micros) {
       if (isServer(from) && isServer(to) && name.copy === 0) messages++
     },
   }
-  advanceWorldTo(world, limit, null)
+  advanceWorldTo(world, limit)
   const pending = world.clients
     .flatMap(({ open }) => open)
     .filter(({ command }) => command.kind !== 'OpenSession')

@@ -17,6 +17,7 @@ import {
 import { canStayIncluded } from '#content/lessons/overrides.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type Step } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 /** Stands for the title slide where the index of a step is expected. */
 export const TITLE_INDEX = -1
@@ -29,9 +30,6 @@ export interface Draft {
   /** If several steps are selected, their indexes in ascending order. `index` is one of them. */
   readonly selection?: readonly number[]
 }
-
-/** A moment of a run. */
-export type Moment = Pick<Step, 'at' | 'skip'>
 
 /** Returns the step that the editor shows. The title slide is none. */
 export const getSelected = ({ lesson, index }: Draft): LessonStep | undefined => lesson.steps[index]
@@ -207,7 +205,7 @@ function covers(a: HighlightTarget, b: HighlightTarget): boolean {
  * that come after the edit for review. One whose decision no longer happens keeps the former run instead.
  * @param edit Where the run was changed: after `skip` events of that microsecond.
  */
-export function changeRun(draft: Draft, scene: Scenario, edit: Moment): Draft {
+export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): Draft {
   const former = getSelected(draft)?.scene ?? null
   const steps = draft.lesson.steps.map((step, i) => {
     if (!isSameRun(step.scene, former) || (step.origin !== undefined && i !== draft.index)) return step

@@ -3,10 +3,11 @@ import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
-import { attachStep, getStepPosition } from '#services/lesson-player/lesson-state.ts'
+import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { changeRun, getSelected } from '../model/edits.ts'
@@ -30,7 +31,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     resetRingTool(run)
     setSelection(run, null)
     if (scene === null) return
-    if (scene === openScene) return void run.player.seek(getStepPosition(step))
+    if (scene === openScene) return void run.player.seek(toRunPosition(step))
     openScene = scene
     void run.open({ ...scene, view: { at, skip, selection: null } }).then(simulateAhead)
   }
@@ -40,7 +41,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     const steps =
       session.state.getState().draft?.lesson.steps.filter(({ scene }) => scene === openScene) ?? []
     const at = micros(Math.max(0, ...[...steps, ...(openScene?.script ?? [])].map(({ at }) => at)))
-    if (at > run.records.knownTo) void run.frameAt({ kind: 'time', at, skip: null }, FROZEN_LOG_WINDOW)
+    if (at > run.records.knownTo) void run.frameAt({ kind: 'time', at }, FROZEN_LOG_WINDOW)
   }
 
   function show({ draft, visit }: EditorState): void {

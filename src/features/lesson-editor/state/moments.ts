@@ -7,10 +7,10 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
-import type { Moment } from '../model/edits.ts'
 
 /** Returns a scenario as the scene of a step, without what only the simulator needs. */
 export const toScene = (scenario: Scenario): Scenario => ({
@@ -32,7 +32,7 @@ export const createClusterStep = (servers: number): LessonStep => ({
 })
 
 /** Returns the moment that a run shows. */
-export function getMoment({ player, state }: Run): Moment {
+export function getMoment({ player, state }: Run): StoredPosition {
   const { frame } = state.getState()
   const at = Math.floor(player.now) as Micros
   return { at, skip: frame?.at === at ? frame.eventCountNow : null }

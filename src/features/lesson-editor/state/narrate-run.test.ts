@@ -16,6 +16,7 @@ import {
   advanceWorldTo,
   hasRunAllEventsBefore,
   hasRunAnyEventAfter,
+  toRunPosition,
 } from '#core/simulation/history/position.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import {
@@ -236,7 +237,7 @@ function checkAgainstStates(scene: Scenario, steps: readonly NarratedStep[]): vo
   for (const { step, claims } of steps) {
     const { at, skip, title, text } = step
     for (const claim of claims) expect(`${title} ${text}`).toContain(toTitle(formatClaim(claim)))
-    const position = { kind: 'time', at, skip } as const
+    const position = toRunPosition({ at, skip })
     expect(hasRunAnyEventAfter(world, position), title).toBe(false)
     while (!hasRunAllEventsBefore(world, position)) {
       const before = readServers(world)
@@ -248,7 +249,7 @@ function checkAgainstStates(scene: Scenario, steps: readonly NarratedStep[]): vo
     if (leader) expect(readServers(world)[leader - 1]?.leads, title).toBe(true)
   }
   const outcome = readServers(world)
-  advanceWorldTo(world, micros(world.now + millis(5000)), null)
+  advanceWorldTo(world, micros(world.now + millis(5000)))
   expect(readServers(world)).toEqual(outcome)
 }
 

@@ -9,10 +9,11 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { RunRecordsCache } from '#engine/client/run/record-cache.ts'
-import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { type CaptionSubject, findSubjectOfGroup } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
 import { describeClusterStatus } from '#ui/cluster/caption/status/cluster-status.ts'
@@ -22,7 +23,7 @@ import { canAffectOutline, type OutlineItem, outlineRun } from './run-outline.ts
 /** A scenario that can be simulated to any position. `records` then covers the events that led up to it. */
 export interface Simulation {
   readonly records: RunRecordsCache
-  frameAt(position: Position): Frame | Promise<Frame>
+  frameAt(position: RunPosition): Frame | Promise<Frame>
 }
 
 /** A step, with the claims that its title and text are made of. */
@@ -66,7 +67,7 @@ export async function narrateRun(
   return { steps: [...steps, narrateOutcome(scene, last)], omittedCount: outline.length - steps.length }
 }
 
-const toPosition = (at: number): Position => ({ kind: 'time', at: micros(Math.floor(at)), skip: null })
+const toPosition = (at: number): RunPosition => ({ kind: 'time', at: micros(Math.floor(at)) })
 
 /** Simulates from the start to a time (µs) or the end of the run, and returns the facts that an outline needs. */
 async function collectFacts(simulation: Simulation, until: number): Promise<FactRecord[]> {

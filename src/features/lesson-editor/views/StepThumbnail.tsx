@@ -3,6 +3,7 @@ import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, u
 import type { Lesson, LessonStep, TitleSlideFields } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { freezeRun, seekInScenario, startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
@@ -10,11 +11,10 @@ import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
-import type { Moment } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
 
 /** Resolves to a frozen run at a moment, or to `null` if it fails or is no longer wanted by its turn. */
-type Capture = (scene: Scenario, moment: Moment, signal: AbortSignal) => Promise<Run | null>
+type Capture = (scene: Scenario, moment: StoredPosition, signal: AbortSignal) => Promise<Run | null>
 
 const CaptureContext = createContext<Capture | null>(null)
 

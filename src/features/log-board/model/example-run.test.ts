@@ -42,7 +42,7 @@ function expectExactRun(entered: LogBoardState) {
   }))
   const world = new World(scenario)
   for (const delay of [0, millis(1000)]) {
-    advanceWorldTo(world, (scenario.view.at + delay) as Micros, null)
+    advanceWorldTo(world, (scenario.view.at + delay) as Micros)
     expect(readServers(world), where).toMatchObject(expected)
   }
   return run
@@ -85,7 +85,7 @@ test('a leader and one follower need a third server, and the leader then repairs
   const { board, replay } = expectExactRun(parse(text))
   expect(encodeClusterLogsForUrl(board)).toBe('113t3L.1122.11')
   const world = new World(buildScenarioStartingFromLogs(board, replay))
-  advanceWorldTo(world, millis(500), null)
+  advanceWorldTo(world, millis(500))
   expect(readServers(world).map(({ log }) => log.join(''))).toEqual(['113', '113', '113'])
 })
 
@@ -124,7 +124,7 @@ test('a commit index that no run ends with is pointed out', () => {
 test('any of the servers of a simulated run get a run that ends in their state', { tags: 'sized' }, () => {
   for (let seed = 1; seed <= byTestSize({ quick: 1, full: 24 }); seed++) {
     const world = createFaultyWorld(seed)
-    advanceWorldTo(world, millis(600 + 300 * (seed % 5)), null)
+    advanceWorldTo(world, millis(600 + 300 * (seed % 5)))
     const servers = readServers(world)
     const latestTerm = Math.max(...servers.map(({ currentTerm }) => currentTerm ?? 0))
     const lines = servers.map(({ log, up, currentTerm, commitIndex, isLeader }) => {

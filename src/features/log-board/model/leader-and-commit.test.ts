@@ -169,7 +169,7 @@ test('in random runs, the true leader and commit index are accepted, and the sim
     }
     const first = readLeader()
     expect(history.world.committed, where).toBe(commitIndex)
-    history.goTo({ kind: 'time', at: millis(600), skip: null })
+    history.goTo({ kind: 'time', at: millis(600) })
     expect([history.end, history.notes], where).toEqual([null, []])
     if (run.leader < 0) continue
     leaders++
@@ -184,7 +184,7 @@ test('playing on from Figure 7 repairs the logs in term 8, and survives a link a
   const history = simulate(scenario)
   const leader = () => history.world.hostOf(serverId(1))?.server
   expect(leader()).toMatchObject({ role: 'leader', currentTerm: 8, commitIndex: 3, lastApplied: 3 })
-  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  history.goTo({ kind: 'time', at: millis(1000) })
   expect(leader()).toMatchObject({ role: 'leader', currentTerm: 8 })
   expect(history.world.hosts.map(({ server }) => server.log.length)).toEqual([10, 10, 10, 11, 12, 10, 10])
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
@@ -205,7 +205,7 @@ test('a run starts with the board’s labels and crashed servers, before any eve
   const history = simulate(scenario)
   const listDown = () => history.world.hosts.filter(({ up }) => !up).map(({ id }) => id)
   expect(listDown()).toEqual([1])
-  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  history.goTo({ kind: 'time', at: millis(1000) })
   expect([listDown(), history.end, history.notes]).toEqual([[1], null, []])
   expect(history.world.hostOf(serverId(1))?.server.log.length).toBe(10)
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
@@ -235,7 +235,7 @@ test('in Figure 8 (c), entry 2 can be lost although its leader is given', () => 
   if (loss === null) throw new Error('the entry cannot be lost')
   const start = buildScenarioStartingFromLogs(board, analyzeReachable(board).replay)
   const history = simulate(buildEntryLossScenario(board, start, loss, cell))
-  history.goTo({ kind: 'time', at: millis(2000), skip: null })
+  history.goTo({ kind: 'time', at: millis(2000) })
   expect(history.end).toBeNull()
   expect(history.world.hosts.map(({ server }) => server.log.buffer[1]?.term)).toEqual([3, 3, 3, 3, 3])
 })
@@ -247,7 +247,7 @@ test('each step of "Watch how" names servers that have voted for its leader', ()
   for (const { at, text } of scenario.steps) {
     const [, leader, term, names = ''] =
       /S(\d) is the leader of term (\d)\.\*\* (.*?) voted for it/.exec(text) ?? []
-    history.goTo({ kind: 'time', at, skip: null })
+    history.goTo({ kind: 'time', at })
     const voters = [...names.matchAll(/S(\d)/g)].map(([, id]) => history.world.hosts[Number(id) - 1]?.server)
     expect(voters).toMatchObject(Array(3).fill({ currentTerm: Number(term), votedFor: Number(leader) }))
   }

@@ -34,7 +34,7 @@ export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistory
   if (script === replay.setup.script) return replay
   const setup = { ...replay.setup, script }
   const world = new World(setup)
-  advanceWorldTo(world, replay.end, null)
+  advanceWorldTo(world, replay.end)
   return { ...replay, setup, disks: captureDiskStates(world) }
 }
 
@@ -53,12 +53,12 @@ function* checkpointStates(
   const commitIndexes = () => commit && [world.committed, world.hostOf(commit.server)?.server.commitIndex]
   const leaders = () => findLogBoardLeader(board) && world.hosts.map(({ server }) => server.role === 'leader')
   for (const { at, leaderTerm } of termEnds) {
-    advanceWorldTo(world, at, null)
+    advanceWorldTo(world, at)
     const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
     yield JSON.stringify([role, currentTerm, logs(), commitIndexes()])
   }
   for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
-    advanceWorldTo(world, at, null)
+    advanceWorldTo(world, at)
     const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
       up,
       board[s]?.currentTerm === null || currentTerm,

@@ -142,7 +142,7 @@ test('scenarios built from a board are valid, and the simulator agrees on who ca
     expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
     expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)
-    advanceWorldTo(world, start.view.at, null)
+    advanceWorldTo(world, start.view.at)
     const winners = forecastElections(start, world.snapshot()).filter(({ wins }) => wins)
     expect(
       winners.map(({ server }) => server),

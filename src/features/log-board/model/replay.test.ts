@@ -49,7 +49,7 @@ test('replaying a history also reproduces terms, votes and crashed servers', { t
   for (let seed = 101; seed <= 130; seed++) {
     const world = createFaultyWorld(seed)
     for (const time of [700, 1500]) {
-      advanceWorldTo(world, millis(time), null)
+      advanceWorldTo(world, millis(time))
       const board = logBoardFromWorld(world)
       expect(replayedBoard(board), `seed ${seed} at ${time} ms`).toEqual(board)
       const votes = board.map(({ votedFor }) => votedFor)
@@ -68,9 +68,9 @@ function replayedBoard(board: LogBoardState): LogBoardState {
   if (replay === null) throw new Error('the history cannot be replayed')
   const { setup, end } = minimizeReplayScript(board, replay)
   const world = new World(setup)
-  advanceWorldTo(world, end, null)
+  advanceWorldTo(world, end)
   const reached = logBoardFromWorld(world)
-  advanceWorldTo(world, (end + 1_000_000) as Micros, null)
+  advanceWorldTo(world, (end + 1_000_000) as Micros)
   expect(logBoardFromWorld(world)).toEqual(reached)
   return reached
 }

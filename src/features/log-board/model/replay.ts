@@ -392,7 +392,7 @@ export function listVotersByTerm({ setup, end }: LeaderHistoryReplay): Map<Term,
         )
     },
   }
-  advanceWorldTo(world, end, null)
+  advanceWorldTo(world, end)
   return votersByTerm
 }
 

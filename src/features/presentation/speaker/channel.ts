@@ -1,8 +1,8 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { StepKind } from '#engine/client/run/state.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
@@ -15,7 +15,7 @@ import type { UpcomingSlide } from '../control/navigation.ts'
 export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
-  readonly position: Position & { readonly kind: 'time' }
+  readonly position: StoredPosition
   readonly playback: PlaybackStatus
   /** The kind of playback step that is under way or at rest, if any. */
   readonly stepping: StepKind | null

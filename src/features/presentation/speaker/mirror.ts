@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
@@ -81,7 +82,7 @@ function showPosition(run: Run, { scenario, position }: PresentationStatus): voi
   const isSame =
     scenario === null ||
     dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
-  if (isSame) return void run.player.seek(position)
+  if (isSame) return void run.player.seek(toRunPosition(position))
   const { at, skip } = position
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }

@@ -38,7 +38,7 @@ export function generateExampleTrace(): string {
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
   world.observer = writer
-  advanceWorldTo(world, millis(500), null)
+  advanceWorldTo(world, millis(500))
   writer.end()
   return lines.join('')
 }

@@ -152,8 +152,9 @@ export class TraceReplaySession implements TraceWorkerApi {
   private stepsAt(position: RunPosition): number {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
-    const { at, skip } = position
-    return skip === null ? replay.stepsBy(at) : Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + skip)
+    const { at, eventCountAtTime } = position
+    if (eventCountAtTime === undefined) return replay.stepsBy(at)
+    return Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + eventCountAtTime)
   }
 
   find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {

@@ -3,8 +3,9 @@ import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '#analysis/c
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
-import { type Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { editScenario, undoEdit } from '#services/actions/edit.ts'
 import { pausePlayback, seekToTime, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import { setSelection } from '#services/selection/selection.ts'
@@ -16,7 +17,7 @@ export function cancelRunComparison({ original, initialView }: RunComparison): v
   pausePlayback(original)
   setSelection(original, initialView.selection)
   endComparison()
-  void original.player.seek(viewStateToSeekPosition(initialView))
+  void original.player.seek(toRunPosition(initialView))
 }
 
 /** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */
@@ -63,14 +64,15 @@ export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, c
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
   const { seekTarget } = run.player
   // While the user drags, the previous move may still be on its way back to the playhead's position.
-  const position = seekTarget?.kind === 'time' ? seekTarget : run.player.currentPosition(frame)
+  const position =
+    seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
   editScenario(
     run,
     position,
     position,
     (draft) => void Object.assign(draft, { script }),
-    { ...position, skip: null },
+    toRunPosition({ ...position, skip: null }),
     coalesce,
   )
 }

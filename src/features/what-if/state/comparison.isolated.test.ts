@@ -64,7 +64,7 @@ async function runOf(scenario: Scenario): Promise<Run> {
 async function hashOf(run: Run, ms: number): Promise<unknown> {
   let hash: unknown = 'later'
   while (hash === 'later') {
-    const response = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
+    const response = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms) } })
     for (const worker of ports) await worker.respondToAll()
     hash = (await response)?.hash
   }

@@ -4,12 +4,13 @@ import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
-import { Run, viewStateToSeekPosition } from '#engine/client/run/run.ts'
+import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import { Run } from '#engine/client/run/run.ts'
 import type { SharedPlaybackClock } from '#engine/client/run/shared-clock.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
-import type { Frame, Position } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { autoplay, pausePlayback } from '#services/actions/playback.ts'
 import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
@@ -77,7 +78,7 @@ export function startRunComparison(
   ]
   // After a reload, a lesson opens at its step, so seek to the saved position.
   if (edits !== null && edits.scenario.view.at !== view.at)
-    void original.player.seek(viewStateToSeekPosition(edits.scenario.view))
+    void original.player.seek(toRunPosition(edits.scenario.view))
   if (whatIf.autoplay === true) autoplay(original)
   if (whatIf.until !== undefined)
     void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
@@ -97,13 +98,13 @@ export function startRunComparison(
 /** Whether the run's current frame is the end of its simulation. */
 export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?.end ?? null) !== null
 
-const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
+const positionAt = (at: Micros) => ({ kind: 'time', at }) as const
 
 /** The longest that the original run plays to the end of a lesson's comparison, in milliseconds. */
 const MAX_PLAYBACK_MS = 30_000
 
 function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
-  const toTimePosition = (position: Position) =>
+  const toTimePosition = (position: RunPosition) =>
     position.kind === 'time' ? position : positionAt(timeOf(variant, position.eventCount))
   return {
     getTime() {
@@ -111,18 +112,18 @@ function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
       const { frame, positionAfterEdit } = original.state.getState()
       // The frame is stale while another scenario is loading.
       if (frame === null || !original.isCurrentFrame(frame))
-        return { now: positionAfterEdit.at, skip: positionAfterEdit.skip }
+        return { now: positionAfterEdit.at, eventCountAtTime: positionAfterEdit.skip ?? undefined }
       const { seekTarget } = original.player
       // An edit applies where the variant is, so it must not follow the moments that a seek shows on its way.
       if (!frame.reached && original.player.isSeeking() && seekTarget?.kind === 'time')
-        return { now: seekTarget.at, skip: seekTarget.skip }
+        return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
       const { at, skip } = original.player.currentPosition(frame)
       // Each extra intervention at this exact time adds one event to the variant.
       return {
         now,
-        skip:
+        eventCountAtTime:
           skip === null
-            ? null
+            ? undefined
             : skip + Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at)),
       }
     },

@@ -34,7 +34,7 @@ async function renderAt(ms: number, changes: Partial<Scenario> = {}) {
   }
   const seekTo = (time: number) =>
     act(async () => {
-      void run.player.seek({ kind: 'time', at: millis(time), skip: null })
+      void run.player.seek({ kind: 'time', at: millis(time) })
       await port.respondToAll()
     })
   return { run, click, seekTo, lastAct: () => run.state.getState().scenario.script.at(-1)?.act }

@@ -3,6 +3,7 @@ import { X } from 'lucide-react'
 import { type RefObject, useContext, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { CauseTopic } from '#engine/protocol/protocol.ts'
 import { getCauseListStore, type OpenCauseList } from '#services/actions/causes.ts'
 import { Button } from '../../components/Button.tsx'
@@ -117,7 +118,7 @@ function ReturnButton() {
   const { list } = useStore(getCauseListStore(run))
   if (list === null) return null
   return (
-    <Button variant="quiet" onClick={() => void run.player.seek(list.position)}>
+    <Button variant="quiet" onClick={() => void run.player.seek(toRunPosition(list.position))}>
       {t('Back to {time} ms', { time: formatMillisWithoutUnit(list.position.at) })}
     </Button>
   )

@@ -21,7 +21,7 @@ import { buildCaptionText } from './caption-text.ts'
 
 function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof buildCaptionText>[2]) {
   const playback = new HeadlessPlayback(scenario)
-  playback.frameAt({ kind: 'time', at: millis(ms + 100), skip: null })
+  playback.frameAt({ kind: 'time', at: millis(ms + 100) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
   const subject = findCaptionSubject(moment, { schedule, isPaused: true }) ?? expect.unreachable()

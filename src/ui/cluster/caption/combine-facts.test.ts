@@ -8,7 +8,7 @@ import { findCaptionFact } from './caption-subject.ts'
 /** Returns the records of a run, and the number of events up to `ms`. */
 function openAt(name: keyof typeof RARE_RUNS, ms: number) {
   const history = new SimulationHistory(RARE_RUNS[name], (world) => new RunChecker(world))
-  history.goTo({ kind: 'time', at: millis(ms), skip: null })
+  history.goTo({ kind: 'time', at: millis(ms) })
   const { facts } = history.recording
   const records = {
     facts,

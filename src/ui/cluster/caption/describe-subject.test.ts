@@ -22,7 +22,7 @@ import { buildCaptionText, chooseCaption } from './caption-text.ts'
 function captionAt(setup: SimulationConfig, ms: number) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
   // As after rewinding, the future is known, and must make no difference.
-  playback.frameAt({ kind: 'time', at: millis(ms + 500), skip: null })
+  playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
   const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()

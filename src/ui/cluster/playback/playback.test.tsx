@@ -71,7 +71,7 @@ async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElemen
   run.player.start()
   run.start(() => worker)
   await wait(100)
-  void run.player.seek({ kind: 'time', at: millis(ms), skip: null })
+  void run.player.seek({ kind: 'time', at: millis(ms) })
   await wait(100)
   return render(<RunContext value={run}>{view}</RunContext>).container
 }
@@ -121,7 +121,7 @@ test('under load, a change of scale does not search the run for episodes again',
   const bar = await open('first-election', 1000, <SeekBar />)
   act(() => void addIntervention(run, { kind: 'Change', settings: { clientRate: 20 } }))
   await wait(100)
-  void run.player.seek({ kind: 'time', at: millis(10_000), skip: null })
+  void run.player.seek({ kind: 'time', at: millis(10_000) })
   await wait(100)
   act(() => run.state.setState({ playing: true, autoRate: 4 }))
   await wait(500)
@@ -209,7 +209,7 @@ test('a run that has just been opened marks its interventions ahead, where they 
   const heal = await screen.findByRole('img', { name: /heals/ })
   const { left } = heal.style
   expect(run.player.now).toBe(0)
-  void run.player.seek({ kind: 'time', at: micros((script.at(-1)?.at ?? 0) - 1), skip: null })
+  void run.player.seek({ kind: 'time', at: micros((script.at(-1)?.at ?? 0) - 1) })
   await wait(200)
   await waitFor(() => expect(listUpcoming().map(({ style }) => style.left)).toEqual([left]))
 })

@@ -49,7 +49,7 @@ const getMoment = () => run.player.getMoment() ?? expect.unreachable()
 const countEvents = () => getMoment().frame.eventCount
 const isPlaying = () => run.state.getState().playing
 const reduceMotion = () => vi.stubGlobal('matchMedia', () => ({ matches: true }))
-const idleUntil = (ms: number) => run.player.seek({ kind: 'time', at: millis(ms), skip: null })
+const idleUntil = (ms: number) => run.player.seek({ kind: 'time', at: millis(ms) })
 
 /** Plays until playback pauses, but for at most `maxMs`. Returns the simulated time of each animation frame. */
 async function play(maxMs = 20_000): Promise<number[]> {
@@ -177,7 +177,7 @@ test('so does one that also deposes the leader', async () => {
 test('going back from the middle of a round of votes leaves that round', async () => {
   await open()
   await run.player.seek({ kind: 'events', eventCount: 3 })
-  await run.player.seek({ kind: 'time', at: micros(run.player.now + 1), skip: null })
+  await run.player.seek({ kind: 'time', at: micros(run.player.now + 1) })
   expect(readHeadline()).toBe('groupVoted')
   expect(await press(-1)).toEqual(['startsElection'])
 })
@@ -249,8 +249,7 @@ describe('stepping rests in every group for which Auto speed holds, and retraces
     // If stepping found nothing more, neither may Auto speed for a good while.
     const atLast = auto.frameAt({ kind: 'events', eventCount: last })
     const later = micros(atLast.at + 40 * atLast.settings.electionTimeoutMax)
-    const { eventCount, safety } =
-      rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later, skip: null }) : atLast
+    const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
     expect([...new Set(rests.flatMap((rest) => auto.schedule.findKeyEventGroup(rest) ?? []))]).toEqual(groups)
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))

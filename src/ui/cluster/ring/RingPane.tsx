@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import type { Position } from '#engine/protocol/protocol.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { cancelSeekAndPause } from '#services/actions/playback.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
@@ -161,7 +161,7 @@ function Progress() {
   )
 }
 
-function progressText(target: Position | null, frame: RunState['seekProgress']): string {
+function progressText(target: RunPosition | null, frame: RunState['seekProgress']): string {
   if (target === null || frame === null) return ''
   if (target.kind === 'events')
     return t('{done} of {total} events', {

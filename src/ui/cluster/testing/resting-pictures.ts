@@ -1,6 +1,6 @@
 // Every position at which a built-in lesson or scenario comes to rest, with what its picture is about.
 
-import { findSolutionEnd, type StepPosition, withGoalMoves } from '#analysis/goals/attempt.ts'
+import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
@@ -8,6 +8,7 @@ import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject, listToldFacts } from '../caption/caption-subject.ts'
@@ -71,7 +72,7 @@ export function* stepToRests(scenario: Scenario, count: number) {
   const playback = new HeadlessPlayback(scenario, { first: 'head', columns: 64 })
   const { records, schedule } = playback
   const until = micros(Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(600))
-  playback.frameAt({ kind: 'time', at: until, skip: null })
+  playback.frameAt({ kind: 'time', at: until })
   for (const { rest } of schedule.steps.slice(0, count)) {
     const frame = playback.frameAt({ kind: 'events', eventCount: rest.eventCount })
     const viewingMs = schedule.viewingTimeOf(rest)
@@ -86,9 +87,9 @@ export function* stepToRests(scenario: Scenario, count: number) {
   }
 }
 
-function restAt(scenario: Scenario, { at, skip }: StepPosition): PlaybackMoment {
+function restAt(scenario: Scenario, { at, skip }: StoredPosition): PlaybackMoment {
   const playback = new HeadlessPlayback(scenario, { first: 'head', columns: 64 })
-  const frame = playback.frameAt({ kind: 'time', at, skip })
+  const frame = playback.frameAt(toRunPosition({ at, skip }))
   const { records, schedule } = playback
   const now = frame.end?.at ?? at
   const viewingMs = schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })

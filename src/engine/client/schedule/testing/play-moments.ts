@@ -1,5 +1,6 @@
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Frame, LogWindow, Position } from '../../../protocol/protocol.ts'
+import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Frame, LogWindow } from '../../../protocol/protocol.ts'
 import { SimulationWorkerSession } from '../../../worker/session.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
 import { RunRecordsCache } from '../../run/record-cache.ts'
@@ -44,7 +45,7 @@ export class HeadlessPlayback {
   }
 
   /** Simulates up to a position, so that the schedule covers it, and returns its frame. */
-  frameAt(position: Position): Frame {
+  frameAt(position: RunPosition): Frame {
     for (;;) {
       const frame = this.session.frame({
         position,

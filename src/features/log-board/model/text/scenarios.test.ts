@@ -21,7 +21,7 @@ function buildRuns(text: string) {
 
 function logsAt(scenario: Scenario, at = scenario.view.at): string[] {
   const world = new World(scenario)
-  advanceWorldTo(world, at, null)
+  advanceWorldTo(world, at)
   return world.hosts.map(({ server: { log } }) =>
     log.buffer
       .slice(0, log.length)

@@ -39,7 +39,7 @@ function traceOf(until: number, config = setup): string[] {
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(JSON.stringify(line)))
   world.observer = writer
-  advanceWorldTo(world, millis(until), null)
+  advanceWorldTo(world, millis(until))
   writer.end()
   return lines
 }
@@ -48,7 +48,7 @@ test('a replayed trace matches the original run’s state at all times', () => {
   const replay = replayOf(traceOf(1500))
   const world = new World(setup)
   for (let time = 5; time < 1500; time += 5) {
-    advanceWorldTo(world, millis(time), null)
+    advanceWorldTo(world, millis(time))
     const over = replay.stepsBy(millis(time))
     for (const [node, { server, up }] of world.hosts.entries()) {
       const { currentTerm, role, commitIndex, log, votedFor } = server

@@ -40,7 +40,7 @@ test.for(SEEDS.map(loadedRun))(
   { tags: 'sized' },
   (run) => {
     const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
-    const end = playback.frameAt({ kind: 'time', at: millis(4000), skip: null })
+    const end = playback.frameAt({ kind: 'time', at: millis(4000) })
     const duration = playback.schedule.viewingTimeOfEvent({
       event: end.eventCount - 1,
       at: end.lastEvent?.at ?? 0,

@@ -12,7 +12,7 @@ test('a server that starts out crashed has forgotten its commitIndex, like one t
     servers: 3,
     initial: [state, state, { ...state, isDown: true }],
     script: [scriptItemAtMs(5, { kind: 'Crash', server: serverId(2) })],
-  }).frameAt({ kind: 'time', at: millis(10), skip: null })
+  }).frameAt({ kind: 'time', at: millis(10) })
   expect(servers.map((server) => getEntryLook(server, 1))).toEqual(['committed', 'stored', 'stored'])
   expect(committed).toBe(1)
 })

@@ -36,7 +36,7 @@ test.for([
   ({ scrollOffset, pointer }) => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
     const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })
-    playback.frameAt({ kind: 'time', at: millis(700), skip: null })
+    playback.frameAt({ kind: 'time', at: millis(700) })
     let hidden = 0
     for (let ms = 500; ms < 600; ms += 7) {
       const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms) }))
@@ -113,7 +113,7 @@ test.for([false, true])(
     const script = acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act }))
     const settings = { ...DEFAULT_SCENARIO.settings, noOp: false, voteTwice }
     const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 3, settings, script })
-    playback.frameAt({ kind: 'time', at: millis(900), skip: null })
+    playback.frameAt({ kind: 'time', at: millis(900) })
     const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(900) }))
     const read = (hasOpenQuestion: boolean) =>
       listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))

@@ -203,7 +203,7 @@ test('a click on a label picks its message, or a mark that is drawn over it', ()
 test('under heavy load, messages are dots', () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 9, settings })
-  playback.frameAt({ kind: 'time', at: millis(700), skip: null })
+  playback.frameAt({ kind: 'time', at: millis(700) })
   const { messages } = buildRingScene(
     playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(600) })),
     LAPTOP,
