@@ -16,6 +16,7 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
   switch (fact.kind) {
     case 'BecameCandidate':
     case 'PreVoteStarted':
+    case 'VoteSplit':
       return [fact.term]
     case 'VoteGranted':
       return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]

@@ -4,12 +4,13 @@ import { dequal } from 'dequal'
 import {
   areConnected,
   canSendMessage,
+  clusterConfiguration,
   compareLogRecency,
   currentLeader,
   getCommitStateAtIndex,
 } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { hasQuorum, isSameConfiguration, listMembers } from '#core/raft/model/configuration.ts'
+import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -52,13 +53,7 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'MessageDelayed':
       return true
     case 'VoteSplit':
-      return fact.tallies.every(
-        ({ candidate, votes }) =>
-          findServer(frame, candidate)?.role === 'candidate' &&
-          frame.servers.filter(
-            ({ currentTerm, votedFor }) => currentTerm === fact.term && votedFor === candidate,
-          ).length === votes,
-      )
+      return dequal(fact.tallies, countVotes(fact.term, frame))
     case 'Healed':
       return isConnected()
     case 'Partitioned': {
@@ -117,6 +112,15 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
       return server === undefined ? 'unknown' : server.state === 'up' && holdsForServer(fact, server, frame)
     }
   }
+}
+
+/** Returns the votes of each member that has run in a term, as far as the servers are still in that term. */
+function countVotes(term: number, { servers }: Frame) {
+  const configuration = clusterConfiguration(servers)
+  const inTerm = servers.filter(({ currentTerm }) => currentTerm === term)
+  return inTerm
+    .filter(({ id, votedFor }) => votedFor === id && isVoter(configuration, id))
+    .map(({ id }) => ({ candidate: id, votes: inTerm.filter(({ votedFor }) => votedFor === id).length }))
 }
 
 /** Checks what a running server did against its present state. */

@@ -1,8 +1,7 @@
-import { sum } from 'd3-array'
+import { greatest, sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { lastTerm } from '#core/raft/model/log.ts'
-import type { Server } from '#core/raft/model/server.ts'
 import { currentConfiguration, type Role } from '#core/raft/model/server.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import {
@@ -195,28 +194,28 @@ export const TERM_ORACLES = {
     e.is.configurations.every(({ index }) => index <= e.event.committedAfter),
 } satisfies Oracles
 
-/** Lists each set of rivals in one term who have a majority of the votes between them, but not alone. */
+/** Lists each term whose candidates have a majority of the votes between them, but not alone. It names all that are members. */
 function listSplitVotes({ hosts }: WorldState) {
   const servers = hosts.map(({ server }) => server)
-  const sets: Server[][] = [[]]
-  for (const candidate of servers.filter(({ role }) => role === 'candidate'))
-    sets.push(...sets.map((set) => [...set, candidate]))
-  return sets.flatMap((rivals) =>
-    rivals.map((rival) => {
-      const { voters } = currentConfiguration(rival)
-      const ballots = servers.filter(
-        ({ id, currentTerm }) => voters.includes(id) && currentTerm === rival.currentTerm,
-      )
-      const tallies = rivals.map(({ id }) => ({
-        candidate: id,
-        votes: ballots.filter(({ votedFor }) => votedFor === id).length,
-      }))
-      const needed = Math.ceil((voters.length + 1) / 2)
-      const isSplit =
-        tallies.every(({ votes }) => votes < needed) && sum(tallies, ({ votes }) => votes) >= needed
-      return isSplit && { servers: rivals.map(({ id }) => id), term: rival.currentTerm, tallies, needed }
-    }),
-  )
+  return servers.map((witness) => {
+    const term = witness.currentTerm
+    const { voters } = currentConfiguration(witness)
+    const ballots = servers.filter(({ id, currentTerm }) => voters.includes(id) && currentTerm === term)
+    const newest = greatest(
+      ballots,
+      (a, b) => lastTerm(a.log) - lastTerm(b.log) || a.log.length - b.log.length,
+    )
+    const members = votersOf(currentConfiguration(newest ?? witness))
+    const rivals = ballots.filter(({ id, votedFor }) => votedFor === id && members.includes(id))
+    const tallies = rivals.map(({ id }) => ({
+      candidate: id,
+      votes: ballots.filter(({ votedFor }) => votedFor === id).length,
+    }))
+    const needed = Math.ceil((voters.length + 1) / 2)
+    const isSplit =
+      tallies.every(({ votes }) => votes < needed) && sum(tallies, ({ votes }) => votes) >= needed
+    return isSplit && { servers: rivals.map(({ id }) => id), term, tallies, needed }
+  })
 }
 
 const isNow = (e: Evidence, role: Role) => isRunning(e.hostNow) && e.current.role === role
