@@ -15,6 +15,7 @@ import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
+import { formatLinkList } from '../link-list.ts'
 import { describeMessageKind } from '../messages.ts'
 import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
@@ -124,6 +125,8 @@ const VALUE_FORMATS = {
   lastIndex: displayIndex,
   lastApplied: displayIndex,
   groups: formatPartitionGroups,
+  cutLinks: formatLinkList,
+  restoredLinks: formatLinkList,
   site: translateStoredName,
   otherSite: translateStoredName,
   sites: (names: readonly string[]) => formatList(names.map((name) => translateStoredName(name))),

@@ -1,7 +1,8 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { CombinedFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
-import { claim } from './claim.ts'
+import { findLinkedGroups } from '../link-list.ts'
+import { type Claim, claim } from './claim.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 /** Formatters for the facts that `combineSimultaneousFacts` creates. */
@@ -19,6 +20,10 @@ export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
     statement: claim('serversWereAdded', '{servers} <b>started</b> with empty logs.', { servers }),
   }),
   LinkSetBothWays: describeLink,
+  LinksSet(fact) {
+    const headline = summarizeLinks(fact)
+    return { ...(headline && { summary: [headline] }), statement: listLinks(fact) }
+  },
   LinkChangedBothWays: describeLinkChange,
 }
 
@@ -85,6 +90,30 @@ function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDes
       ends,
     ),
   }
+}
+
+/** Says which group of servers has lost or regained which other, or returns `null` if the change is not that simple. */
+function summarizeLinks({ cut, restored }: FactOfKind<'LinksSet'>): Claim | null {
+  const groups = findLinkedGroups([...cut, ...restored])
+  if (groups === null || (cut.length > 0 && restored.length > 0)) return null
+  const { isTwoWay, ...values } = groups
+  if (cut.length > 0)
+    return isTwoWay
+      ? claim('linksAreCutBothWays', '{servers} can no longer exchange messages with {peers}.', values)
+      : claim('linksAreCut', 'Messages from {servers} no longer reach {peers}.', values)
+  return isTwoWay
+    ? claim('linksCarryMessagesBothWays', '{servers} can exchange messages with {peers} again.', values)
+    : claim('linksCarryMessages', 'Messages from {servers} can reach {peers} again.', values)
+}
+
+function listLinks({ cut: cutLinks, restored: restoredLinks }: FactOfKind<'LinksSet'>): Claim {
+  if (restoredLinks.length === 0) return claim('linksWereSet', '<b>Links cut</b>: {cutLinks}.', { cutLinks })
+  if (cutLinks.length === 0)
+    return claim('linksWereSet', '<b>Links restored</b>: {restoredLinks}.', { restoredLinks })
+  return claim('linksWereSet', '<b>Links cut</b>: {cutLinks}. Restored: {restoredLinks}.', {
+    cutLinks,
+    restoredLinks,
+  })
 }
 
 function describeLinkChange({

@@ -112,6 +112,12 @@ export type CombinedFact =
       readonly to: ServerId
       readonly cut: 'both' | 'forward' | 'none'
     }
+  /** The links of more than one pair of servers were cut or restored. Each is `[from, to]`, in ID order. */
+  | {
+      readonly kind: 'LinksSet'
+      readonly cut: readonly (readonly [ServerId, ServerId])[]
+      readonly restored: readonly (readonly [ServerId, ServerId])[]
+    }
   /** Both directions of a link were given settings. */
   | {
       readonly kind: 'LinkChangedBothWays'

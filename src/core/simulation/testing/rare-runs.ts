@@ -98,6 +98,16 @@ export const RARE_RUNS = {
     [110, restore(1, 2), restore(2, 1)],
     [120, restore(1, 2), cut(2, 1)],
   ),
+  severalLinksAreSet: shortRun(
+    {},
+    ELECT_S1,
+    [100, cut(2, 1), cut(3, 1)],
+    [105, restore(2, 1), restore(3, 1)],
+    [110, cut(1, 2), cut(2, 1), cut(1, 3), cut(3, 1)],
+    [115, restore(1, 2), restore(2, 1), restore(1, 3), restore(3, 1)],
+    [120, cut(1, 2), cut(2, 3), restore(1, 2)],
+    [125, cut(3, 1), { kind: 'Heal' }, cut(1, 2), cut(2, 3)],
+  ),
   linkLatencyIsSetBothWays: shortRun(
     {},
     ELECT_S1,

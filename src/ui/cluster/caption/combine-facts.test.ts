@@ -3,7 +3,9 @@ import { millis } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
+import { cut, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
 import { findCaptionFact } from './caption-subject.ts'
+import { watchRun } from './testing/watch-run.ts'
 
 /** Returns the records of a run, and the number of events up to `ms`. */
 function openAt(name: keyof typeof RARE_RUNS, ms: number) {
@@ -28,6 +30,31 @@ test.each([
     { kind: 'LinkChangedBothWays', settings: { latencyMin: 20_000 }, reverse: { latencyMin: 30_000 } },
   ],
   ['linkLatencyIsSetBothWays', 120, { kind: 'LinkChangedBothWays', from: 1, to: 2, settings: null }],
+  [
+    'severalLinksAreSet',
+    105,
+    {
+      kind: 'LinksSet',
+      cut: [],
+      restored: [
+        [2, 1],
+        [3, 1],
+      ],
+    },
+  ],
+  ['severalLinksAreSet', 120, { kind: 'LinksSet', cut: [[2, 3]], restored: [[1, 2]] }],
+  [
+    'severalLinksAreSet',
+    125,
+    {
+      kind: 'LinksSet',
+      cut: [
+        [1, 2],
+        [2, 3],
+      ],
+      restored: [],
+    },
+  ],
   ['powerCut', 112, { kind: 'ServersCrashed', servers: [1, 2, 3], unwritten: [1], unsynced: [] }],
   ['powerCut', 120, { kind: 'ServersRestarted', servers: [1, 2, 3] }],
   ['powerCutBeforeFsync', 125, { kind: 'ServersCrashed', unsynced: [1, 2, 3] }],
@@ -47,4 +74,13 @@ test('halfway through an action, the caption names only what has happened', () =
     from: 1,
     to: 2,
   })
+})
+
+test('playback tells all the links that are cut at one instant in one sentence', { tags: 'slow' }, () => {
+  const servers = [1, 2, 4, 5]
+  const setup = shortRun({ servers: 5 }, [1, timeOut(3)], [100, ...servers.map((id) => cut(id, 3))])
+  const captions = watchRun(setup, { viewingMs: 20_000, stepMs: 1000 }).map(({ claims }) => claims)
+  expect(captions.findLast(([headline]) => headline?.id?.startsWith('link'))).toMatchObject([
+    { id: 'linksAreCut', values: { servers, peers: [3] } },
+  ])
 })

@@ -3,7 +3,18 @@
 
 import { dequal } from 'dequal'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { CombinedFact, Fact } from '#core/simulation/model/facts.ts'
+import type { CombinedFact, Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
+
+type CutOrRestoration = FactOfKind<'LinkCut' | 'LinkRestored'>
+
+/** These may undo the cuts and restorations that came before them. */
+const SETS_MANY_LINKS: readonly FactKind[] = [
+  'Healed',
+  'Partitioned',
+  'Isolated',
+  'SiteDisconnected',
+  'SiteReconnected',
+]
 
 /** The combined records, by their last part. Callers compare records by identity. */
 const combinedRecords = new WeakMap<FactRecord, FactRecord>()
@@ -34,12 +45,16 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
     return keepLast(records, (other) => (isCrashOrRestart(other) ? other.server : null)).filter(
       (other) => other.fact.kind === fact.kind,
     )
-  if (!isLinkChange(fact)) return []
+  if (isCutOrRestoration(fact)) {
+    const lastReset = records.findLastIndex((other) => SETS_MANY_LINKS.includes(other.fact.kind))
+    return keepLast(records.slice(lastReset + 1), (other) =>
+      isCutOrRestoration(other) && other.from !== other.to ? `${other.from} ${other.to}` : null,
+    )
+  }
+  if (fact.kind !== 'LinkChanged') return []
   const ends = [fact.from, fact.to]
-  const isAlike = (other: Fact) => (other.kind === 'LinkChanged') === (fact.kind === 'LinkChanged')
   return keepLast(records, (other) =>
-    isLinkChange(other) &&
-    isAlike(other) &&
+    other.kind === 'LinkChanged' &&
     other.from !== other.to &&
     ends.includes(other.from) &&
     ends.includes(other.to)
@@ -49,11 +64,13 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
 }
 
 const isCrashOrRestart = (fact: Fact) => fact.kind === 'ServerCrashed' || fact.kind === 'ServerRestarted'
-const isLinkChange = (fact: Fact) =>
-  fact.kind === 'LinkCut' || fact.kind === 'LinkRestored' || fact.kind === 'LinkChanged'
+const isCutOrRestoration = (fact: Fact) => fact.kind === 'LinkCut' || fact.kind === 'LinkRestored'
 
 /** Keeps the last record with each key, and none whose key is `null`. */
-function keepLast(records: readonly FactRecord[], keyOf: (fact: Fact) => number | null): FactRecord[] {
+function keepLast(
+  records: readonly FactRecord[],
+  keyOf: (fact: Fact) => number | string | null,
+): FactRecord[] {
   const last = new Map(records.map((record) => [keyOf(record.fact), record]))
   last.delete(null)
   return [...last.values()].sort((a, b) => a.event - b.event)
@@ -77,16 +94,8 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
     case 'ServerAdded':
       return { kind: 'ServersAdded', servers }
     case 'LinkCut':
-    case 'LinkRestored': {
-      const cuts = facts.filter((fact) => fact.kind === 'LinkCut')
-      const { from, to } = cuts[0] ?? first
-      return {
-        kind: 'LinkSetBothWays',
-        from,
-        to,
-        cut: cuts.length === 0 ? 'none' : cuts.length === 1 ? 'forward' : 'both',
-      }
-    }
+    case 'LinkRestored':
+      return combineCuts(first, facts.filter(isCutOrRestoration))
     case 'LinkChanged': {
       const [, back] = facts
       if (back?.kind !== 'LinkChanged' || back.from !== first.to) return null
@@ -95,5 +104,24 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
     }
     default:
       return null
+  }
+}
+
+function combineCuts(first: CutOrRestoration, facts: readonly CutOrRestoration[]): CombinedFact {
+  const listLinks = (kind: FactKind) =>
+    facts
+      .filter((fact) => fact.kind === kind)
+      .sort((a, b) => a.from - b.from || a.to - b.to)
+      .map(({ from, to }) => [from, to] as const)
+  const ends = new Set(facts.flatMap(({ from, to }) => [from, to]))
+  if (ends.size > 2)
+    return { kind: 'LinksSet', cut: listLinks('LinkCut'), restored: listLinks('LinkRestored') }
+  const cuts = facts.filter((fact) => fact.kind === 'LinkCut')
+  const { from, to } = cuts[0] ?? first
+  return {
+    kind: 'LinkSetBothWays',
+    from,
+    to,
+    cut: cuts.length === 0 ? 'none' : cuts.length === 1 ? 'forward' : 'both',
   }
 }

@@ -75,6 +75,11 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
       if (cut === 'none') return areConnected(frame, from, to)
       return isCut(frame, from, to) && isCut(frame, to, from) === (cut === 'both')
     }
+    case 'LinksSet':
+      return (
+        fact.cut.every((link) => isCut(frame, ...link)) &&
+        fact.restored.every((link) => canSendMessage(frame, ...link))
+      )
     case 'ServersCrashed':
       return fact.servers.every((id) => findServer(frame, id)?.state === 'down')
     case 'ServersRestarted':

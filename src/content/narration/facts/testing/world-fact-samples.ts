@@ -2,6 +2,8 @@ import type { FactSamples } from './fact-sample-types.ts'
 
 const threeVoters = { voters: [1, 2, 3], next: null } as const
 const message = { from: 1, to: 4, message: 'RequestVote' } as const
+const linksToS3 = [1, 2].map((id) => [id, 3] as const)
+const linksOfS3 = [...linksToS3, [3, 1], [3, 2]] as const
 const slow = { latencyMin: 1000, latencyMax: 2000, loss: 1, duplicate: 0, reorder: 1_000_000 } as const
 
 /** Sample facts about the network, faults and interventions. */
@@ -53,6 +55,14 @@ export const WORLD_FACT_SAMPLES = {
     { from: 1, to: 2, cut: 'both' },
     { from: 1, to: 2, cut: 'forward' },
     { from: 1, to: 2, cut: 'none' },
+  ],
+  LinksSet: [
+    { cut: linksToS3, restored: [] },
+    { cut: linksOfS3, restored: [] },
+    { cut: [], restored: linksToS3 },
+    { cut: [], restored: linksOfS3 },
+    { cut: [[1, 2]], restored: linksOfS3 },
+    { cut: [1, 2, 3, 4, 5, 6, 7].map((id) => [id, id + 1] as const), restored: [] },
   ],
   LinkChangedBothWays: [
     { from: 1, to: 2, settings: null },

@@ -286,6 +286,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       instant = after.now === before.now ? [...instant, before] : [before]
       yield {
         instant,
+        instantActs: world.setup.script.slice(instant[0]?.scriptDone, after.scriptDone).map(({ act }) => act),
         before,
         after,
         what,

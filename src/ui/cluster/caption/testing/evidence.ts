@@ -33,6 +33,8 @@ export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
   readonly after: WorldState
   /** The state before each event of this instant so far, ending with `before`. */
   readonly instant: readonly WorldState[]
+  /** The interventions of this instant so far. */
+  readonly instantActs: readonly Intervention[]
   /** The messages that entered the network, including duplicates. */
   readonly flights: readonly InFlightMessage[]
   readonly lost: readonly InFlightMessage[]

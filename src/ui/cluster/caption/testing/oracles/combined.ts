@@ -1,8 +1,10 @@
+import { cross } from 'd3-array'
 import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { type Evidence, hostIn, isRunning, type Oracle, type Oracles, votersOf } from '../evidence.ts'
 
 /** Oracles for the captions that sum up several events of one instant. */
@@ -33,6 +35,11 @@ export const COMBINED_ORACLES = {
   linkIsCutOneWay: findLink(true, false),
   linkWasRestoredBothWays: findLink(false, false),
   linkCarriesMessagesBothWays: findLink(false, false, isRunning),
+  linksWereSet: (e) => ({ cutLinks: listSetLinks(e, true), restoredLinks: listSetLinks(e, false) }),
+  linksAreCut: findGroups({ isCut: true, isTwoWay: false }),
+  linksAreCutBothWays: findGroups({ isCut: true, isTwoWay: true }),
+  linksCarryMessages: findGroups({ isCut: false, isTwoWay: false }),
+  linksCarryMessagesBothWays: findGroups({ isCut: false, isTwoWay: true }),
   linkChangedBothWays: findSymmetricLink,
   linkDirectionsDiffer: listUnequalDirections,
   linkLatenciesDiffer(e) {
@@ -89,6 +96,43 @@ function findLink(isCutForward: boolean, isCutBackward: boolean, isEndFit = (_: 
       ({ sender, recipient }) =>
         e.now.network.isCut(sender, recipient) === isCutForward &&
         e.now.network.isCut(recipient, sender) === isCutBackward,
+    )
+  }
+}
+
+/** Lists the links that the instant has set one by one since it last set many at once, and that are now cut, or are not. */
+function listSetLinks({ event: { instantActs }, now }: Evidence, isCut: boolean) {
+  const setsMany: readonly Intervention['kind'][] = [
+    'Heal',
+    'Partition',
+    'Isolate',
+    'DisconnectSite',
+    'ReconnectSite',
+  ]
+  const acts = instantActs
+    .slice(instantActs.findLastIndex(({ kind }) => setsMany.includes(kind)) + 1)
+    .filter((act) => act.kind === 'Cut' || act.kind === 'Mend')
+  const ids = now.hosts.map(({ id }) => id)
+  return cross(ids, ids).filter(
+    ([from, to]) =>
+      from !== to &&
+      now.network.isCut(from, to) === isCut &&
+      acts.some((act) => act.from === from && act.to === to),
+  )
+}
+
+/** Returns an oracle that names two groups, if the instant set all the links between them and no others. */
+function findGroups({ isCut, isTwoWay }: { isCut: boolean; isTwoWay: boolean }): Oracle {
+  return (e) => {
+    const links = listSetLinks(e, isCut)
+    const ends = [...new Set(links.flat())]
+    const peers = links.filter(([from]) => from === links[0]?.[0]).map(([, to]) => to)
+    const servers = ends.filter((id) => !peers.includes(id))
+    const between = [...cross(servers, peers), ...(isTwoWay ? cross(peers, servers) : [])]
+    return (
+      listSetLinks(e, !isCut).length === 0 &&
+      (isCut || ends.every((id) => isRunning(hostIn(e.now, id)))) &&
+      dequal(new Set(between), new Set(links)) && { servers, peers }
     )
   }
 }
