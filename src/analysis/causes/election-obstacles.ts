@@ -16,6 +16,7 @@ import {
   canSendMessage,
   canServerReachQuorum,
   clusterConfiguration,
+  listServersWithQuorum,
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
@@ -141,7 +142,7 @@ const findLastChangeOfConditions = ({ world, interventionEvents }: SimulationHis
 
 /** Lists the servers whose elections matter to the cluster. A minority that is cut off disturbs nobody. */
 function listServersThatQuorumHears(cluster: ClusterSummary): ServerId[] {
-  const connected = cluster.servers.filter((server) => canServerReachQuorum(cluster, server))
+  const connected = listServersWithQuorum(cluster)
   return cluster.servers
     .map(({ id }) => id)
     .filter((id) => connected.some((other) => canSendMessage(cluster, id, other.id)))

@@ -187,6 +187,19 @@ export const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId):
 export const canServerReachQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
+/**
+ * Lists the voters and leaders that can exchange messages with a quorum of the cluster's current membership. Unlike
+ * `canServerReachQuorum`, this does not trust the outdated configuration of a server that has missed a change (§6).
+ */
+export function listServersWithQuorum(cluster: ClusterSummary): ServerSummary[] {
+  const members = clusterConfiguration(cluster.servers)
+  return cluster.servers.filter(
+    ({ id, role }) =>
+      (role === 'leader' || listVoters(members).includes(id)) &&
+      isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer))),
+  )
+}
+
 /** The running peers with which a server's messages pass in only one direction. */
 export interface OneWayLinks {
   readonly server: ServerId

@@ -19,6 +19,7 @@ import { formatLinkList } from '../link-list.ts'
 import { describeMessageKind } from '../messages.ts'
 import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
+import { formatRepairs } from '../repairs.ts'
 import {
   describeDuration,
   formatCommandInSentence,
@@ -127,6 +128,7 @@ const VALUE_FORMATS = {
   groups: formatPartitionGroups,
   cutLinks: formatLinkList,
   restoredLinks: formatLinkList,
+  repairs: formatRepairs,
   site: translateStoredName,
   otherSite: translateStoredName,
   sites: (names: readonly string[]) => formatList(names.map((name) => translateStoredName(name))),

@@ -133,4 +133,5 @@ export const STATE_MESSAGES = {
   usePreVoteToSettle: msg('Turn on PreVote to end this.'),
   resetClockToSettle: msg('Set its speed to 100% to end this.'),
   raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
+  repairsToSettle: msg('Try {repairs}.'),
 }

@@ -79,13 +79,22 @@ test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
   ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
   ['a removed server', ['electionsRepeat', 'wasLeftOut', 'usePreVoteToSettle']],
-  ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
+  ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'repairsToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
 ] as const)('with %s, one caption names the cause and stays', ([name, ids]) => {
   const captions = watchRun(SCRIPTED_RUNS[name], { stepMs: 1000 }).map(({ claims }) =>
     claims.map(({ id }) => id).join(),
   )
   expect(new Set(captions.slice(-20))).toEqual(new Set([ids.join()]))
+})
+
+test('a missing majority is named before a removed server', { tags: 'slow' }, () => {
+  const samples = watchRun(SCRIPTED_RUNS['a removed follower returns without a majority'], { stepMs: 1000 })
+  expect(samples.at(-1)?.claims).toMatchObject([
+    { id: 'noLeader' },
+    {},
+    { values: { repairs: [{ kind: 'restart', servers: [1] }, { kind: 'usePreVote' }] } },
+  ])
 })
 
 /** Lists the sentences that are false, each once, and says so if the run ends amid unexplained elections. */

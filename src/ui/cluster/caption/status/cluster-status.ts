@@ -17,6 +17,7 @@ import { describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
 import { type Cluster, nameServers, type Problem } from './problem.ts'
+import { completeRemedy } from './remedies.ts'
 import { listProblemsUnderLeader } from './replication.ts'
 import { listToleratedFaults } from './tolerated-faults.ts'
 
@@ -53,7 +54,9 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
     leader ? listProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],
     cluster,
   )
-  return problems.length === 0 ? describeQuietCluster(cluster) : problems.flatMap(splitIntoCaptions)
+  return problems.length === 0
+    ? describeQuietCluster(cluster)
+    : problems.flatMap((problem) => splitIntoCaptions(problem, frame))
 }
 
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
@@ -63,7 +66,7 @@ export function describeRepeatedElections(frame: Frame): Caption | null {
     cause && !frame.safety.hasHadUnsafeSetting && !frame.safety.hasUnsafeEdit
       ? describeStandingCause(cause, frame)
       : null
-  return problem && (splitIntoCaptions(problem)[0] ?? null)
+  return problem && (splitIntoCaptions(problem, frame)[0] ?? null)
 }
 
 const doGuaranteesHold = ({ safety }: Frame): boolean =>
@@ -118,13 +121,9 @@ const findUnchallengedLeader = (frame: Frame): ServerViewModel | undefined =>
   )
 
 /** The first caption has the main finding and the remedy. Further findings follow, with the remedy again if it fits. */
-function splitIntoCaptions({
-  headline,
-  findings = [],
-  remedy,
-  isCutOff = false,
-  lesson,
-}: Problem): Caption[] {
+function splitIntoCaptions(problem: Problem, frame: Frame): Caption[] {
+  const { headline, findings = [], isCutOff = false, lesson } = problem
+  const remedy = completeRemedy(problem.remedy, frame)
   const advice = remedy === null ? [] : [remedy]
   const details = findings.toSpliced(1, 0, ...advice)
   return range(0, Math.max(1, details.length), DETAILS_PER_CAPTION).map((first) => ({

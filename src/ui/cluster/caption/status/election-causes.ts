@@ -4,11 +4,10 @@ import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
-import { millis } from '#core/base/ids.ts'
-import { MAX_ELECTION_TIMEOUT } from '#core/scenario/settings/table.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Problem } from './problem.ts'
+import { areTiesChance, chooseTimeouts } from './timing.ts'
 
 const OBSTACLE_CLAIMS: Record<
   ElectionObstacle['missed'],
@@ -39,9 +38,6 @@ const OBSTACLE_CLAIMS: Record<
   },
 }
 
-/** Election timeouts should be well above the time that heartbeats and replies take (§5.6): this many times. */
-const TIMEOUT_MARGIN = 3
-const SUGGESTED_TIMEOUT_STEP = millis(50)
 const PPM_PER_PERCENT = 10_000
 
 /** Says what led to one election, or returns `null` for a split vote, which has had its own caption. */
@@ -55,7 +51,7 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
   const { server, from, to, link } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
   const needsLongerTimeouts = (finding: Claim): Problem => ({
-    ...describeRepetition(finding, suggestTimeouts(cause, frame)),
+    ...describeRepetition(finding, suggestTimeouts(frame)),
     lesson: 'timeout-too-short',
   })
   // No other remedy can end the elections while timers run out between two heartbeats.
@@ -81,7 +77,7 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
       return needsLongerTimeouts(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
     }
     case 'SplitVote':
-      return describeSplitVotes(cause, frame)
+      return describeSplitVotes(frame)
     case 'Removed':
       return describeRepetition(
         stateClaim('wasLeftOut', { server }),
@@ -135,28 +131,12 @@ function describeCutLink({ from, to, winners }: StandingCause, { cuts }: Frame):
   return { ...problem, lesson: 'partial-connectivity' }
 }
 
-/** If the range of timeouts is wide enough, a series of split votes is mere chance (§5.2). */
-function describeSplitVotes(cause: StandingCause, frame: Frame): Problem {
-  const { electionTimeoutMin, electionTimeoutMax } = frame.settings
-  const isChance = electionTimeoutMax - electionTimeoutMin >= TIMEOUT_MARGIN * getRoundTrip(cause, frame)
-  const remedy = isChance ? stateClaim('tieWillBreak') : suggestTimeouts(cause, frame)
+function describeSplitVotes(frame: Frame): Problem {
+  const remedy = areTiesChance(frame) ? stateClaim('tieWillBreak') : suggestTimeouts(frame)
   return { ...describeRepetition(stateClaim('votesKeepSplitting'), remedy), lesson: 'two-ask-at-once' }
 }
 
-/** Returns the longest time that a request and its reply take, with a disk write before each, in µs. */
-function getRoundTrip({ link }: StandingCause, { settings, servers }: Frame): number {
-  const slowestDisk = Math.max(...servers.map(({ diskLatency }) => diskLatency ?? settings.diskLatency))
-  return 2 * (getLongestLatency(link) + slowestDisk)
-}
-
-/** Suggests a range that leaves room for a heartbeat interval and for a round trip, or `null` if none can be set. */
-function suggestTimeouts(cause: StandingCause, frame: Frame): Claim | null {
-  const { settings } = frame
-  const needed = TIMEOUT_MARGIN * Math.max(getRoundTrip(cause, frame), settings.heartbeatInterval)
-  const steps = Math.ceil(Math.max(needed, settings.electionTimeoutMax) / SUGGESTED_TIMEOUT_STEP)
-  const timeout = steps * SUGGESTED_TIMEOUT_STEP
-  const longestTimeout = 2 * timeout
-  return longestTimeout > MAX_ELECTION_TIMEOUT
-    ? null
-    : stateClaim('raiseTimeoutsToSettle', { timeout, longestTimeout })
+function suggestTimeouts(frame: Frame): Claim | null {
+  const timeouts = chooseTimeouts(frame)
+  return timeouts && stateClaim('raiseTimeoutsToSettle', timeouts)
 }

@@ -6,6 +6,7 @@ import {
   findRunningVoterShortage,
   listLeaders,
   listOneWayLinks,
+  listServersWithQuorum,
   type OneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
@@ -71,8 +72,8 @@ export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] 
 function suggestWayToMajority(frame: Frame): Claim | null {
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
-  if (!canElectLeader({ ...frame, cuts: [] })) return stateClaim('stopLossToSettle')
-  if (frame.cuts.length > 0 && !canElectLeader(frame)) return suggestHealing(frame)
+  if (listServersWithQuorum({ ...frame, cuts: [] }).length === 0) return stateClaim('stopLossToSettle')
+  if (frame.cuts.length > 0 && listServersWithQuorum(frame).length === 0) return suggestHealing(frame)
   const stranded = listLeadersWithoutQuorum(frame)
   if (frame.cuts.length > 0 && stranded.length > 0) return stateClaim('healToRejoin', nameServers(stranded))
   // A bug may do without a majority.

@@ -10,7 +10,7 @@ import type { Cluster } from './problem.ts'
 /** A delay of the network or of all disks is worth mentioning from this length on, in µs. */
 const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
 /** The rate of an accurate clock, in thousandths. */
-const NORMAL_CLOCK_RATE = 1000
+export const NORMAL_CLOCK_RATE = 1000
 
 /** Lists the lasting faults of a cluster whose leader reaches every running member. Each has one or two sentences. */
 export function listToleratedFaults(cluster: Cluster): Claim[][] {

@@ -7,6 +7,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import {
   type Act,
+  change,
   crash,
   cut,
   disk,
@@ -52,6 +53,10 @@ const lossyLink = (from: number, to: number, percent: number): Act => ({
 const sendFive = (server: number, first = 1) => [0, 1, 2, 3, 4].map((i) => send(server, first + i))
 /** S1 leads from 21 ms on. */
 const run = (servers: number, ...steps: Step[]) => shortRun({ servers }, ELECT_S1, ...steps)
+const REMOVE_CRASHED_S3: Step[] = [
+  [50, crash(3), send(1)],
+  [100, change([], [3])],
+]
 
 /** Between them, these reach every sentence about the state of a cluster. */
 export const SCRIPTED_RUNS = {
@@ -167,6 +172,18 @@ export const SCRIPTED_RUNS = {
   'a link that loses everything': run(3, [50, lossyLink(2, 1, 100)]),
   'rare heartbeats and some loss': run(3, [100, setLoss(40), set({ heartbeatInterval: millis(400) })]),
   'total loss': run(3, [50, setLoss(100)]),
+  'a removed follower returns without a majority': run(3, ...REMOVE_CRASHED_S3, [250, crash(1), restart(3)]),
+  'a removed follower returns to members that are cut apart': run(3, ...REMOVE_CRASHED_S3, [
+    250,
+    cut(1, 2),
+    cut(2, 1),
+    restart(3),
+  ]),
+  'a member and a removed server are down': run(3, ...REMOVE_CRASHED_S3, [250, crash(1)]),
+  'too few servers and heavy loss': run(3, [50, crash(1), crash(2), setLoss(70)]),
+  'too few servers, of which one is paused and isolated': run(2, [50, pause(2), isolate(2)]),
+  'a removal that total loss holds up': run(5, [100, setLoss(100)], [200, change([], [5])]),
+  'three fast clocks': run(3, [50, ...[1, 2, 3].map((id) => setClock(id, 20_000))]),
 } satisfies Record<string, SimulationConfig>
 
 /** Returns a run of 1 to 9 servers with a few of the actions that a server, link, message or setting offers. */

@@ -1,6 +1,8 @@
 // Each of these oracles follows a piece of advice in a copy of the run, and checks the promised result.
+// They do only what the advice says, so the run's other faults stay in place.
 
 import { greatest } from 'd3-array'
+import type { Repair } from '#content/narration/repairs.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { type Act, put, restart, restore, resume } from '#core/simulation/testing/short-scripts.ts'
@@ -11,7 +13,7 @@ export const ADVICE_ORACLES = {
     const strays = servers.flatMap((id) => run.entries(id)).filter((entry) => !run.has(leader, entry))
     const isReplaced = (later: StateEvidence) =>
       strays.every((entry) => servers.every((id) => !later.has(id, entry)))
-    return strays.length > 0 && calm(run).after(put(leader)).reaches(isReplaced)
+    return strays.length > 0 && run.after(put(leader)).reaches(isReplaced)
   },
   nextCommandCommits: nextCommandCommitsAll,
   nextCommandRevealsCommit: nextCommandCommitsAll,
@@ -20,38 +22,41 @@ export const ADVICE_ORACLES = {
   bringBackForMajority: (_, run) =>
     run.listIn('up').length < run.majority &&
     run.listIn('paused').length > 0 &&
-    settles(calm(run).after(HEAL, ...run.listIn('paused').map(resume), ...run.listIn('down').map(restart))),
+    settles(run.after(...run.listIn('paused').map(resume), ...run.listIn('down').map(restart))),
   restartForMajority: ({ count }, run) => restartingIsEnough(count, run),
   restartAndHeal: ({ count }, run) => hasCut(run) && restartingIsEnough(count, run.after(HEAL)),
   healAndRestart: ({ servers }, run) =>
     hasCut(run) &&
     `${servers}` === `${run.listIn('down')}` &&
-    settles(calm(run).after(HEAL, ...servers.map(restart))),
-  healForMajority: (_, run) =>
-    findLeader(run) === undefined && !canElect(run) && canElect(calm(run).after(HEAL)),
+    settles(run.after(HEAL, ...servers.map(restart))),
+  healForMajority: (_, run) => findLeader(run) === undefined && !canElect(run) && canElect(run.after(HEAL)),
   healToRejoin({ servers }, run) {
     const isApart = (id: ServerId) => !run.hasMajority(id) || !run.areConnected(id, findLeader(run) ?? id)
-    return servers.every(isApart) && settles(calm(run).after(HEAL))
+    return servers.every(isApart) && settles(run.after(HEAL))
   },
   tieWillBreak: (_, run) => run.after().reaches((later) => findLeader(later) !== undefined),
-  healToSettle: (_, run) => endsElections(run, 'cut', [HEAL]),
+  healToSettle: (_, run) => settlesAfter(run, { kind: 'heal' }),
   restoreLinkToSettle: ({ servers: [a = 0, b = 0] }, run) =>
-    endsElections(run, 'cut', [restore(a, b), restore(b, a)]),
-  stopLossToSettle: (_, run) => endsElections(run, 'loss', listRepairs(run).loss),
-  usePreVoteToSettle: (_, run) => endsElections(run, 'removal', [USE_PRE_VOTE]),
-  resetClockToSettle: ({ server }, run) => endsElections(run, 'clock', [resetClock(server)]),
+    hasCut(run) && settles(run.after(restore(a, b), restore(b, a))),
+  stopLossToSettle: (_, run) => settlesAfter(run, { kind: 'stopLoss' }),
+  usePreVoteToSettle: (_, run) => settlesAfter(run, { kind: 'usePreVote' }),
+  resetClockToSettle: ({ server }, run) => settlesAfter(run, { kind: 'resetClocks', servers: [server] }),
   raiseTimeoutsToSettle: ({ timeout, longestTimeout }, run) =>
-    endsElections(run, 'timing', [
-      { kind: 'Change', settings: { electionTimeoutMin: timeout, electionTimeoutMax: longestTimeout } },
-    ]),
+    settlesAfter(run, { kind: 'raiseTimeouts', timeout, longestTimeout }),
+  repairsToSettle: ({ repairs }, run) => settlesAfter(run, ...repairs),
 } satisfies Record<string, StateOracle>
 
 const HEAL: Act = { kind: 'Heal' }
 const USE_PRE_VOTE: Act = { kind: 'Change', settings: { preVote: true } }
 const resetClock = (server: number): Act => ({ kind: 'SetClock', server, rate: 1000 })
 
-const listLinks = ({ ids }: StateEvidence) =>
-  ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
+const listLinks = ({ world }: StateEvidence) =>
+  world.ids().flatMap((from) =>
+    world
+      .ids()
+      .filter((to) => to !== from)
+      .map((to) => ({ from, to })),
+  )
 const hasCut = (run: StateEvidence) =>
   listLinks(run).some(({ from, to }) => run.world.network.isCut(from, to))
 const canElect = (run: StateEvidence) => run.ids.some((id) => run.hasMajority(id))
@@ -63,9 +68,7 @@ const findLeader = (run: StateEvidence) =>
 
 function nextCommandCommitsAll({ leader }: StatedValues, run: StateEvidence): boolean {
   const { length } = run.server(leader).log
-  return calm(run)
-    .after(put(leader))
-    .reaches((later) => later.server(leader).commitIndex >= length)
+  return run.after(put(leader)).reaches((later) => later.server(leader).commitIndex >= length)
 }
 
 function logsMatchAfterReturn(
@@ -78,69 +81,79 @@ function logsMatchAfterReturn(
   const hasCaughtUp = (later: StateEvidence, id: ServerId) =>
     run.entries(leader).every((entry) => later.has(id, entry) || !later.has(leader, entry)) &&
     (commands.length === 0 || later.entries(id).every((entry) => later.has(leader, entry)))
-  return calm(run)
+  return run
     .after(...commands, ...servers.map(state === 'down' ? restart : resume))
     .reaches((later) => servers.every((id) => hasCaughtUp(later, id)))
 }
 
 function restartingIsEnough(count: number, run: StateEvidence): boolean {
   const restarts = run.listIn('down').slice(0, count).map(restart)
-  return run.listIn('up').length + count === run.majority && settles(calm(run).after(...restarts))
+  return run.listIn('up').length + count === run.majority && settles(run.after(...restarts))
 }
 
-/** Lists what would remove each class of lasting fault. The list is empty if the run does not have that fault. */
-function listRepairs(run: StateEvidence): Record<'cut' | 'loss' | 'clock' | 'removal' | 'timing', Act[]> {
-  const { settings } = run.world
-  const lossy = listLinks(run).filter(({ from, to }) => run.link(from, to).loss > 0)
-  const timingKeys = [
-    'electionTimeoutMin',
-    'electionTimeoutMax',
-    'heartbeatInterval',
-    'diskLatency',
-    'reorder',
-  ] as const
-  const hasOddTiming =
-    timingKeys.some((key) => settings[key] !== DEFAULT_SETTINGS[key]) ||
-    listLinks(run).some(({ from, to }) => run.link(from, to).latencyMax > DEFAULT_SETTINGS.latencyMax) ||
-    run.acts.some(({ kind }) => kind === 'SetDisk' || kind === 'StallDisk')
-  return {
-    cut: hasCut(run) ? [HEAL] : [],
-    loss: lossy.flatMap(({ from, to }): Act[] => [
-      { kind: 'SetLink', from, to, settings: { ...run.link(from, to), loss: 0 } },
-      { kind: 'Change', settings: { loss: 0 } },
-    ]),
-    clock: run.ids.filter((id) => run.host(id).clock.rate !== 1000).map(resetClock),
-    removal: run.acts.some((act) => act.kind === 'ChangeMembers' && act.remove.length > 0)
-      ? [USE_PRE_VOTE]
-      : [],
-    timing: hasOddTiming
-      ? [{ kind: 'Change', settings: { electionTimeoutMin: 2e6, electionTimeoutMax: 4e6 } }]
-      : [],
+/** Returns the interventions that make a repair. There are none if the run does not have the fault. */
+function listActs(repair: Repair, run: StateEvidence): Act[] {
+  switch (repair.kind) {
+    case 'restart':
+      return repair.servers.every((id) => !run.host(id).up) ? repair.servers.map(restart) : []
+    case 'resume':
+      return repair.servers.every((id) => run.host(id).paused) ? repair.servers.map(resume) : []
+    case 'resetClocks':
+      return repair.servers.every((id) => run.host(id).clock.rate !== 1000)
+        ? repair.servers.map(resetClock)
+        : []
+    case 'heal':
+      return hasCut(run) ? [HEAL] : []
+    case 'stopLoss':
+      return stopLoss(run)
+    case 'usePreVote':
+      return run.acts.some(({ kind }) => kind === 'ChangeMembers') && !run.world.settings.preVote
+        ? [USE_PRE_VOTE]
+        : []
+    case 'raiseTimeouts': {
+      const settings = { electionTimeoutMin: repair.timeout, electionTimeoutMax: repair.longestTimeout }
+      return hasOddTiming(run) ? [{ kind: 'Change', settings }] : []
+    }
   }
 }
 
-/** Advice about servers and cut links does not answer for a bad network, a removed server or bad timing, so this removes those. */
-function calm(run: StateEvidence): StateEvidence {
-  const { loss, clock, removal, timing } = listRepairs(run)
-  return run.after(...loss, ...clock, ...removal, ...timing)
+function stopLoss(run: StateEvidence): Act[] {
+  const onLinks = listLinks(run).flatMap(({ from, to }): Act[] => {
+    const own = run.world.network.settingsOf(from, to)
+    return own?.loss ? [{ kind: 'SetLink', from, to, settings: { ...own, loss: 0 } }] : []
+  })
+  return run.world.settings.loss > 0 ? [...onLinks, { kind: 'Change', settings: { loss: 0 } }] : onLinks
 }
 
-/** Advice names one fault, which the run must have. If it has others too, those are removed along with it. */
-function endsElections(
-  run: StateEvidence,
-  fault: keyof ReturnType<typeof listRepairs>,
-  advice: readonly Act[],
-): boolean {
-  const { [fault]: own, ...others } = listRepairs(run)
-  return own.length > 0 && settles(run.after(...Object.values<Act[]>(others).flat(), ...advice))
+const TIMING_KEYS = [
+  'electionTimeoutMin',
+  'electionTimeoutMax',
+  'heartbeatInterval',
+  'diskLatency',
+  'reorder',
+] as const
+
+const hasOddTiming = (run: StateEvidence) =>
+  TIMING_KEYS.some((key) => run.world.settings[key] !== DEFAULT_SETTINGS[key]) ||
+  listLinks(run).some(({ from, to }) => run.link(from, to).latencyMax > DEFAULT_SETTINGS.latencyMax) ||
+  run.acts.some(({ kind }) => kind === 'SetDisk' || kind === 'StallDisk')
+
+/** Whether the run has the fault that each repair is for, and settles after those repairs alone. */
+function settlesAfter(run: StateEvidence, ...repairs: readonly Repair[]): boolean {
+  const acts = repairs.map((repair) => listActs(repair, run))
+  return acts.every(({ length }) => length > 0) && settles(run.after(...acts.flat()))
 }
 
-/** Whether the cluster comes to have one leader, and then no election for five of the longest timeouts. */
+/** Whether the cluster comes to have one leader with a majority, and then no election for five of the longest timeouts. */
 function settles(run: StateEvidence): boolean {
   const start = run.world.now
   const isQuiet = ({ world, promotions, ids }: StateEvidence) =>
     world.now - (promotions.findLast(({ id }) => ids.includes(id))?.at ?? start) >
     5 * world.settings.electionTimeoutMax
   // A single server has no further events once it leads.
-  return (run.reaches(isQuiet) || run.ids.length === 1) && run.leaders.length === 1
+  return (
+    (run.reaches(isQuiet) || run.ids.length === 1) &&
+    run.leaders.length === 1 &&
+    findLeader(run) !== undefined
+  )
 }
