@@ -28,7 +28,7 @@ export function findEventCauses(history: SimulationHistory<unknown>, event: numb
   for (let next = event; next >= 0 && chain.length < MAX_CHAIN_LENGTH; ) {
     const executed = replayEvent(history, next)
     if (executed === null) break
-    chain.push(linkToEvent(history, executed))
+    chain.push(linkToEvent(history, omitRequestsToOthers(executed, recipient)))
     const state = findStateCauses(history, executed, recipient)
     recipient = 'flight' in executed.what ? executed.what.flight.message.to : null
     const links = state.causes.map((cause) => linksToStateCause(history, cause))
@@ -156,6 +156,17 @@ function appendTimeoutCauses(
     next = cause === null || isIntervention ? -1 : cause.event
   }
   return next
+}
+
+/** One event can send requests to several servers. Keeps only the one that the chain of causes came through. */
+function omitRequestsToOthers(executed: ExecutedEvent, recipient: NodeId | null): ExecutedEvent {
+  const facts = executed.facts.filter((fact) => {
+    if (fact.kind === 'HeartbeatsSent') return fact.to.some((id) => id === recipient)
+    const isRequest =
+      fact.kind === 'VoteRetried' || fact.kind === 'EntriesSent' || fact.kind === 'SnapshotSent'
+    return !isRequest || fact.to === recipient
+  })
+  return recipient === null || facts.length === 0 ? executed : { ...executed, facts }
 }
 
 /** Returns the link for the event that the history has just replayed. */

@@ -494,7 +494,9 @@ export type EventClaimId =
   | 'groupRefusedVote'
   | 'groupStoodForElection'
   | 'groupVoted'
+  | 'groupWasAskedAgain'
   | 'groupWasMoreUpToDate'
+  | 'groupWasSentEntriesAgain'
   | 'messagesWereDropped'
 
 /** A claim that passes on what a server or the simulator reports, and is checked against that report. */

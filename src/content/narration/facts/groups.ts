@@ -25,6 +25,7 @@ export function summarizeFactGroup(group: FactGroup): readonly Claim[] {
   const { fact, commands } = group
   if (fact.kind === 'EntriesErased') return summarizeErasures(group, fact.leader)
   if (fact.kind === 'MessageLost') return summarizeDrops(group, fact.from)
+  if ('afterDrop' in fact) return summarizeRetries(group, fact.server)
   const [command] = commands
   if (commands.length > 1) return summarizeCommands(fact, commands)
   if (command !== undefined && fact.kind === 'Committed')
@@ -64,6 +65,25 @@ function summarizeDrops({ records }: FactGroup, sender: NodeId): readonly Claim[
   return records.every(({ fact }) => 'from' in fact && fact.from === sender)
     ? [claim('messagesWereDropped', '{total} messages from {sender} were dropped.', { total, sender })]
     : [claim('messagesWereDropped', '{total} messages were dropped.', { total })]
+}
+
+function summarizeRetries({ fact, records, servers }: FactGroup, server: ServerId): readonly Claim[] {
+  if (fact.kind === 'VoteGranted')
+    return [
+      claim(
+        'repeatedVote',
+        '{servers} {count, plural, one {repeats its vote} other {repeat their votes}} for {candidate}.',
+        { servers, count: servers.length, candidate: fact.candidate },
+      ),
+    ]
+  const recipients = records.flatMap((record) => ('afterDrop' in record.fact && record.fact.afterDrop) || [])
+  const values = { server, peers: [...new Set(recipients)].sort((a, b) => a - b) }
+  return [
+    fact.kind === 'VoteRetried'
+      ? claim('groupWasAskedAgain', '{server} asks {peers} again.', values)
+      : claim('groupWasSentEntriesAgain', '{server} resends entries to {peers}.', values),
+    remark('Unanswered requests are retried.'),
+  ]
 }
 
 function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonly Claim[] {

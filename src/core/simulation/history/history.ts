@@ -291,14 +291,12 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   fact(fact: Fact): void {
     this.facts.push(fact)
-    const importance = factImportance(fact)
     const { lastEvent } = this.latestEvents
-    if (importance === 'quiet' || lastEvent === null) return
-    if (importance === 'notable') this.markLandmarks('notable')
+    if (lastEvent === null) return
+    if (factImportance(fact) === 'notable') this.markLandmarks('notable')
     if (fact.kind === 'BecameLeader') this.markLandmarks('election')
     if (isNewCommit(fact)) this.markLandmarks('commit')
-    const { event, at, cause } = lastEvent
-    if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
+    if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
   }
 
   step(server: ServerId, input: ServerInput): RuleReporter {

@@ -72,7 +72,7 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 
 /** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
 export function factImportance(fact: Fact): FactImportance {
-  if (MINOR.has(fact.kind)) return 'minor'
+  if (MINOR.has(fact.kind) || 'afterDrop' in fact) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
   switch (fact.kind) {
     case 'VoteGranted':

@@ -1,8 +1,9 @@
 import { NEVER } from '../../base/ids.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
-import type { MessageLossReason } from '../model/facts.ts'
+import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { recordMessage } from './message-news.ts'
+import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import {
   buildMessageOutcome,
   type FactRecord,
@@ -12,6 +13,7 @@ import {
   type ServerStatusChange,
   toMessageRecord,
 } from './records.ts'
+import { noteRetryAfterDrop } from './retries.ts'
 
 /** Records the messages, facts and server status changes of a running simulation. */
 export class RunRecorder extends RunRecords {
@@ -34,6 +36,12 @@ export class RunRecorder extends RunRecords {
     this.facts.push(...initialFacts)
     this.messages.push(...listUndeliveredMessages(world).map((flight) => recordMessage(flight, world)))
     this.recordStatusChanges(world)
+  }
+
+  /** Records a fact of the current event, with what the earlier records add to it, unless it is routine. */
+  fact(reported: Fact, { event, at, cause }: ExecutedEvent, world: World): void {
+    const fact = noteRetryAfterDrop(reported, this.messages, world)
+    if (factImportance(fact) !== 'quiet') this.facts.push({ event, at, cause, fact })
   }
 
   sent(flight: InFlightMessage, world: World): void {

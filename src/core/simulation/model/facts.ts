@@ -316,6 +316,8 @@ export interface FactAnnotations {
   readonly commands?: readonly KeyValueCommand[]
   /** Set if a follower appends entries that it had missed: the last of them, or only some. */
   readonly catchUp?: 'partial' | 'complete'
+  /** The recipients for whom a retry or a repeated vote makes up for a dropped message. Only a record has it. Never empty. */
+  readonly afterDrop?: readonly ServerId[]
   /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true
   /** Set if a server's invariant failed after the run had broken this assumption. */

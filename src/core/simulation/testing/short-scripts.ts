@@ -37,6 +37,11 @@ export const get = (server = 1): Act => ({ kind: 'Command', server, command: { k
 export const change = (add: number[], remove: number[] = []): Act => ({ kind: 'ChangeMembers', add, remove })
 export const promote = (server: number): Act => ({ kind: 'PromoteLearner', server })
 export const transfer = (server: number, to: number): Act => ({ kind: 'Transfer', server, to })
+/** Drops the `n`th message on a link. */
+export const drop = (from: number, to: number, n: number): Act => ({
+  kind: 'Drop',
+  message: { from, to, n, copy: 0 },
+})
 export const duplicate = (from: number, to: number, n: number): Act => ({
   kind: 'Duplicate',
   message: { from, to, n, copy: 0 },

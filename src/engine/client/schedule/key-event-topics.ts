@@ -60,6 +60,7 @@ const KEY_EVENT_TOPICS = {
   reply: { ...PER_COMMAND, isBrief: true },
   retry: { ...REPEATABLE, allowance: 2, isBrief: true },
   staleTerm: { ...REPEATABLE, allowance: 1, isBrief: true, isMinor: true },
+  resend: ALWAYS,
   messageFault: REPEATABLE,
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
@@ -165,6 +166,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
 
 function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
   const { kind } = fact
+  if ('afterDrop' in fact) return { topic: 'resend', kind }
   switch (kind) {
     case 'BecameCandidate':
       return { topic: 'timeout', kind, term: fact.term }

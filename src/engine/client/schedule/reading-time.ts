@@ -36,6 +36,7 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   concession: 2800,
   preVoteAbandoned: 2600,
   retry: 2800,
+  resend: 3300,
   reply: 2600,
 }
 

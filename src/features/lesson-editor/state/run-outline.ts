@@ -30,6 +30,7 @@ const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'preVoteAbandoned',
   'appendRefused',
   'staleTerm',
+  'resend',
   'snapshotSent',
   'read',
   'readAnswered',

@@ -13,6 +13,7 @@ export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
 
 /** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */
 function getGroupingKey(fact: Fact): readonly unknown[] | null {
+  if ('afterDrop' in fact) return ['afterDrop', fact.kind === 'VoteGranted' ? fact.candidate : fact.server]
   switch (fact.kind) {
     case 'BecameCandidate':
     case 'PreVoteStarted':

@@ -22,6 +22,7 @@ export const ELECTION_FACT_SAMPLES = {
   ],
   LeaderHasNoElectionTimer: [s5],
   VoteRetried: [
+    { ...s5, rule: '§5.1', to: 2, afterDrop: [2] },
     { ...s5, to: 2 },
     { ...s5, to: 2, heldFor: [2] },
     { ...s5, rule: 'Thesis §9.6', to: 2 },
@@ -35,6 +36,7 @@ export const ELECTION_FACT_SAMPLES = {
       logs: { mine: { index: 2, term: 1 }, theirs: { index: 3, term: 1 } },
     },
     { ...s5, candidate: 1, again: true },
+    { ...s5, candidate: 1, again: true, afterDrop: [1] },
     { ...s5, candidate: 1, again: false, mayHaveVoted: true },
     { ...s5, candidate: 1, again: false, mayHaveVoted: true, broke: ['voteWithoutComparing'] },
     { ...s5, candidate: 1, again: false, broke: ['voteTwice'] },
@@ -146,6 +148,7 @@ export const REPLICATION_FACT_SAMPLES = {
     { ...toS5, why: 'AfterRefusal' },
     { ...toS5, why: 'AfterSnapshot' },
     { ...toS5, why: 'Unanswered' },
+    { ...toS5, why: 'Unanswered', afterDrop: [5] },
     { ...toS5, why: 'NewCommand', heldFor: [5] },
   ],
   EntryAdded: [

@@ -73,7 +73,7 @@ export class ClaimChecker {
       const records = facts.map((fact) => ({ event: after.eventCount - 1, at: after.now, cause, fact }))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
       events[after.eventCount - 1] = event
-      const added = records.filter(({ fact }) => factImportance(fact) !== 'quiet')
+      const added = history.recording.facts.filter((record) => record.event === after.eventCount - 1)
       recorded.push(...added)
       for (const record of added) this.checkGroup(record, recorded, events)
       const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous).fact)
@@ -139,12 +139,14 @@ export class ClaimChecker {
       const commands = group.commands.filter((own) =>
         results.flat().some(({ command }) => dequal(command, own)),
       )
+      const peers = claim.values.peers?.filter((own) => results.flat().some(({ peer }) => peer === own)) ?? []
       for (const [i, { subject }] of members.entries()) {
         const named = results[i]?.map((values) => ({
           servers,
           count: servers.length,
           total: members.length,
           commands,
+          peers,
           ...values,
         }))
         this.checkClaim(claim, named, { subject })
@@ -259,6 +261,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
     const committedCommands: ObservedEvent['committedCommands'][number][] = []
     let answered: ObservedEvent['answered'] = []
     let before = world.snapshot()
+    const events: ObservedEvent[] = []
     let instant: WorldState[] = []
     const settingsSoFar = [before.settings]
     while (world.eventCount < eventCount && this.nextEventTime() <= time) {
@@ -284,7 +287,10 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       const { flights, lost } = this
       if (after.settings !== before.settings) settingsSoFar.push(after.settings)
       instant = after.now === before.now ? [...instant, before] : [before]
-      yield {
+      const event: ObservedEvent = {
+        get earlier() {
+          return events.slice(0, after.eventCount - 1)
+        },
         instant,
         instantActs: world.setup.script.slice(instant[0]?.scriptDone, after.scriptDone).map(({ act }) => act),
         before,
@@ -300,6 +306,8 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
         committedBefore,
         committedAfter: committedTerms.length,
       }
+      events.push(event)
+      yield event
       if (this.notes.some(({ kind }) => kind === 'LeaderCompleteness')) return
       const old = before.clients.flatMap(({ done }) => done)
       for (const operation of after.clients.flatMap(({ done }) => done))

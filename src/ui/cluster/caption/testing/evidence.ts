@@ -35,6 +35,8 @@ export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
   readonly instant: readonly WorldState[]
   /** The interventions of this instant so far. */
   readonly instantActs: readonly Intervention[]
+  /** The run's events before this one. */
+  readonly earlier: readonly ObservedEvent[]
   /** The messages that entered the network, including duplicates. */
   readonly flights: readonly InFlightMessage[]
   readonly lost: readonly InFlightMessage[]

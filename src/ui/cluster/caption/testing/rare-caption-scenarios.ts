@@ -10,6 +10,7 @@ import {
   crash,
   cut,
   disk,
+  drop,
   duplicate,
   ELECT_S1,
   get,
@@ -429,6 +430,7 @@ const FAULTS = {
 
 /** Scenarios by name. Each is played until shortly after its last intervention. */
 export const RARE_CAPTION_SCENARIOS: Readonly<Record<string, SimulationConfig>> = {
+  'a dropped vote': shortRun({}, [1, crash(3), timeOut(1)], [15, drop(2, 1, 1)]),
   'a vote split four ways': shortRun({ servers: 4 }, [1, ...[1, 2, 3, 4].map(timeOut)]),
   'two pre-votes that a heartbeat ends': shortRun({ servers: 5, settings: { preVote: true } }, ELECT_S1, [
     145,

@@ -43,6 +43,23 @@ export const GROUP_ORACLES = {
   commandsSucceeded: CLIENT_ORACLES.commandSucceeded,
   commandsWereGivenUp: CLIENT_ORACLES.clientGaveUp,
   commandsWereLost: CLIENT_ORACLES.commandWasLost,
+  groupWasAskedAgain: (e) =>
+    e
+      .sent('RequestVote', 'PreVote')
+      .map(({ to }) => e.was.role === e.is.role && e.was.currentTerm === e.is.currentTerm && { peer: to }),
+  groupWasSentEntriesAgain: (e) =>
+    e.sent('AppendEntries').map(({ to, entries: [first] }) => {
+      const wasSent = e.event.earlier
+        .flatMap(({ flights }) => flights)
+        .some(
+          ({ message }) =>
+            message.kind === 'AppendEntries' &&
+            message.from === e.id &&
+            message.to === to &&
+            message.entries.some(({ index }) => index === first?.index),
+        )
+      return wasSent && { peer: to }
+    }),
   messagesWereDropped: (e) => e.act('Drop') && e.event.lost.map(({ message }) => ({ sender: message.from })),
 } satisfies Oracles
 
