@@ -13,11 +13,10 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
     if (fact.afterEdit)
       return {
-        statement: claim(
-          'heldEntryOfOtherTerm',
-          '{server} <b>did not advance its commitIndex to {index}</b>.',
-          { server, index },
-        ),
+        statement: claim('heldEntryOfOtherTerm', '{server} <b>did not mark entry {index} as committed</b>.', {
+          server,
+          index,
+        }),
         explanation: [
           claim(
             'heldEntryOfOtherTerm',
@@ -50,7 +49,10 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         storedBy === 'Minority' || lostBy !== undefined
           ? claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index })
           : claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
-        claim('entryIsFromEarlierTerm', 'Old entries wait for one from term {term}.', { term }),
+        claim(
+          'entryIsFromEarlierTerm',
+          'It is from an earlier term, so it commits only when a new entry does.',
+        ),
       ],
       statement: claim(
         'oldEntryIsUncommitted',
@@ -203,16 +205,20 @@ function describeLateCommit(
   // What was committed before had the same terms, but may have had other commands.
   if (afterEdit || logsDiffer)
     return {
-      statement: claim('advancedCommitIndex', '{server} <b>advanced its commitIndex to {last}</b>.', {
-        server,
-        last,
-      }),
+      statement: claim(
+        'advancedCommitIndex',
+        '{server} <b>marked its log as committed up to entry {last}</b>.',
+        {
+          server,
+          last,
+        },
+      ),
     }
   const values = { server, entries: { first, last } }
   return {
     statement: claim(
       'learnedEarlierCommit',
-      '{server} <b>advanced its commitIndex</b> over {entries}, which had already been committed.',
+      '{server} learned that <b>{entries} had already been committed</b>.',
       values,
     ),
   }
