@@ -1,5 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
 /** The headline for a command that a leader has appended, while it is on its way to a majority. */
@@ -9,6 +10,14 @@ export const describeCopying = (server: ServerId, command: ClientCommand): Claim
 /** Follows a crash, if the server's last entry is in no other log. */
 export const describeOnlyCopy = (command: ClientCommand): Claim =>
   claim('onlyCopyIsOnDisk', 'Its entry {command} stays on disk, but no other server has it.', { command })
+
+/** Follows the record of an erasure, if a majority had the entry (Figure 8). Returns `null` for any other record. */
+export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim | null =>
+  fact.kind === 'EntriesErased' && fact.wasOnMajority
+    ? claim('erasedEntryWasOnMajority', 'A majority had entry {index}, but it was not committed.', {
+        index: fact.first,
+      })
+    : null
 
 /** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
 export const CAPTION_UPDATES = {

@@ -109,6 +109,7 @@ export type EventClaimId =
   | 'backtrackedToOwnEntry'
   | 'deletedEntries'
   | 'entryConflicted'
+  | 'erasedEntryWasOnMajority'
   | 'finishedBatch'
   | 'finishedWriting'
   | 'followerIsNotMember'

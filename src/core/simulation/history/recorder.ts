@@ -2,6 +2,7 @@ import { NEVER } from '../../base/ids.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
+import { noteErasedMajority } from './erasures.ts'
 import { recordMessage } from './message-news.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import {
@@ -40,7 +41,10 @@ export class RunRecorder extends RunRecords {
 
   /** Records a fact of the current event, with what the earlier records add to it, unless it is routine. */
   fact(reported: Fact, { event, at, cause }: ExecutedEvent, world: World): void {
-    const fact = noteRetryAfterDrop(reported, this.messages, world)
+    const fact =
+      reported.kind === 'EntriesErased'
+        ? noteErasedMajority(reported, this.facts, world)
+        : noteRetryAfterDrop(reported, this.messages, world)
     if (factImportance(fact) !== 'quiet') this.facts.push({ event, at, cause, fact })
   }
 

@@ -318,6 +318,8 @@ export interface FactAnnotations {
   readonly catchUp?: 'partial' | 'complete'
   /** The recipients for whom a retry or a repeated vote makes up for a dropped message. Only a record has it. Never empty. */
   readonly afterDrop?: readonly ServerId[]
+  /** Set if the first erased entry was on a majority without being committed (Figure 8). Only a record has it. */
+  readonly wasOnMajority?: true
   /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true
   /** Set if a server's invariant failed after the run had broken this assumption. */

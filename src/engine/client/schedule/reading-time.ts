@@ -54,5 +54,6 @@ function countSentences(fact: Fact): number {
   if (fact.kind === 'SettingsChanged') return 1 + Object.keys(fact.settings).length
   if (fact.kind === 'LinkChanged') return 4
   if (fact.kind === 'VoteSplit') return 2
+  if ('wasOnMajority' in fact) return 3
   return isEssentialFact(fact) ? 1 : 0
 }

@@ -1,7 +1,7 @@
 // One message can depose a leader, erase its entry and lose a command. A caption tells all of it, in causal order.
 
 import { dequal } from 'dequal'
-import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
+import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
@@ -86,6 +86,8 @@ function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentence
     frame,
   )
   const headline = groupHeadline ?? ownHeadline ?? listFactClaims(fact).statement
+  const erasedMajority = records.map(describeErasedMajority).find((claim) => claim !== null)
+  if (erasedMajority) return { statements: [headline, erasedMajority], detail: undefined }
   const detail = groupDetail ?? (ownDetail && adaptDetail(ownDetail, group))
   return detail !== undefined && NEEDS_DETAIL.includes(fact.kind)
     ? { statements: [headline, detail], detail: undefined }

@@ -3,7 +3,12 @@ import { clientId, micros, serverId } from '#core/base/ids.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { SimulationEventTrigger } from '#core/simulation/cluster/event-context.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
-import { CAPTION_UPDATES, describeCopying, describeOnlyCopy } from '../caption-updates.ts'
+import {
+  CAPTION_UPDATES,
+  describeCopying,
+  describeErasedMajority,
+  describeOnlyCopy,
+} from '../caption-updates.ts'
 import type { Claim } from '../claim.ts'
 import { listClaimsWithoutFacts, listFactClaims } from '../describe-fact.ts'
 import type { FactDescription } from '../fact-description.ts'
@@ -33,6 +38,7 @@ export const SAMPLE_UPDATES: readonly Claim[] = [
   ...Object.values(CAPTION_UPDATES).map((update) =>
     typeof update === 'function' ? update(serverId(1)) : update,
   ),
+  ...SAMPLE_FACTS.flatMap((fact) => describeErasedMajority({ fact }) ?? []),
   describeCopying(serverId(1), { kind: 'Put', key: 'x', value: '3' }),
   describeOnlyCopy({ kind: 'Put', key: 'x', value: '3' }),
 ]

@@ -173,7 +173,7 @@ export const REPLICATION_FACT_SAMPLES = {
     { ...fromS3, upTo: 0 },
   ],
   EntriesErased: [
-    { ...fromS3, mine: 2, theirs: 3 },
+    { ...fromS3, mine: 2, theirs: 3, wasOnMajority: true },
     { ...fromS3, mine: 2, theirs: null },
   ],
   EntriesAppended: [fromS3, { ...fromS3, catchUp: 'complete' }],

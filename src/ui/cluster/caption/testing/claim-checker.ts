@@ -1,4 +1,5 @@
 import { dequal } from 'dequal'
+import { describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, type ClaimId, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import {
   findFactSubject,
@@ -93,6 +94,8 @@ export class ClaimChecker {
         { first: 'head', columns: 4 },
         {} as RunRecordsDelta,
       )
+      for (const record of added)
+        this.check([describeErasedMajority(record)], event, sourceOf(record.fact), after)
       for (const caption of captions)
         this.check(
           listCurrentClaims(caption.record, frame),

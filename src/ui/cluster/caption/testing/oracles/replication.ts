@@ -4,7 +4,7 @@ import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
-import { commandIn, type Evidence, type Oracles, peerOf, range, serverIn } from '../evidence.ts'
+import { commandIn, type Evidence, isMajority, type Oracles, peerOf, range, serverIn } from '../evidence.ts'
 
 /** Oracles for a leader that appends entries, sends them and handles the replies. */
 export const LEADER_ORACLES = {
@@ -117,6 +117,16 @@ export const LEADER_ORACLES = {
 
 /** Oracles for a server that handles AppendEntries. */
 export const FOLLOWER_ORACLES = {
+  erasedEntryWasOnMajority: (e) =>
+    range(e.was.log.base + 1, e.was.log.length).map((index) => {
+      const term = e.termIn(e.was, index)
+      const wasCommitted = index <= e.event.committedBefore && e.event.committedTerms[index - 1] === term
+      const wasOnMajority = [...e.event.earlier, e.event].some(({ before: { hosts } }) => {
+        const holders = hosts.filter(({ server }) => e.termIn(server, index) === term).map(({ id }) => id)
+        return hosts.some(({ server }) => isMajority(server, (id) => holders.includes(id)))
+      })
+      return e.termIn(e.is, index) !== term && wasOnMajority && !wasCommitted && { index }
+    }),
   gotHeartbeat(e) {
     const request = findAccepted(e)
     return request?.entries.length === 0 && { leader: request.from }
