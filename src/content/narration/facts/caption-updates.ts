@@ -19,8 +19,17 @@ export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim
       })
     : null
 
+/** Says why these servers, and not the others, start a run's first election. */
+export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
+  claim(
+    'randomTimeoutWasFirst',
+    '{count, plural, one {Its random timeout} other {Their random timeouts}} ran out first.',
+    { servers, count: servers.length },
+  )
+
 /** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
 export const CAPTION_UPDATES = {
+  randomTimeoutsEndedSplit: claim('randomTimeoutsEndedSplit', 'Random timeouts ended the split vote.'),
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),

@@ -58,6 +58,8 @@ export type EventClaimId =
   | 'otherIsLeader'
   | 'preVoteIsOver'
   | 'queuedVoteRetry'
+  | 'randomTimeoutsEndedSplit'
+  | 'randomTimeoutWasFirst'
   | 'refusedPreVote'
   | 'refusedVote'
   | 'removalIsCommitted'

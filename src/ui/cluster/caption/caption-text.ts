@@ -24,6 +24,8 @@ import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeSubject } from './describe-subject.ts'
+import { explainByRandomTimeouts } from './random-timeouts.ts'
+import { canShareSentence } from './similar-facts.ts'
 import { type Caption, describeClusterStatus, describeRepeatedElections } from './status/cluster-status.ts'
 import { describeObstacle } from './status/election-causes.ts'
 import { isElectionDue } from './status/unsettled.ts'
@@ -172,7 +174,16 @@ function describeEvents(
   source: RunSource,
 ): Caption {
   const { statements, detail } = describeSubject(record, neighbors, moment)
-  const reason = findNoQuorumWarning(moment.frame) ?? findElectionCause(record, moment.frame) ?? detail
+  // A trace or the user's own program may choose its timeouts in any way.
+  const chance =
+    detail === undefined || source.isTrace || source.hasProgram
+      ? null
+      : explainByRandomTimeouts(
+          neighbors.filter((other) => canShareSentence(other, record)),
+          moment,
+        )
+  const reason =
+    findNoQuorumWarning(moment.frame) ?? findElectionCause(record, moment.frame) ?? chance ?? detail
   return {
     claims: reason && canBeSaid(reason, source) ? [...statements, reason] : statements,
     ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),

@@ -7,6 +7,7 @@ import {
   CAPTION_UPDATES,
   describeCopying,
   describeErasedMajority,
+  describeFirstTimeouts,
   describeOnlyCopy,
 } from '../caption-updates.ts'
 import type { Claim } from '../claim.ts'
@@ -39,6 +40,7 @@ export const SAMPLE_UPDATES: readonly Claim[] = [
     typeof update === 'function' ? update(serverId(1)) : update,
   ),
   ...SAMPLE_FACTS.flatMap((fact) => describeErasedMajority({ fact }) ?? []),
+  describeFirstTimeouts([serverId(1)]),
   describeCopying(serverId(1), { kind: 'Put', key: 'x', value: '3' }),
   describeOnlyCopy({ kind: 'Put', key: 'x', value: '3' }),
 ]

@@ -25,6 +25,7 @@ import { buildFrame } from '#engine/worker/frame.ts'
 import { combineSimultaneousFacts } from '../combine-facts.ts'
 import { listCurrentClaims } from '../describe-caption.ts'
 import { groupSimilarFacts } from '../group-facts.ts'
+import { explainByRandomTimeouts } from '../random-timeouts.ts'
 import { commandIn, Evidence, type ObservedEvent, type Oracle } from './evidence.ts'
 import { ORACLES } from './oracles/oracles.ts'
 import { REPORT_ORACLES } from './oracles/reports.ts'
@@ -95,7 +96,12 @@ export class ClaimChecker {
         {} as RunRecordsDelta,
       )
       for (const record of added)
-        this.check([describeErasedMajority(record)], event, sourceOf(record.fact), after)
+        this.check(
+          [describeErasedMajority(record), explainByRandomTimeouts([record], { facts: recorded, frame })],
+          event,
+          sourceOf(record.fact),
+          after,
+        )
       for (const caption of captions)
         this.check(
           listCurrentClaims(caption.record, frame),

@@ -24,6 +24,31 @@ export const CANDIDATE_ORACLES = {
   becameCandidateAgain: (e) => votedForItself(e) && e.was.role === 'candidate' && { term: e.is.currentTerm },
   voteRequestsHeld: (e) => e.held('RequestVote').length > 0 && e.sent('RequestVote').length === 0,
   electionTimerExpired: timedOut,
+  randomTimeoutWasFirst: (e) =>
+    timedOut(e) &&
+    e.settings.electionTimeoutMin < e.settings.electionTimeoutMax &&
+    e.event.before.hosts
+      .filter(isRunning)
+      .every(({ server }) => server.role === 'follower' && server.electionDue >= e.was.electionDue) && {
+      count: 1,
+    },
+  randomTimeoutsEndedSplit(e) {
+    const { earlier } = e.event
+    const term = e.is.currentTerm
+    const before = earlier
+      .flatMap(({ after }) => after.hosts.map(({ server }) => server))
+      .filter(({ currentTerm }) => currentTerm === term - 1)
+    const start = earlier.find(({ after }) => after.hosts.some(({ server }) => server.currentTerm === term))
+    return (
+      e.is.role === 'leader' &&
+      e.settings.electionTimeoutMin < e.settings.electionTimeoutMax &&
+      new Set(before.flatMap(({ votedFor }) => votedFor ?? [])).size > 1 &&
+      before.every(({ role }) => role !== 'leader') &&
+      start !== undefined &&
+      start.what.kind !== 'Act' &&
+      serverIn(start.after, e.id).currentTerm === term
+    )
+  },
   lostElection: (e) => e.was.role === 'candidate' && timedOut(e),
   lostPreVote: (e) => e.was.role === 'pre-candidate' && timedOut(e),
   wasForcedToTimeOut: (e) => e.input?.kind === 'ElectionTimeout',

@@ -1,0 +1,29 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
+import { crash, ELECT_S1, type Step, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
+import { listReadings } from './testing/story/reading-times.ts'
+import { watchRun } from './testing/watch-run.ts'
+
+const [FIRST, SPLIT] = ['randomTimeoutWasFirst', 'randomTimeoutsEndedSplit']
+const splitAt = (ms: number): Step => [ms, timeOut(1), timeOut(2), timeOut(3)]
+
+test.for<[string, SimulationConfig, string[]]>([
+  ['two elections', { ...FRESH_SCENARIO, script: shortRun({}, [250, crash(3)]).script }, [FIRST]],
+  ['PreVote', shortRun({ settings: { preVote: true } }), [FIRST]],
+  ['a split vote', shortRun({}, splitAt(1)), [SPLIT]],
+  ['a split vote that the user ends', shortRun({}, splitAt(1), [50, timeOut(1)]), []],
+  ['a forced timeout', shortRun({}, ELECT_S1), []],
+  ['fixed timeouts', shortRun({ settings: { electionTimeoutMax: millis(150) } }), []],
+  ['one server', shortRun({ servers: 1 }), []],
+])('a run with %s credits random timeouts only where they decide, and once', ([, setup, expected]) => {
+  const samples = watchRun(setup, { viewingMs: 40_000 })
+  const isAboutChance = ({ id }: { id: string | null }) => id === FIRST || id === SPLIT
+  const shown = samples.map(({ claims }) => claims.find(isAboutChance)?.id)
+  expect(shown.filter((id, i) => id && id !== shown[i - 1])).toEqual(expected)
+  expect(
+    listReadings(samples).filter(({ claims, missingMs }) => missingMs > 0 && claims.some(isAboutChance)),
+  ).toEqual([])
+})
