@@ -216,7 +216,7 @@ test('a double-click on Drop does not press the button that takes its place', as
   await send.dblclick({ delay: 100 })
   await expect(entries).toHaveCount(3)
   await press(page, 'n')
-  await toolbar(page, 'Message').getByRole('button', { name: 'Drop' }).click()
+  await toolbar(page, 'Message').getByRole('button', { name: 'Drop', exact: true }).click()
   await send.hover()
   await page.mouse.down({ clickCount: 2 })
   await page.mouse.up({ clickCount: 2 })
@@ -269,13 +269,14 @@ test.describe('messages', () => {
     await expectPaused(page)
     await expect(page.getByRole('menuitem')).toHaveText([
       'Drop',
+      /^Drop others/,
       'Hold',
       'Duplicate',
       'Deliver',
       'Edit',
       'What if it is lost?',
     ])
-    await menuItem(page, 'Drop').click()
+    await page.getByRole('menuitem', { name: 'Drop', exact: true }).click()
     await expect(playbackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
   })
 

@@ -111,7 +111,7 @@ test('two clicks drop a message or compare runs without it, and one key returns 
   await presentLesson(page, 'who-decides-who-leads', 2)
   const before = await readSlide(page)
   await clickVoteRequest(page)
-  await actionBar(page).getByRole('button', { name: 'Drop' }).click()
+  await actionBar(page).getByRole('button', { name: 'Drop', exact: true }).click()
   await expect(returnButton(page)).toBeVisible()
   // Playback resumes to show the consequences.
   await runClockUntilVisible(page, serverButton(page, 4, 'leader'))

@@ -30,7 +30,7 @@ test('the simulator’s tools work in present mode', async ({ page }) => {
 
   await test.step('a selected message is dropped', async () => {
     await expect(actionBar(page).getByText('S3 → S1 RequestVote')).toBeVisible()
-    await actionBar(page).getByRole('button', { name: 'Drop' }).click()
+    await actionBar(page).getByRole('button', { name: 'Drop', exact: true }).click()
     await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
       sourcePattern('messageDroppedSummary'),
     )

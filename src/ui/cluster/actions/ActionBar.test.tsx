@@ -9,6 +9,7 @@ import { crashServer, isolateServer, scriptItemAtMs } from '#core/simulation/mod
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { undoEdit } from '#services/actions/edit.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { selectServer, setSelection } from '#services/selection/selection.ts'
 import { RunContext } from '../../hooks/run-context.ts'
@@ -123,7 +124,7 @@ const writeAt = (ms: number) =>
 test('waiting for a reply does not put Retry where Send was', { tags: 'slow' }, async () => {
   const crashes = [1, 2, 4].map((id) => scriptItemAtMs(300 + id, crashServer(id)))
   const { run, click } = await renderAt(3000, { script: [...crashes, writeAt(310)] })
-  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart S4'])
+  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart…'])
   await click('More actions')
   await act(() => vi.dynamicImportSettled())
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Retry x←1' }))
@@ -241,6 +242,32 @@ test('Restart keeps its place and the focus until the next action', { tags: 'slo
   expect(document.activeElement?.textContent).toBe('Restart S1')
   await click('Send a command')
   await waitFor(() => expect(labels()).not.toContain('Restart S1'))
+})
+
+test('Restart offers every crashed server, and keeps the focus', { tags: 'slow' }, async () => {
+  const { click, seekTo, lastAct } = await renderAt(310, {
+    script: [1, 2].map((id) => scriptItemAtMs(300 + id, crashServer(id))),
+  })
+  await click('Restart…')
+  await act(() => vi.dynamicImportSettled())
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Restart S1' }))
+  await seekTo(311)
+  expect(lastAct()).toEqual({ kind: 'Restart', server: 1 })
+  await waitFor(() => expect(document.activeElement?.textContent).toBe('Restart S2'))
+})
+
+test('Drop others leaves one message of a broadcast, as one edit', { tags: 'slow' }, async () => {
+  const { run, click } = await renderAt(2, {
+    script: [scriptItemAtMs(1, { kind: 'TimeOut', server: serverId(1) })],
+  })
+  const listInFlight = () => run.state.getState().frame?.inFlightMessages.map(({ name }) => name) ?? []
+  const message = listInFlight()[1] ?? expect.unreachable()
+  act(() => setSelection(run, { kind: 'message', message }))
+  await click('Drop others')
+  expect(listInFlight()).toEqual([message])
+  await waitFor(() => expect(enabledLabels()).not.toContain('Drop others'))
+  act(() => undoEdit(run))
+  expect(run.state.getState().scenario.script).toHaveLength(1)
 })
 
 test('nothing can be done to a run that has ended', async () => {

@@ -5,7 +5,7 @@ import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import { currentLeader } from '#analysis/queries/cluster.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
@@ -25,7 +25,7 @@ import {
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
-import type { MenuItems } from '../../components/menu/menu-item.ts'
+import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
 /**
@@ -33,7 +33,7 @@ import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../
  * button, so that the others never move.
  */
 export function QuickActions() {
-  const { buttons, interrupted, hasReplay } = useBarLayout()
+  const { buttons, down, interrupted, hasReplay } = useBarLayout()
   const restart = buttons.find(({ kind }) => kind === 'restart')
   const senders = buttons.filter(isSendButton)
   const retryable = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(frame)))
@@ -51,7 +51,7 @@ export function QuickActions() {
         {interrupted !== null && (
           <RetryButton command={interrupted} isOffered={dequal(interrupted, retryable)} />
         )}
-        <RestartButton button={restart} />
+        <RestartButton button={restart} down={down} />
       </div>
       <CrashButton />
       <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} hasReplay={hasReplay} />
@@ -63,13 +63,20 @@ export function QuickActions() {
 /** Which action is where in the bar. */
 interface BarLayout {
   readonly buttons: readonly BarButton[]
+  /** The servers that Restart offers. */
+  readonly down: readonly ServerId[]
   /** The command for which Retry has a button, if any. */
   readonly interrupted: KeyValueCommand | null
   /** Whether the network's button replays a repair. */
   readonly hasReplay: boolean
 }
 
-const LAYOUT_WHILE_LOADING: BarLayout = { buttons: [{ kind: 'send' }], interrupted: null, hasReplay: false }
+const LAYOUT_WHILE_LOADING: BarLayout = {
+  buttons: [{ kind: 'send' }],
+  down: [],
+  interrupted: null,
+  hasReplay: false,
+}
 
 /**
  * The layout is chosen at each intervention, so that waiting never puts another action where the user is about to
@@ -83,6 +90,7 @@ function useBarLayout(): BarLayout {
     const { scenario } = run.state.getState()
     return {
       buttons: listBarButtons(frame, scenario),
+      down: frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id),
       interrupted: findInterruptedCommand(frame, scenario),
       hasReplay: findRepairToReplay(frame, scenario, listEpisodes(run)) !== null,
     }
@@ -127,21 +135,32 @@ function RetryButton({
   )
 }
 
-/** After the last restart, it stays until the next intervention, so that it keeps the focus and takes a surplus click. */
-function RestartButton({ button }: { readonly button: BarButton | undefined }) {
+/**
+ * Restarts the crashed server, or opens a menu if there are several. After the last restart, it stays until the next
+ * intervention, so that it keeps the focus and takes a surplus click.
+ */
+function RestartButton({
+  button,
+  down,
+}: { readonly button: BarButton | undefined } & Pick<BarLayout, 'down'>) {
+  const run = useRun()
   const restarted = useThrottledRunState(({ frame, scenario, edited }) => {
     const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
     return edited && act?.kind === 'Restart' ? act.server : null
   })
-  if (button !== undefined) return <ActionButton className="sequel" button={button} />
-  if (restarted === null) return null
-  return (
-    <ActionButton
-      className="sequel"
-      button={{ kind: 'restart', server: restarted }}
-      disabledReason={t('No server is down.')}
-    />
+  const shown = button ?? (restarted === null ? null : ({ kind: 'restart', server: restarted } as const))
+  if (shown === null) return null
+  const choices = down.map((server): MenuItem => {
+    const choice = { kind: 'restart', server } as const
+    return { kind: 'action', label: formatLabel(choice), onSelect: () => pressBarButton(run, choice) }
+  })
+  const hasMenu = choices.length > 1
+  const trigger = (
+    <ActionButton className="sequel" button={shown} disabledReason={button ? null : t('No server is down.')}>
+      {hasMenu ? t('Restart…') : undefined}
+    </ActionButton>
   )
+  return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" />
 }
 
 function CrashButton() {

@@ -9,7 +9,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
-import { addIntervention } from '#services/actions/edit.ts'
+import { addIntervention, addInterventions } from '#services/actions/edit.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
@@ -59,13 +59,46 @@ export function listMessageActions(run: Run, frame: Frame, { from, to, n, copy }
     [tInContext('message action', 'Duplicate'), t('Send a second copy'), { kind: 'Duplicate', message }],
     [t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }],
   ] as const
-  return actions.map(([label, title, intervention]) => ({
+  const own = actions.map(([label, title, intervention]) => ({
     kind: intervention.kind,
     label,
     title,
     disabledReason: whyCannotActOnMessage(frame, message),
     onSelect: () => addIntervention(run, intervention),
   }))
+  return own.toSpliced(1, 0, createDropOthersAction(run, frame, message))
+}
+
+/** Returns the action that keeps a message and drops the rest of its broadcast, as one undoable edit. */
+function createDropOthersAction(run: Run, frame: Frame, message: MessageId) {
+  const isAlone = listSentWith(frame, message).length === 0
+  return {
+    kind: 'Drop' as const,
+    label: t('Drop others'),
+    title: t('Keep this message, and drop the others that were sent with it'),
+    disabledReason:
+      whyCannotActOnMessage(frame, message) ??
+      (isAlone ? t('No message that was sent with it is in flight.') : null),
+    onSelect: () =>
+      run.withSettledFrame((settled) => {
+        const drops = listSentWith(settled, message).map(
+          ({ name }) => ({ kind: 'Drop', message: name }) as const,
+        )
+        if (drops.length > 0) addInterventions(run, drops)
+      }),
+  }
+}
+
+/** Lists the messages in flight that the same event sent to other recipients, and that are of the same kind. */
+function listSentWith(frame: Frame, id: MessageId): InFlightMessage[] {
+  const own = findFlight(frame, id)
+  return frame.inFlightMessages.filter(
+    ({ cause, message }) =>
+      cause === own?.cause &&
+      message.kind === own.message.kind &&
+      message.from === id.from &&
+      message.to !== id.to,
+  )
 }
 
 /** Lists what features add to a message's actions, such as editing it. A run of the user's own code has none. */

@@ -6,7 +6,8 @@ import type { MenuItems } from './menu-item.ts'
 interface Props {
   /** The button that opens the menu and names it. Its `id`, `onClick` and `onKeyDown` are replaced. */
   readonly trigger: ReactElement<ComponentProps<'button'> & { 'data-popup-open'?: true | undefined }>
-  readonly items: MenuItems
+  /** With `null`, the trigger is a plain button. It keeps the focus when it gains or loses its menu. */
+  readonly items: MenuItems | null
   /** The side of the button that the menu prefers. Defaults to `bottom`. */
   readonly side?: 'top' | 'bottom'
   /** Called each time the menu opens, to refresh items that come from storage. */
@@ -22,6 +23,7 @@ interface OpenMenu {
 export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props) {
   const triggerId = useId()
   const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
+  if (items === null && openMenu !== null) setOpenMenu(null)
   const isOpen = openMenu !== null
   const close = () => setOpenMenu(null)
   const open = (button: HTMLElement, initialFocus: InitialFocus) => {
@@ -48,8 +50,8 @@ export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props)
   })
   return (
     <>
-      {button}
-      {isOpen && (
+      {items === null ? trigger : button}
+      {isOpen && items !== null && (
         <LazyMenuPopup
           {...openMenu}
           items={items}
