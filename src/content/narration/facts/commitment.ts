@@ -45,15 +45,16 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
         ],
       }
     return {
-      summary: [
+      summary:
         storedBy === 'Minority' || lostBy !== undefined
-          ? claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index })
-          : claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
-        claim(
-          'entryIsFromEarlierTerm',
-          'It is from an earlier term, so it commits only when a new entry does.',
-        ),
-      ],
+          ? [
+              claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index }),
+              claim('entryIsFromEarlierTerm', 'It is from an earlier term.'),
+            ]
+          : [
+              claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
+              claim('entryIsFromEarlierTerm', 'That does not commit an earlier term’s entry.'),
+            ],
       statement: claim(
         'oldEntryIsUncommitted',
         /* id: cannotCommitYet */ '{server} <b>cannot commit entry {index} yet</b>.',

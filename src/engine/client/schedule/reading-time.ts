@@ -29,7 +29,7 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   transfer: 3000,
   commit: 2800,
   catchUp: 2400,
-  commitHeld: 4600,
+  commitHeld: 3400,
   append: 3300,
   voteRefused: 2600,
   voteGranted: 2550,
