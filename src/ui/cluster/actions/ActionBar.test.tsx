@@ -124,7 +124,7 @@ const writeAt = (ms: number) =>
 test('waiting for a reply does not put Retry where Send was', { tags: 'slow' }, async () => {
   const crashes = [1, 2, 4].map((id) => scriptItemAtMs(300 + id, crashServer(id)))
   const { run, click } = await renderAt(3000, { script: [...crashes, writeAt(310)] })
-  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart…'])
+  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart'])
   await click('More actions')
   await act(() => vi.dynamicImportSettled())
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Retry x←1' }))
@@ -248,7 +248,7 @@ test('Restart offers every crashed server, and keeps the focus', { tags: 'slow' 
   const { click, seekTo, lastAct } = await renderAt(310, {
     script: [1, 2].map((id) => scriptItemAtMs(300 + id, crashServer(id))),
   })
-  await click('Restart…')
+  await click('Restart')
   await act(() => vi.dynamicImportSettled())
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Restart S1' }))
   await seekTo(311)

@@ -16,10 +16,11 @@ export function MessageActions({ message, isOffered = () => true }: Props) {
   if (frame === null) return null
   return listMessageActions(run, frame, message)
     .filter(({ kind }) => isOffered(kind))
-    .map(({ kind, label, title, disabledReason, onSelect }) => (
+    .map(({ kind, label, title, needsWideBar, disabledReason, onSelect }) => (
       <Button
         key={label}
         variant="quiet"
+        className={needsWideBar ? 'needs-wide-bar' : undefined}
         title={title}
         singleClick={kind === 'Drop' || kind === 'Deliver'}
         disabledReason={disabledReason}

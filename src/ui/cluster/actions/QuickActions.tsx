@@ -157,7 +157,12 @@ function RestartButton({
   const hasMenu = choices.length > 1
   const trigger = (
     <ActionButton className="sequel" button={shown} disabledReason={button ? null : t('No server is down.')}>
-      {hasMenu ? t('Restart…') : undefined}
+      {hasMenu ? (
+        <>
+          {t('Restart')}
+          <ChevronDown aria-hidden="true" />
+        </>
+      ) : undefined}
     </ActionButton>
   )
   return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" />

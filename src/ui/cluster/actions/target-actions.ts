@@ -61,6 +61,7 @@ export function listMessageActions(run: Run, frame: Frame, { from, to, n, copy }
   ] as const
   const own = actions.map(([label, title, intervention]) => ({
     kind: intervention.kind,
+    needsWideBar: false,
     label,
     title,
     disabledReason: whyCannotActOnMessage(frame, message),
@@ -74,6 +75,7 @@ function createDropOthersAction(run: Run, frame: Frame, message: MessageId) {
   const isAlone = listSentWith(frame, message).length === 0
   return {
     kind: 'Drop' as const,
+    needsWideBar: true,
     label: t('Drop others'),
     title: t('Keep this message, and drop the others that were sent with it'),
     disabledReason:
