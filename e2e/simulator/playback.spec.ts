@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
 import {
   click,
   expectPaused,
@@ -31,6 +32,27 @@ const HEAL_MS = (SCENARIO.script.find(({ act }) => act.kind === 'Heal')?.at ?? I
 
 const repairMark = (page: Page): Locator =>
   page.getByRole('toolbar', { name: 'Episodes' }).getByRole('button', { name: /repair/ })
+
+test('the arrows play a repair one rule at a time, in rows that keep their places', async ({ page }) => {
+  await openPaused(page, createDeposedLeaderRun(), 1570)
+  const row = page.getByRole('row', { name: 'S1' })
+  const place = () => row.locator('.logs-cell').first().boundingBox()
+  const stages = [
+    ['ArrowRight', 'both have entry 1', 3],
+    ['ArrowRight', 'deletes it and all after it', 1],
+    ['ArrowRight', 'and catches up', 3],
+    ['ArrowLeft', 'deletes it and all after it', 1],
+  ] as const
+  const before = await place()
+  for (const [key, caption, length] of stages) {
+    await press(page, key)
+    await expect(page.locator('.live-caption-text')).toContainText(caption)
+    await expectPaused(page)
+    await expect(row.locator('.logs-cell')).toHaveCount(length)
+    expect(await place()).toEqual(before)
+  }
+  await expectNoAxeViolations(page, 'a deletion')
+})
 
 test('playback steps in both directions, and the timeline’s playhead is dragged', async ({ page }) => {
   const step = (name: string) => click(playbackControls(page).getByRole('button', { name }))

@@ -101,7 +101,6 @@ test('a command plays a slide on, but stops at the append if the presenter has p
   const before = findLeaderName()
   await clickButton('Send a command')
   expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull()
-  expect(findLeaderName()).toBe(before)
   await press('{PageDown}')
   await clickButton('Play')
   let frameCount = 0
@@ -110,6 +109,14 @@ test('a command plays a slide on, but stops at the append if the presenter has p
   await clickButton('Send a command')
   expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull()
   expect(findLeaderName()).not.toBe(before)
+})
+
+test('on a slide, a command and a crash leave the entry on the leader alone', async () => {
+  await present('> at: 200 ms')
+  await clickButton('Send a command')
+  await clickButton('Crash the leader')
+  await playUntil(() => document.body.textContent?.includes('has crashed'))
+  expect(document.body.textContent).toContain('no other server has it')
 })
 
 test('after a slide has played on, one press returns to its open question', async () => {

@@ -114,8 +114,8 @@ test('the speaker’s slide and answer follow the names, and the timer keeps run
     channel.send({
       scenario: scene,
       position: { at: millis(0), skip: null },
-      playback: 'pausedByLesson',
-      stepping: null,
+      playback: 'pausedBySlide',
+      step: null,
       debuggerTab: null,
       lessonState: { ...getLessonStore(run).getState(), lesson, index: 0 },
       nextLabel: 'Next',

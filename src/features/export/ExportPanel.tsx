@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { getFrameAfterStage } from '#engine/client/run/partial-frame.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -163,7 +164,13 @@ function usePausedState(run: Run): PausedState | null {
       const moment = player.getMoment()
       if (isCanceled || moment === null) return
       const defaultRange = getDefaultVideoRange(run.state.getState(), player.schedule, moment.now)
-      setState({ moment: { ...moment, frame: frame ?? moment.frame }, defaultRange })
+      setState({
+        moment: {
+          ...moment,
+          frame: frame === null ? moment.frame : getFrameAfterStage(frame, moment.position.stage),
+        },
+        defaultRange,
+      })
     }
     void load()
     return () => {

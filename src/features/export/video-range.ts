@@ -53,7 +53,7 @@ export function getDefaultVideoRange(
   now: number,
 ): VideoRange {
   const timeAfter = (videoMs: number) =>
-    schedule.pointAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).now
+    schedule.positionAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).at
   const steps = scenario.steps.map(({ at }) => at)
   const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...steps.filter((at) => at < now))
   if (from < timeAfter(-DEFAULT_VIDEO_MS / 8)) return { from, to: now, autoRate }
@@ -66,6 +66,6 @@ export function getEpisodeRange(
   { start, end }: Episode,
   schedule: PlaybackSchedule,
 ): Pick<VideoRange, 'from' | 'to'> {
-  const { now: from } = schedule.pointAt(schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
+  const { at: from } = schedule.positionAt(schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
   return { from, to: Math.max(end.at, from + 1) }
 }

@@ -1,5 +1,6 @@
 import { GIFEncoder } from 'gifenc'
 import type { Micros } from '#core/base/ids.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
@@ -49,7 +50,9 @@ export async function renderVideo(
     return frame
   }
   const layout = layOutExportImage(sections, await fetchFrame(to))
-  let frame = await fetchFrame(from)
+  // In a long run, this brings the records back to the start of the range.
+  await fetchFrame(from)
+  let previous: PlaybackMoment | undefined
   // Video codecs require even dimensions.
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
   canvas.width = 2 * Math.round((layout.width * scale) / 2)
@@ -63,9 +66,9 @@ export async function renderVideo(
     const count = Math.round(getVideoDurationSeconds(options, run.player.schedule) * frameRate)
     for (let i = 0; i < count; i++) {
       const viewingMs = getViewingTimeInVideo(options, run.player.schedule, i / frameRate)
-      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, frame)
+      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, previous)
       if (moment === null) throw new Error('the simulation does not answer')
-      frame = moment.frame
+      previous = moment
       await drawSvgOnCanvas(canvas, renderer.render(layout, moment))
       await encoder.addFrame(i)
       if (signal.aborted) return null

@@ -50,7 +50,7 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
   const replay = new TraceReplay(parseTraceLines(writer.lines))
   const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
   const records = new RunRecordsCache()
-  const schedule = new PlaybackSchedule(scenario.settings)
+  const schedule = new PlaybackSchedule(scenario)
   for (let eventCount = 1; eventCount <= replay.length; eventCount++) {
     const frame = session.frame({
       position: { kind: 'events', eventCount },
@@ -61,7 +61,7 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
     schedule.extend(records)
     if (!frame.lastEvent?.facts.some(({ kind }) => kind !== 'HeartbeatAccepted')) continue
     const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
-    yield createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
+    yield createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
   }
 }
 

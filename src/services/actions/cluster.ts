@@ -4,7 +4,6 @@ import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '#core/base
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import type { Message } from '#core/raft/model/messages.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -12,7 +11,6 @@ import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention, addInterventions } from './edit.ts'
-import { isActingAtInstant } from './send-command.ts'
 import { suggestCommand } from './suggestions.ts'
 
 /** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
@@ -26,25 +24,20 @@ export function crashOrRestartServer(run: Run, id: number): void {
 }
 
 /**
- * Crashes servers, as one undoable edit. If the user has paused at the instant at which one of them sends a command to
- * its followers, the crash comes before those messages leave, so they are dropped.
+ * Crashes servers, as one undoable edit. If playback shows that one of them has appended a command and not yet sent it,
+ * the crash comes before those messages leave, so they are dropped. A message that is drawn in flight still arrives.
  */
 export function crashServers(run: Run, ids: readonly ServerId[]): void {
-  run.withSettledFrame(({ inFlightMessages }) => {
-    const now = Math.floor(run.player.now)
-    const leaving = isActingAtInstant(run) ? inFlightMessages.filter(({ sentAt }) => sentAt === now) : []
-    const unsent = leaving.filter(
-      ({ message }) => ids.some((id) => id === message.from) && replicatesCommand(message),
-    )
+  run.withSettledFrame(({ inFlightMessages, eventCount }) => {
+    const isBeforeSending = run.player.getMoment()?.position.stage === 'append'
+    const leaving = isBeforeSending ? inFlightMessages.filter(({ cause }) => cause === eventCount - 1) : []
+    const unsent = leaving.filter(({ message }) => ids.some((id) => id === message.from))
     addInterventions(run, [
       ...unsent.map(({ name }) => ({ kind: 'Drop', message: name }) as const),
       ...ids.map((server) => ({ kind: 'Crash', server }) as const),
     ])
   })
 }
-
-const replicatesCommand = (message: Message): boolean =>
-  message.kind === 'AppendEntries' && message.entries.some(({ request }) => request !== null)
 
 /**
  * Drops the messages in flight that a server has sent, as if they had never left it, and crashes it unless it is

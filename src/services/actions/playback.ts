@@ -3,10 +3,15 @@ import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
-import { findEndOfHeartbeatRound, findNextRest, findPreviousRest } from '#engine/client/run/find-rest.ts'
+import {
+  findEndOfHeartbeatRound,
+  findNextRest,
+  findPreviousRest,
+  type Rest,
+} from '#engine/client/run/find-rest.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
-import type { RestPosition } from '#engine/client/schedule/playback-steps.ts'
+import type { PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
@@ -54,7 +59,7 @@ export function togglePlayback(run: Run): void {
  * Whether a run is playing, and if not, who stopped it. The user pauses to act at exactly that moment, whereas a slide
  * or a goal plays on after the next edit.
  */
-export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedByLesson'
+export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedBySlide' | 'pausedByGoal'
 
 /** Returns the playback status that the user sees. */
 export const getPlaybackStatus = (run: Run): PlaybackStatus =>
@@ -123,40 +128,42 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
     pausePlayback(run)
     await player.settled()
-    const from = { at: Math.floor(player.now), eventCount: state.getState().frame?.eventCount ?? 0 }
+    const from = { ...player.getMoment()?.position, at: Math.floor(player.now) }
     const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
     if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
-    const kind = rest === null ? 'heartbeats' : 'keyEvents'
-    const end = rest ?? { at: findEndOfHeartbeatRound(run, from), eventCount: Infinity }
+    const { kind, ...end } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
     if (direction === 1 && !prefersReducedMotion()) player.playStep(kind, end)
     else await player.jumpToRest(kind, end)
   })
 }
 
-/** Returns the nearer of two runs' rests. They share only the clock, so the compared run's is given by its time. */
+/**
+ * In *What if*, two runs play side by side. Returns the nearer of their rests. Their event counts are unrelated, so rests
+ * are compared by time.
+ */
 async function findAdjacentRest(
   { run, compared }: { run: Run; compared: Run | undefined },
-  from: RestPosition,
+  from: PlaybackPosition,
   direction: 1 | -1,
   isCancelled: IsCancelled,
-): Promise<RestPosition | null> {
+): Promise<Rest | null> {
   const find = direction === 1 ? findNextRest : findPreviousRest
   const own = await find(run, from, isCancelled)
-  const other =
-    compared &&
-    (await find(compared, { at: from.at, eventCount: direction === 1 ? Infinity : 0 }, isCancelled))
+  const other = compared && (await find(compared, { at: from.at }, isCancelled))
   return other && (own === null || direction * other.at < direction * own.at)
-    ? { at: other.at, eventCount: Infinity }
+    ? { kind: other.kind, at: other.at }
     : own
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
 export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
-  void enqueueStep(
-    run,
-    (eventCount) => void run.player.seek({ kind: 'events', eventCount: Math.max(0, eventCount + by) }),
-  )
+  void enqueueStep(run, (eventCount) => {
+    // From inside an event, the way forward leads to its end.
+    const isInside = run.player.seekTarget === null && run.player.getMoment()?.position.stage !== undefined
+    const target = isInside && by === 1 ? eventCount : eventCount + by
+    void run.player.seek({ kind: 'events', eventCount: Math.max(0, target) })
+  })
 }
 
 /** Moves the playhead by the given simulated time (µs). A negative value moves it backward. */

@@ -339,17 +339,17 @@ describe('while paused', () => {
         for (const id of [1, 2, 4, 5]) crashOrRestartServer(run, id)
       },
     ],
-  ])('a leader that is crashed by %s loses the entries that it has just appended', async (_, crash) => {
+  ])('a leader that is crashed by %s never sends the entry that it has just appended', async (_, crash) => {
     const { run, act, press, jump, logs } = await openWithLeader()
     pausePlayback(run)
-    await press('send', 'send')
+    await press('send')
     await act(() => crash(run))
     resumePlayback(run)
     await jump(1000)
-    expect(logs()).toEqual(['', '', 'x←1 y←2', '', ''])
+    expect(logs()).toEqual(['', '', 'x←1', '', ''])
     await press('send', 'restart')
     await jump(1000)
-    expect(logs()).toEqual(Array(5).fill('x←3'))
+    expect(logs()).toEqual(Array(5).fill('y←2'))
   })
 
   test('a later crash does not stop the messages', async () => {
@@ -371,7 +371,7 @@ describe('while paused', () => {
     const { playing, scenario } = run.state.getState()
     expect(playing).toBe(false)
     expect(scenario.script).toMatchObject(
-      ['Command', 'Deliver', 'Partition', 'Heal', 'Drop', 'Drop', 'Drop', 'Drop', 'Crash'].map((kind) => ({
+      ['Command', 'Deliver', 'Partition', 'Heal', 'Crash'].map((kind) => ({
         at: now,
         act: { kind },
       })),

@@ -95,7 +95,7 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
 
 function playOrOfferToPlay(run: Run): void {
   // A toast would cover the slide.
-  if (isPresenting() || getPlaybackStatus(run) === 'pausedByLesson') return resumePlayback(run)
+  if (isPresenting() || getPlaybackStatus(run) !== 'pausedByUser') return resumePlayback(run)
   showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
     label: t('Play'),
     run: () => resumePlayback(run),
@@ -127,6 +127,8 @@ interface WaitingActions {
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
 export const getWaitingActionsStore = memoizePerRun((run) => {
   const store = createStore<WaitingActions>(() => ({ actions: [], since: 0 }))
+  // An action must not wait any longer because the cluster's work is being explained.
+  run.player.skipStagesWhile(() => store.getState().actions.length > 0)
   run.state.subscribe((state, before) => {
     const { actions, since } = store.getState()
     if (actions.length === 0) return

@@ -49,7 +49,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
 /** Returns the position at which the marks of an episode that ends at `end` have faded, or the next episode is due. */
 function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const { schedule } = run.player
-  const settledAt = schedule.pointAt(schedule.viewingTimeOfEvent(end) + SETTLE_MS).now
+  const settledAt = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS).at
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const at = Math.floor(Math.min(settledAt, (next?.start.at ?? Infinity) - 1)) as Micros
   return at > end.at ? { kind: 'time', at } : { kind: 'events', eventCount: end.event + 1 }

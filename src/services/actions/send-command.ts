@@ -30,11 +30,11 @@ export function sendCommand(run: Run, server: ServerId | null, command?: KeyValu
 }
 
 /**
- * Whether the user has paused to do several things at one instant. In the lesson editor and in a comparison, which keep
+ * Whether the user acts from a pause, their own or a slide's. In the lesson editor and in a comparison, which keep
  * the rest of the script, a pause only says where an intervention goes.
  */
-export const isActingAtInstant = (run: Run): boolean =>
-  getPlaybackStatus(run) === 'pausedByUser' && !run.keepsLaterInterventions
+const isActingAtInstant = (run: Run): boolean =>
+  ['pausedByUser', 'pausedBySlide'].includes(getPlaybackStatus(run)) && !run.keepsLaterInterventions
 
 /**
  * Names the request that the client is about to send to `server`, after those that it must not overtake. Returns none

@@ -43,6 +43,7 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
   frozenRun.state.setState({ frame, playing: false })
   frozenRun.player.now = player.now
+  frozenRun.player.skipStagesWhile(() => true)
   if (step !== null) attachStep(frozenRun, step)
   return frozenRun
 }

@@ -16,7 +16,7 @@ import { type StoredPosition, toRunPosition } from '#core/simulation/history/pos
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
+import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 import { findTransitionStart, getTransitionLimits } from './scene-transition.ts'
 
@@ -105,11 +105,19 @@ export const getLessonStore = memoizePerRun((run) => {
     // The list of edit operations is replaced whenever a scenario is opened or edited.
     if (state.operations !== before.operations) onScenarioChange(run, state, before)
   })
-  setPausedStatusSource(run, () =>
-    isPausedByLesson(run, run.state.getState().scenario) ? 'pausedByLesson' : 'pausedByUser',
-  )
+  setPausedStatusSource(run, (): PlaybackStatus => {
+    if (!isPausedByLesson(run, run.state.getState().scenario)) return 'pausedByUser'
+    return getLessonStore(run).getState().attempt === null ? 'pausedBySlide' : 'pausedByGoal'
+  })
+  run.player.skipStagesWhile(() => isPacedByLesson(run))
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
+
+/** Whether a lesson is showing one of its steps, or playing to the next. Its own text then explains the run. */
+function isPacedByLesson(run: Run): boolean {
+  const state = getLessonStore(run).getState()
+  return state.isAnimating || isAtStep(run, state)
+}
 
 /** Decides what becomes of the lesson when its run's scenario is edited or replaced. */
 function onScenarioChange(run: Run, state: RunState, before: RunState): void {
@@ -251,7 +259,7 @@ export function returnToStep(run: Run): Promise<void> {
 
 /** Whether playback is paused exactly at the current step. That always holds for one that idles or has no cluster. */
 export function isAtStep(run: Run, state: LessonState): boolean {
-  const { frame, playing } = run.state.getState()
+  const { frame, playing, stepping } = run.state.getState()
   const { now } = run.player
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
@@ -260,7 +268,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   const { at, skip, question } = step
   // The server's own decision plays as part of the answer.
   if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
-  if (playing) return false
+  if (playing || stepping !== null) return false
   // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
   return now === at && (skip === null || (frame.at === at ? frame.eventCountNow : 0) === skip)

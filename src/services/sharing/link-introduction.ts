@@ -32,7 +32,7 @@ export function findLeadInEpisode(run: Run): Episode | undefined {
   // The repairs of several followers, say, are separate episodes that belong together.
   let { start } = latest
   for (const { kind, start: earlierStart, end } of begun.reverse()) {
-    const gapMs = schedule.viewingTimeOfEvent(start) - schedule.viewingTimeOfEvent(end)
+    const gapMs = schedule.viewingTimeOfEvent(start) - schedule.viewingTimeOfLastStage(end)
     if (kind === latest.kind && gapMs < LEAD_IN_MS.min) start = earlierStart
   }
   return { ...latest, start }
@@ -52,7 +52,7 @@ export function chooseLeadIn(run: Run): Micros {
   const earliestMs = Math.min(nowMs, toMs) - LEAD_IN_MS.max
   const startMs = Math.min(nowMs - LEAD_IN_MS.min, Math.max(earliestMs, fromMs - LEAD_IN_MS.margin))
   // One microsecond earlier, so that an event at which playback holds there is still to come.
-  const startAt = Math.max(0, Math.floor(player.schedule.pointAt(Math.max(0, startMs)).now) - 1)
+  const startAt = Math.max(0, Math.floor(player.schedule.positionAt(Math.max(0, startMs)).at) - 1)
   return Math.max(0, Math.floor(player.now) - startAt) as Micros
 }
 

@@ -1,11 +1,12 @@
 // Checks that wherever the step buttons rest, the picture is about what the caption is about.
 
 import { range } from 'd3-array'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { crash, ELECT_S1, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { isRepairStage } from '#engine/client/schedule/stages.ts'
 import { listToldFacts } from './caption/caption-subject.ts'
 import { createRandomRun } from './caption/testing/fault-runs.ts'
 import type { LogsScene } from './logs/scene/logs-scene.ts'
@@ -13,6 +14,8 @@ import { ALL_LIBRARY_IDS, buildRunScene, libraryRun, type NamedRun } from './log
 import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
 import { listCards } from './ring/scene/decision-cards.ts'
 import { buildRingScene, type RingScene } from './ring/scene/ring-scene.ts'
+import { NO_SUBJECT } from './scene/subject.ts'
+import { createDeposedLeaderRun } from './testing/deposed-leader.ts'
 import { stepToRests } from './testing/resting-pictures.ts'
 
 const RESTS = 30
@@ -56,6 +59,55 @@ test.for(RUNS)('the rests of $name show what their captions tell', { tags: 'size
     expect.soft(findProblemsAtRest(logs, subject), where).toEqual([])
   }
 })
+
+describe.for([3, 5, 9])('the stages of a repair among %i servers', (servers) => {
+  const run = { name: 'a deposed leader', scenario: createDeposedLeaderRun(servers) }
+  const listRests = () =>
+    [...stepToRests(run.scenario, 60)].filter(({ caption: { stage } }) => stage && isRepairStage(stage))
+
+  test('each have one mark, and keep the rows in place on any screen', { tags: 'slow' }, () => {
+    const rests = listRests()
+    for (const pane of [
+      { width: 745, height: 420 },
+      { width: 390, height: 250 },
+      { width: 676, height: 490, minFontSize: 20 },
+    ]) {
+      const scenes = rests.map(({ moment, subject }) =>
+        buildRunScene(run, moment, { ...pane, subject, isAtRest: true }),
+      )
+      expect(scenes.flatMap((scene) => findProblemsAtRest(scene, NO_SUBJECT))).toEqual([])
+      expect(scenes.flatMap(({ tallies }) => tallies)).toEqual([])
+      const places = scenes.map(({ rows }) => rows.map(({ nameBox }) => nameBox))
+      expect(places).toEqual(places.map(() => places[0]))
+      expect(scenes.map(listMarks)).toEqual([
+        ['mismatch', 'mismatch'],
+        ['next'],
+        ['match', 'match'],
+        ['erased', 'erased'],
+        ['highlighted', 'highlighted'],
+        [],
+      ])
+    }
+  })
+
+  test('label no message on the ring but their own', { tags: 'slow' }, () => {
+    const labeled = listRests().map(({ moment, subject }) =>
+      buildRingScene(moment, { ...RING, subject, isAtRest: true })
+        .messages.filter(({ label }) => label !== null)
+        .map(({ flight }) => flight.message.from),
+    )
+    expect(labeled).toEqual([[1], [3], [], [], [], [1]])
+  })
+})
+
+/** Lists the outlines, struck entries and nextIndex markers in a picture. */
+function listMarks({ stageMarks, rows }: LogsScene): string[] {
+  const styles = stageMarks.flatMap((shape) =>
+    'look' in shape ? shape.look : 'style' in shape ? (shape.style ?? []) : [],
+  )
+  const outlines = rows.flatMap(({ cells }) => cells.flatMap(({ outline }) => outline ?? []))
+  return [...styles.filter((style) => ['mismatch', 'match', 'next', 'erased'].includes(style)), ...outlines]
+}
 
 test('the messages that a caption is about get their labels first', () => {
   const { moment, caption, subject } =
@@ -118,12 +170,13 @@ function checkTally(
 
 /** A headline about a follower's log is not shown with the repair of another. */
 function checkRepair(
-  { followed }: LogsScene,
+  { followed, stageMarks }: LogsScene,
   { fact }: FactRecord,
   told: readonly FactRecord[],
   where: string,
 ) {
   const isRefusal = fact.kind === 'AppendRefused' && fact.why.kind === 'TermDiffers'
+  if (fact.kind === 'CommitHeld' || fact.kind === 'Committed') expect.soft(stageMarks, where).toEqual([])
   if (!isRefusal && fact.kind !== 'EntriesErased' && fact.kind !== 'EntriesAppended') return
   const servers = told.flatMap(({ fact }) => ('server' in fact ? fact.server : []))
   if (followed !== null) expect.soft(servers, where).toContain(followed)

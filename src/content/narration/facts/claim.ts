@@ -33,6 +33,7 @@ import {
 import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
 import { formatSiteLatency } from '../sites.ts'
 import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
+import { STAGE_MESSAGES, type StageClaimId } from './stage-claims.ts'
 import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
 /** One sentence of a caption, before it is translated. */
@@ -45,7 +46,7 @@ export interface Claim {
 }
 
 /** Each kind of ID has a table of oracles, whose type requires one for every ID. */
-export type ClaimId = EventClaimId | ReportClaimId | StateClaimId | OpeningClaimId
+export type ClaimId = EventClaimId | ReportClaimId | StageClaimId | StateClaimId | OpeningClaimId
 
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
@@ -66,6 +67,13 @@ export const claim = (
 export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim => ({
   id,
   message: STATE_MESSAGES[id],
+  values,
+})
+
+/** Returns a sentence about a stage of a command or a repair. `values` are as for `stateClaim`. */
+export const stageClaim = (id: StageClaimId, values: ClaimValues): Claim => ({
+  id,
+  message: STAGE_MESSAGES[id],
   values,
 })
 
@@ -144,6 +152,16 @@ const VALUE_FORMATS = {
   rate: formatClockRate,
   entries: ({ first, last }: { first: number; last: number }) =>
     formatEntryRange(first as LogIndex, last as LogIndex),
+  contents: ({
+    first,
+    last,
+    commands,
+  }: {
+    first: number
+    last: number
+    commands: readonly ClientCommand[]
+  }) =>
+    commands.length > 0 ? formatCommandList(commands) : formatEntryRange(first as LogIndex, last as LogIndex),
   log: (count: number) =>
     count === 0
       ? t('an empty log')

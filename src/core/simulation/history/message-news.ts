@@ -2,6 +2,7 @@
 
 import { logIndex } from '../../base/ids.ts'
 import { lastIndex, lastTerm, termAt } from '../../raft/model/log.ts'
+import { indexOfLastNewEntry } from '../../raft/model/messages.ts'
 import { isInFirstReadRound } from '../../raft/model/read-round.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { World } from '../world.ts'
@@ -9,10 +10,12 @@ import { type MessageRecord, toMessageRecord } from './records.ts'
 
 /** Summarizes a message that is being sent, including whether it is news and how much it has to repair. */
 export function recordMessage(flight: InFlightMessage, world: World): MessageRecord {
-  if (!isNews(flight, world)) return toMessageRecord(flight, false)
-  const record = toMessageRecord(flight, true)
+  const record = toMessageRecord(flight, isNews(flight, world))
   const repairSize = measureRepair(flight, world)
-  return repairSize === 0 ? record : { ...record, repairSize }
+  const { message } = flight
+  const entries = message.kind === 'AppendEntries' &&
+    message.entries.length > 0 && { first: message.prevLogIndex + 1, last: indexOfLastNewEntry(message) }
+  return Object.assign(record, repairSize > 0 && { repairSize }, entries && { entries })
 }
 
 /**
@@ -53,14 +56,27 @@ function confirmsRead({ message }: InFlightMessage, { hosts }: World): boolean {
   return leader.reads.some((read) => isInFirstReadRound(read, message.rpcId, leader.peers.length))
 }
 
-/** Returns the `repairSize` of an AppendEntries that is about to fail the consistency check (§5.3), or else 0. */
+/**
+ * Returns the `repairSize` of an AppendEntries that is about to fail the consistency check, delete entries or bring
+ * entries that its recipient has missed (§5.3), or else 0.
+ */
 function measureRepair({ message }: InFlightMessage, { hosts }: World): number {
   if (message.kind !== 'AppendEntries') return 0
-  const [leader, follower] = [hosts[message.from - 1]?.server.log, hosts[message.to - 1]?.server.log]
-  if (leader === undefined || follower === undefined) return 0
+  const [sender, recipient] = [hosts[message.from - 1], hosts[message.to - 1]]
+  if (sender === undefined || !recipient?.up || recipient.paused) return 0
+  if (message.term < recipient.server.currentTerm) return 0
+  const [leader, follower] = [sender.server.log, recipient.server.log]
+  const { prevLogIndex, entries, term } = message
   const compacted = Math.max(leader.base, follower.base)
-  let common = Math.min(message.prevLogIndex, leader.length, follower.length)
+  let common = Math.min(prevLogIndex + entries.length, leader.length, follower.length)
   while (common > compacted && termAt(leader, logIndex(common)) !== termAt(follower, logIndex(common)))
     common--
-  return common === message.prevLogIndex ? 0 : 2 * (follower.length - common) + leader.length - common
+  const firstNew = entries[common - prevLogIndex]
+  const missed = recipient.missed[message.from]
+  const missedUpTo = missed?.term === term ? missed.upTo : 0
+  const isRepair =
+    common < prevLogIndex ||
+    (firstNew !== undefined &&
+      (firstNew.term < term || firstNew.index <= Math.max(follower.length, missedUpTo)))
+  return isRepair ? 2 * (follower.length - common) + leader.length - common : 0
 }

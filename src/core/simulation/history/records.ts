@@ -106,10 +106,12 @@ export interface MessageRecord extends MessageOutcome {
   /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
   readonly newsTransitTime?: number
   /**
-   * Set for an AppendEntries that did not match its recipient's log when it was sent: the number of entries that the
+   * Set for an AppendEntries whose running recipient needed repair when it was sent: the number of entries that the
    * recipient lacked, plus twice the number that it had to erase.
    */
   readonly repairSize?: number
+  /** The indexes of the entries that a simulated AppendEntries was sent with, if any. */
+  readonly entries?: { readonly first: number; readonly last: number }
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number

@@ -1,11 +1,13 @@
 // Finds where the step buttons lead, simulating no further than it takes to know.
 
-import { greatest, least } from 'd3-array'
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import { type Frame, SMALLEST_LOG_WINDOW } from '../../protocol/protocol.ts'
-import type { RestPosition } from '../schedule/playback-steps.ts'
+import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
+import { comparePositions, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
 import type { Run } from './run.ts'
+import type { StepKind } from './state.ts'
+import { listStuckStates } from './stuck-states.ts'
 
 /**
  * If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle.
@@ -15,16 +17,17 @@ const IDLE_TIMEOUTS = { usual: 10, patient: 40 } as const
 /** Where heartbeats are very frequent, the search gives up after this many rounds, so that a press is answered at once. */
 const MAX_IDLE_HEARTBEATS = 1000
 
-/** Orders positions of one run. Between two events, `at` is later than the time of the first. */
-const comparePositions = (a: RestPosition, b: RestPosition): number =>
-  a.at - b.at || a.eventCount - b.eventCount
+/** Where a step ends, and what it shows there. */
+export interface Rest extends PlaybackPosition {
+  readonly kind: StepKind
+}
 
 /** Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or cancellation. */
 export async function findNextRest(
   run: Run,
-  from: RestPosition,
+  from: PlaybackPosition,
   isCancelled: () => boolean,
-): Promise<RestPosition | null> {
+): Promise<Rest | null> {
   const { frame } = run.state.getState()
   if (frame === null) return null
   const { electionTimeoutMax, latencyMax } = frame.settings
@@ -33,16 +36,14 @@ export async function findNextRest(
   for (let at = from.at + Math.max(1, latencyMax); ; ) {
     const ahead = await fetchFrame(run, at, isCancelled)
     if (ahead === null) return null
-    const rest = least(
-      listRests(run, ahead).filter((other) => comparePositions(other, from) > 0),
-      comparePositions,
-    )
+    const later = listPossibleRests(run, ahead).filter((other) => comparePositions(other, from) > 0)
+    const rest = await findFirstRest(run, later, isCancelled)
     if (rest === undefined) {
       if (at >= idleAt || ahead.end !== null) return null
       at = Math.min(idleAt, at + (at - from.at))
     } else {
       // The steps may be known further ahead, but only a frame tells of the violations before it.
-      if (ahead.end !== null || (rest.at <= at && run.player.schedule.isRestFinal(rest, at))) return rest
+      if (ahead.end !== null || (rest.at <= at && run.player.planSteps().isRestFinal(rest, at))) return rest
       at = Math.max(at, rest.at) + electionTimeoutMax
     }
   }
@@ -52,7 +53,7 @@ const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<F
   run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
 
 /** Returns the time at which a search for the next key event gives up, in µs. */
-function findIdleTime({ state, records }: Run, frame: Frame, from: RestPosition): number {
+function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosition): number {
   const { electionTimeoutMax, heartbeatInterval } = frame.settings
   const timeouts = IDLE_TIMEOUTS[canMissHeartbeats(frame) || isAnyoneWaiting(frame) ? 'patient' : 'usual']
   const affordable = Math.max(MAX_IDLE_HEARTBEATS * heartbeatInterval, 2 * electionTimeoutMax)
@@ -74,45 +75,99 @@ const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
 /** Returns the last rest before a position, or else the start of the run. */
 export async function findPreviousRest(
   run: Run,
-  from: RestPosition,
+  from: PlaybackPosition,
   isCancelled: () => boolean,
-): Promise<RestPosition> {
+): Promise<Rest> {
   // In the middle of a round of votes, the latest one looks like a rest until the others are known.
   const { frame, scenario } = run.state.getState()
   await run.simulateTo(micros(from.at + (frame ?? scenario).settings.electionTimeoutMax), isCancelled)
-  const find = (known: Frame | null) =>
-    known &&
-    greatest(
-      listRests(run, known).filter((rest) => comparePositions(rest, from) < 0),
-      comparePositions,
-    )
-  return find(frame) ?? find(await fetchEarlierRecords(run, from)) ?? { at: 0, eventCount: 0 }
+  const find = (known: Frame | null) => {
+    const earlier = known && listPossibleRests(run, known).filter((rest) => comparePositions(rest, from) < 0)
+    return earlier && findFirstRest(run, earlier.reverse(), isCancelled)
+  }
+  return (
+    (await find(frame)) ??
+    (await find(await fetchEarlierRecords(run))) ?? { kind: 'keyEvents', at: 0, eventCount: 0 }
+  )
 }
 
 /** The page has only the recent records of a long run. This fetches those around the last notable event before them. */
-async function fetchEarlierRecords(run: Run, from: RestPosition): Promise<Frame | null> {
-  const found = await run.request({ kind: 'find', what: 'notable', from: from.eventCount, direction: -1 })
+async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
+  const from = run.state.getState().frame?.eventCount ?? 0
+  const found = await run.request({ kind: 'find', what: 'notable', from, direction: -1 })
   const eventCount = found?.eventCount
   return typeof eventCount === 'number'
     ? run.frameAt({ kind: 'events', eventCount }, SMALLEST_LOG_WINDOW)
     : null
 }
 
-/** Lists the rests of the known steps, and where ordinary playback stops up to `frame`: at violations and at the end. */
-function listRests({ player, records }: Run, frame: Frame): RestPosition[] {
+/** Returns the first of some possible rests at which a step does stop. */
+async function findFirstRest(
+  run: Run,
+  rests: readonly Rest[],
+  isCancelled: () => boolean,
+): Promise<Rest | undefined> {
+  for (const rest of rests)
+    if (rest.kind !== 'stuck' || (await isNewlyStuck(run, rest, isCancelled))) return rest
+  return undefined
+}
+
+/** Whether the cluster is stuck at a quiet position in a way that it was not at the quiet position before. */
+async function isNewlyStuck(
+  run: Run,
+  position: PlaybackPosition,
+  isCancelled: () => boolean,
+): Promise<boolean> {
+  const listStatesAt = async (quiet: PlaybackPosition | undefined) => {
+    const frame = quiet && (await run.frameAt(toSeekPosition(quiet), SMALLEST_LOG_WINDOW, isCancelled))
+    return frame?.end === null ? listStuckStates(frame) : []
+  }
+  const states = await listStatesAt(position)
+  if (states.length === 0) return false
+  const before = await listStatesAt(listQuietPositions(run).findLast(({ at }) => at < position.at))
+  return states.some((state) => !before.includes(state))
+}
+
+/** Lists where the news of a step has arrived before the next step begins. Nothing is predicted of other programs. */
+function listQuietPositions(run: Run): Rest[] {
+  if (run.isRecorded || run.hasProgram) return []
+  const steps = listSteps(run)
+  return steps.flatMap(({ quietAt: at }, i) => {
+    // An action that the user took at this rest has the same time, and comes after it.
+    const next = steps[i + 1]
+    return at === null ? [] : { kind: 'stuck', at, eventCount: next?.at === at ? next.event : undefined }
+  })
+}
+
+/** Lists the steps whose records the page still has. */
+const listSteps = ({ player, records }: Run): KeyEventGroup[] =>
+  player.planSteps().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
+
+/**
+ * Lists, in order, the rests of the known steps, the quiet positions between them, and where ordinary playback stops up
+ * to `frame`: at violations and at the end.
+ */
+function listPossibleRests(run: Run, frame: Frame): Rest[] {
+  const { records } = run
   const violations = frame.safety.pauseEvents.flatMap((event) => {
     const record = records.facts[records.factsUpTo(event + 1) - 1]
     return record?.event === event ? { at: record.at, eventCount: event + 1 } : []
   })
   const end = frame.end === null ? [] : [{ at: frame.at, eventCount: frame.eventCount }]
-  return [...player.schedule.steps.map(({ rest }) => rest), ...violations, ...end]
+  const positions = [...listSteps(run).map(({ rest }) => rest), ...violations, ...end]
+  return [
+    ...positions.map((position): Rest => ({ ...position, kind: 'keyEvents' })),
+    ...listQuietPositions(run),
+  ]
+    .filter(({ at }) => at <= (frame.end?.at ?? Infinity))
+    .sort(comparePositions)
 }
 
 /** Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated that far. */
-export function findEndOfHeartbeatRound({ records, state }: Run, from: RestPosition): number {
+export function findEndOfHeartbeatRound({ records, state }: Run, from: PlaybackPosition): number {
   const { frame, scenario } = state.getState()
   const heartbeat = records.messages.find(
-    ({ kind, event }) => event >= from.eventCount && kind === 'AppendEntries',
+    ({ kind, event }) => event >= (frame?.eventCount ?? 0) && kind === 'AppendEntries',
   )
   const { heartbeatInterval } = (frame ?? scenario).settings
   const startsAt = Math.min(heartbeat?.sentAt ?? Infinity, from.at + heartbeatInterval)

@@ -1,12 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla'
-import { micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { RunPosition, StoredPosition } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
-import type { RestPosition } from '../schedule/playback-steps.ts'
-import type { PlaybackSchedule } from '../schedule/schedule.ts'
-import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
+import { isFrameAt, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
+import type { Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
@@ -15,7 +13,7 @@ import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
 import type { RunState, StepKind } from './state.ts'
-import { stepViewingTime, ViewingClock } from './viewing-clock.ts'
+import { stepViewingTime, ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /**
  * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
@@ -27,6 +25,8 @@ export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number
 
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
+  readonly isRecorded: boolean
+  readonly hasProgram: boolean
   afterQueuedActions(action: () => void): void
   frameAt(position: RunPosition, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
 }
@@ -55,15 +55,14 @@ type PlayerMode =
   /** A step heads for its rest at `end`, at most `rate` times as fast as usual where there is something to see. */
   | {
       readonly kind: 'stepping'
-      readonly destination: Destination
-      readonly end: RestPosition
+      readonly end: PlaybackPosition
       readonly rate: number
     }
   /** Another run's clock sets the time, even while paused, and handles all seeks. */
   | { readonly kind: 'following'; readonly follower: SharedClockFollower }
 
-/** The least real time that a step takes at Auto speed, which rushes through heartbeats and repetition. */
-const MIN_STEP_MS: Readonly<Record<StepKind, number>> = { keyEvents: 1000, heartbeats: 2500 }
+/** The least real time that a step through a round of heartbeats takes. Auto speed rushes through them. */
+const MIN_HEARTBEAT_STEP_MS = 2500
 const WATCHDOG_INTERVAL_MS = 500
 /** The real time that a message would take to cross its link while the user points at it. */
 const POINTED_CROSSING_MS = 10_000
@@ -82,12 +81,18 @@ export class Player {
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
   private readonly run: PlayerHost
+  private readonly wholeEventConditions: (() => boolean)[] = []
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
     this.run = run
-    this.clock = new ViewingClock(state, records)
+    this.clock = new ViewingClock(state, records, {
+      // In a trace or a learner's program, the order of the rules within an event is unknown. Two compared runs
+      // share only the time, so they would differ if one of them stopped inside an event.
+      hasStages: () => !run.isRecorded && !run.hasProgram && this.companion === null && !this.isFollowing(),
+      choosePacing: () => this.choosePacing(),
+    })
     this.state = state
     this.records = records
     this.playhead = new Playhead({
@@ -99,6 +104,7 @@ export class Player {
         canPlayPastEnd: () => this.canPlayPastEnd(),
         isOrdinary: () => this.mode.kind === 'ordinary',
         pauseAfterTransition: (frame) => this.pauseAfterTransition(frame),
+        onLoad: (frame) => this.restAfterAppend(frame),
       },
     })
     state.subscribe(({ playing }, before) => {
@@ -197,20 +203,53 @@ export class Player {
     return this.companion !== null && this.companion.state.getState().frame?.end == null
   }
 
-  /** The mapping between viewing time and positions, as far as the run has been simulated. Do not keep it. */
+  /** The schedule of Auto speed, as far as the run has been simulated. The seek bar and videos go by it. Do not keep it. */
   get schedule(): PlaybackSchedule {
+    return this.clock.getSchedule('auto')
+  }
+
+  /** The schedule that the picture and the caption go by at present. Do not keep it. */
+  get currentSchedule(): PlaybackSchedule {
     return this.clock.schedule
   }
 
-  /** Returns the displayed viewing time in milliseconds. */
-  getViewingTime(): number {
+  /** Returns the schedule of the step buttons, which from now on follows the server that is selected. Do not keep it. */
+  planSteps(): PlaybackSchedule {
+    const { selection } = this.state.getState()
+    this.clock.followServer(selection?.kind === 'server' ? selection.server : null)
+    return this.clock.getSchedule('steps')
+  }
+
+  /** Makes playback show whole events instead of their stages while a condition holds, unless the user is stepping. */
+  skipStagesWhile(condition: () => boolean): void {
+    this.wholeEventConditions.push(condition)
+  }
+
+  private skipsStages(): boolean {
+    return this.wholeEventConditions.some((holds) => holds())
+  }
+
+  private choosePacing(): Pacing {
+    const { stepping, playing, frame } = this.state.getState()
+    if (stepping !== null) return 'steps'
+    const isAtSingleEvent = !playing && this.clock.displayed === null && this.now === frame?.at
+    return isAtSingleEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
+  }
+
+  /** Returns the displayed viewing time in milliseconds, by default in the schedule of Auto speed. */
+  getViewingTime(schedule = this.schedule): number {
     const { frame } = this.state.getState()
-    return frame === null ? 0 : this.clock.getTime(frame, this.now)
+    return frame === null ? 0 : this.clock.getTime(frame, this.now, schedule)
+  }
+
+  /** The displayed viewing time in the current schedule. */
+  private get currentMs(): number {
+    return this.getViewingTime(this.currentSchedule)
   }
 
   /** Skips the rest of the displayed transition. Call it when pausing to show the result of an event. */
   finishTransition(): void {
-    this.clock.displayedMs = null
+    this.clock.displayed = null
     requestRedraw()
   }
 
@@ -220,10 +259,11 @@ export class Player {
   }
 
   /** Like `seek`, but to a viewing time in milliseconds. Inside a hold, it shows the partial transition. */
-  seekToViewingTime(viewingMs: number): Promise<void> {
+  seekToViewingTime(viewingMs: number, pacing: Pacing = 'auto'): Promise<void> {
     return this.queueSeek(() => {
       const ms = Math.max(0, viewingMs)
-      return this.requestPosition(toSeekPosition(this.schedule.pointAt(ms)), ms)
+      const schedule = this.clock.getSchedule(pacing)
+      return this.requestPosition(toSeekPosition(schedule.positionAt(ms)), { schedule, ms })
     })
   }
 
@@ -237,9 +277,9 @@ export class Player {
     )
   }
 
-  private requestPosition(position: RunPosition, viewingMs: number | null = null): Promise<void> {
+  private requestPosition(position: RunPosition, time?: ViewingTime): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.seek(position)
-    return this.playhead.requestPosition(position, viewingMs)
+    return this.playhead.requestPosition(position, time)
   }
 
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
@@ -268,25 +308,50 @@ export class Player {
    * Plays one step, and pauses at `end`, up to which the run must have been simulated. A pause, a seek or an edit on
    * the way ends the step, and leaves the run paused.
    */
-  playStep(kind: StepKind, end: RestPosition): void {
-    this.dropDestination()
-    const position = toPosition(end)
-    const rate = Math.min(1, this.measureTimeUntil(end) / MIN_STEP_MS[kind])
-    this.mode = {
-      kind: 'stepping',
-      destination: { position, playsOn: false, resolve: () => undefined },
-      end,
-      rate,
-    }
+  playStep(kind: StepKind, end: PlaybackPosition): void {
+    this.dropPlayTo()
+    const schedule = this.clock.getSchedule('steps')
+    const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
+    const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_STEP_MS) : 1
+    this.mode = { kind: 'stepping', end, rate }
     this.state.setState({ playing: true, stepping: kind })
   }
 
   /** Pauses at the rest of a step without playing it. Resolves when that is displayed. */
-  jumpToRest(kind: StepKind, rest: RestPosition): Promise<void> {
-    return this.queueSeek(() => {
-      this.state.setState({ playing: false, stepping: kind })
-      return this.requestPosition(toPosition(rest))
-    })
+  jumpToRest(kind: StepKind, rest: PlaybackPosition): Promise<void> {
+    return new Promise((resolve) => this.run.afterQueuedActions(() => resolve(this.restAt(kind, rest))))
+  }
+
+  private restAt(kind: StepKind, rest: PlaybackPosition): Promise<void> {
+    this.dropPlayTo()
+    if (this.mode.kind === 'stepping') this.mode = { kind: 'ordinary' }
+    this.companion?.finishTransition()
+    this.state.setState({ playing: false, stepping: kind })
+    // The frame alone tells neither a stage nor a time between two events, but the viewing time does.
+    const schedule = this.currentSchedule
+    const ms = schedule.viewingTimeOf(rest)
+    const isScheduled =
+      rest.eventCount !== undefined && schedule.positionAt(ms).eventCount === rest.eventCount
+    return this.requestPosition(toSeekPosition(rest), isScheduled ? { schedule, ms } : undefined)
+  }
+
+  /** A paused user who hands a command to a leader gets to act after it has appended the entry, and before it sends it. */
+  private restAfterAppend(frame: Frame): void {
+    const { at, eventCount, lastEvent } = frame
+    const isHandedOver =
+      lastEvent?.what?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
+    if (
+      !isHandedOver ||
+      this.now !== at ||
+      this.state.getState().playing ||
+      this.isFollowing() ||
+      this.skipsStages()
+    )
+      return
+    const schedule = this.planSteps()
+    this.clock.displayed = { schedule, ms: schedule.viewingTimeOf({ at, eventCount, stage: 'append' }) }
+    this.state.setState({ stepping: 'keyEvents' })
+    this.playhead.publishStage()
   }
 
   private stopStepping(): void {
@@ -305,20 +370,20 @@ export class Player {
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
     const end = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
-    const endMs = this.schedule.viewingTimeOf(end)
-    if (endMs - this.getViewingTime() > maxMs * maxSpeedup) {
+    const endMs = this.currentSchedule.viewingTimeOf(end)
+    if (endMs - this.currentMs > maxMs * maxSpeedup) {
       await this.playhead.requestPosition(this.findLateStart(endMs - maxMs * maxSpeedup, endMs - maxMs / 2))
       if (isDropped()) return
     }
-    const speedup = Math.max(1, (endMs - this.getViewingTime()) / maxMs)
+    const speedup = Math.max(1, (endMs - this.currentMs) / maxMs)
     this.mode = { kind: 'approaching', destination, end, speedup }
   }
 
   /** Returns where to start between two viewing times: just before an intervention if there is one, or else at the first. */
   private findLateStart(earliestMs: number, latestMs: number): RunPosition {
-    const earliest = this.schedule.pointAt(earliestMs)
-    const latest = this.schedule.pointAt(latestMs)
-    const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.now && at <= latest.now)
+    const earliest = this.currentSchedule.positionAt(earliestMs)
+    const latest = this.currentSchedule.positionAt(latestMs)
+    const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.at && at <= latest.at)
     return item === undefined ? toSeekPosition(earliest) : { kind: 'time', at: item.at, eventCountAtTime: 0 }
   }
 
@@ -334,6 +399,8 @@ export class Player {
 
   /** Ends `playTo` or a step now, if one is under way: pauses at its position or, with `playsOn`, plays on from here. */
   jumpToDestination(): void {
+    const { stepping } = this.state.getState()
+    if (this.mode.kind === 'stepping' && stepping !== null) return void this.restAt(stepping, this.mode.end)
     const destination = this.getDestination()
     if (destination === null) return
     if (destination.playsOn) return this.dropDestination()
@@ -346,6 +413,10 @@ export class Player {
   /** Ends `playTo` or a step, if one is under way, without moving. */
   private dropDestination(): void {
     this.stopStepping()
+    this.dropPlayTo()
+  }
+
+  private dropPlayTo(): void {
     const destination = this.getDestination()
     if (destination === null) return
     this.mode = { kind: 'ordinary' }
@@ -396,6 +467,7 @@ export class Player {
       requestRedraw()
       if (this.playhead.isSettledAt(frame)) this.advance(frame, elapsedMs)
     }
+    this.playhead.publishStage()
     for (const listener of this.listeners)
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
   }
@@ -409,7 +481,7 @@ export class Player {
       this.approach(
         frame,
         elapsedMs * mode.speedup,
-        this.schedule.viewingTimeOf(mode.end) - this.getViewingTime(),
+        this.currentSchedule.viewingTimeOf(mode.end) - this.currentMs,
       )
     else if (mode.kind === 'stepping')
       this.approach(frame, this.measureStepAdvance(elapsedMs * mode.rate), this.measureTimeUntil(mode.end))
@@ -425,22 +497,24 @@ export class Player {
   /** Returns the viewing time that a step covers in `elapsedMs`. It hurries only where a compared run can too. */
   private measureStepAdvance(elapsedMs: number): number {
     const { stepping, autoRate } = this.state.getState()
-    const viewingMs = this.getViewingTime()
-    if (stepping === 'heartbeats' && this.schedule.pointAt(viewingMs).eventCount === null) return elapsedMs
-    const ownMs = this.schedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
+    const viewingMs = this.currentMs
+    if (stepping === 'heartbeats' && this.currentSchedule.positionAt(viewingMs).eventCount === undefined)
+      return elapsedMs
+    const ownMs = this.currentSchedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
     return Math.min(ownMs, this.companion?.measureStepAdvance(elapsedMs) ?? Infinity)
   }
 
   /** Returns the viewing time that is left until `end`, in this run or a compared one, whichever is longer. */
-  private measureTimeUntil(end: RestPosition): number {
-    const ownMs = this.schedule.viewingTimeOf(end) - this.getViewingTime()
-    return Math.max(ownMs, this.companion?.measureTimeUntil({ at: end.at, eventCount: Infinity }) ?? 0)
+  private measureTimeUntil(end: PlaybackPosition): number {
+    const ownMs = this.currentSchedule.viewingTimeOf(end) - this.currentMs
+    return Math.max(ownMs, this.companion?.measureTimeUntil({ at: end.at }) ?? 0)
   }
 
   /** Whether the run has ended and its last transition has been shown. */
   private hasFinished(frame: Frame): boolean {
     if (frame.end === null || this.canPlayPastEnd()) return false
-    return this.clock.getMoment(frame, this.now).transition === 1
+    const { transition, position } = this.clock.getMoment(frame, this.now)
+    return transition === 1 && position.stage === undefined
   }
 
   /** Returns how far playback may advance in one animation frame while the user points at a message, in µs. */
@@ -454,7 +528,7 @@ export class Player {
     const step = follower.sync(
       playhead.isSettledAt(frame) ? frame : null,
       playhead.epoch,
-      this.clock.getPoint()?.eventCount ?? null,
+      this.clock.getPosition()?.eventCount,
     )
     if (step === null) return
     if ('now' in step) this.now = step.now
@@ -464,22 +538,22 @@ export class Player {
   private advanceBySchedule(frame: Frame, elapsedMs: number): void {
     // The schedule cannot know what to hold at until the records have arrived.
     if (this.lacksRecords() || this.companion?.lacksRecords()) return
-    const { schedule, companion } = this
-    const from = this.getViewingTime()
+    const { currentSchedule: schedule, companion } = this
+    const from = this.currentMs
     const viewingMs = stepViewingTime(
       { schedule, from },
       {
         stepMs: elapsedMs * this.state.getState().autoRate,
         limit: this.now + this.maxStep(elapsedMs),
-        compared: companion && { clock: companion.clock, from: companion.getViewingTime() },
+        compared: companion && { clock: companion.clock, from: companion.currentMs },
       },
     )
-    const point = schedule.pointAt(viewingMs)
-    if (isFrameAt(frame, point)) return this.playhead.showPoint(frame, point, viewingMs)
+    const point = schedule.positionAt(viewingMs)
+    if (isFrameAt(frame, point)) return this.playhead.showTime(frame, { schedule, ms: viewingMs })
     // Keep moving up to the next event while its frame is on the way.
     const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, eventCount: frame.eventCount })
-    if (edgeMs > from && edgeMs < viewingMs) this.playhead.showPoint(frame, schedule.pointAt(edgeMs), edgeMs)
-    this.playhead.requestForPlayback(toSeekPosition(point), viewingMs)
+    if (edgeMs > from && edgeMs < viewingMs) this.playhead.showTime(frame, { schedule, ms: edgeMs })
+    this.playhead.requestForPlayback(toSeekPosition(point), { schedule, ms: viewingMs })
   }
 
   /** Whether the records up to the displayed position are still to come from a working worker. */
@@ -488,9 +562,6 @@ export class Player {
     return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.eventCount))
   }
 }
-
-const toPosition = ({ at, eventCount }: RestPosition): RunPosition =>
-  eventCount === Infinity ? { kind: 'time', at: micros(at) } : { kind: 'events', eventCount }
 
 /** Returns how long a message would take to cross its whole link at its current speed, in µs. */
 const messageTransitTime = ({ legAt, legFrom, arrivesAt }: InFlightMessage): number =>

@@ -4,8 +4,14 @@ import type { Micros } from '#core/base/ids.ts'
 import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
-import type { SchedulePoint } from '../schedule/schedule.ts'
-import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../schedule/schedule-point.ts'
+import {
+  countEventsShownAt,
+  isFrameAt,
+  isFramePast,
+  type PlaybackPosition,
+  toSeekPosition,
+} from '../schedule/playback-position.ts'
+import type { InnerStage } from '../schedule/stages.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
@@ -13,6 +19,7 @@ import { findPlaybackStop } from './playback-stop.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import type { RunState } from './state.ts'
 import type { ViewingClock } from './viewing-clock.ts'
+import { convertViewingTime, type ViewingTime } from './viewing-clock.ts'
 
 /** What a playhead needs to know about the playback that moves it. */
 interface PlaybackPolicy {
@@ -22,18 +29,22 @@ interface PlaybackPolicy {
   isOrdinary(): boolean
   /** Makes playback pause once the transition into `frame` has run. */
   pauseAfterTransition(frame: Frame): void
+  /** Called when the frame at which an edit or a scenario opens has been displayed. */
+  onLoad(frame: Frame): void
 }
 
 /** A position to display, and what asked for it: a seek, an edit or a new scenario, or ongoing playback. */
 interface PositionRequest {
   readonly kind: 'seek' | 'load' | 'playback'
   readonly position: RunPosition
+  /** The viewing time that `position` is the schedule's best guess for, if any. */
+  readonly time?: ViewingTime | undefined
 }
 
 /** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
 interface ScheduleTarget {
-  readonly viewingMs: number
-  readonly point: SchedulePoint
+  readonly time: ViewingTime
+  readonly point: PlaybackPosition & { readonly transition: number }
 }
 
 interface PlayheadOptions {
@@ -66,7 +77,7 @@ export class Playhead {
   private isCancelled = false
   /** The latest state that the current seek has passed on its way, whether or not it is displayed. */
   private unfinishedFrame: Frame | null = null
-  private lastMoment: PlaybackMoment | null = null
+  private lastDrawn: { readonly frame: Frame; readonly moment: PlaybackMoment } | null = null
   private settleCallbacks: (() => void)[] = []
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
@@ -98,27 +109,26 @@ export class Playhead {
 
   /**
    * Resolves when `position`, or a later seek's target, is displayed.
-   * @param viewingMs The viewing time that `position` is the schedule's best guess for, if any.
+   * @param time The viewing time that `position` is the schedule's best guess for, if any.
    */
-  requestPosition(position: RunPosition, viewingMs: number | null = null): Promise<void> {
-    return this.request({ kind: 'seek', position }, viewingMs)
+  requestPosition(position: RunPosition, time?: ViewingTime): Promise<void> {
+    return this.request({ kind: 'seek', position, time })
   }
 
   /** Seeks to the position that an edit or a newly loaded scenario opens at. */
   requestAfterLoad(position: RunPosition): Promise<void> {
-    if (this.playback.isFollowing()) this.clock.displayedMs = null
-    return this.request({ kind: 'load', position }, null)
+    if (this.playback.isFollowing()) this.clock.displayed = null
+    return this.request({ kind: 'load', position })
   }
 
   /** Like `requestPosition`, for ongoing playback, which stops at breakpoints and violations. */
-  requestForPlayback(position: RunPosition, viewingMs: number): void {
-    void this.request({ kind: 'playback', position }, viewingMs)
+  requestForPlayback(position: RunPosition, time: ViewingTime): void {
+    void this.request({ kind: 'playback', position, time })
   }
 
-  private request(request: PositionRequest, viewingMs: number | null): Promise<void> {
+  private request(request: PositionRequest): Promise<void> {
     if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.pending = request
-    this.clock.requestedMs = viewingMs
     this.pump()
     return this.settled()
   }
@@ -131,7 +141,7 @@ export class Playhead {
     const frame = this.unfinishedFrame
     if (frame?.epoch === this.epoch && this.state.getState().frame?.epoch !== this.epoch) {
       this.now = frame.time
-      this.clock.displayedMs = null
+      this.clock.displayed = null
       this.state.setState({ frame })
     }
     this.isCancelled = this.state.getState().frame !== null
@@ -185,15 +195,32 @@ export class Playhead {
     const { frame } = this.state.getState()
     if (frame === null) return null
     // After an edit, the records no longer belong to the displayed frame, so its picture stands still.
-    if (frame.epoch === this.epoch || this.lastMoment?.frame !== frame)
-      this.lastMoment = this.clock.getMoment(frame, this.now)
-    return this.lastMoment
+    if (frame.epoch === this.epoch || this.lastDrawn?.frame !== frame)
+      this.lastDrawn = { frame, moment: this.clock.getMoment(frame, this.now) }
+    return this.lastDrawn.moment
   }
 
-  /** Moves the displayed time to a point of the schedule that lies within the displayed frame. */
-  showPoint({ end }: Frame, { now }: SchedulePoint, viewingMs: number): void {
-    this.now = end === null || this.playback.canPlayPastEnd() ? now : end.at
-    this.clock.displayedMs = viewingMs
+  /** Moves the displayed time to a viewing time that lies within the displayed frame. */
+  showTime(frame: Frame, time: ViewingTime): void {
+    this.setTime(frame, time)
+    this.publishStage()
+  }
+
+  /** Tells the views if playback has entered or left a stage of the displayed frame's last event. */
+  publishStage(): void {
+    const { frame, stage: published } = this.state.getState()
+    const stage = frame === null ? undefined : this.findStage(frame)
+    if (stage !== published) this.state.setState({ stage })
+  }
+
+  private findStage(frame: Frame): InnerStage | undefined {
+    const position = this.clock.getPosition()
+    return position?.eventCount === frame.eventCount ? position.stage : undefined
+  }
+
+  private setTime({ end }: Frame, time: ViewingTime): void {
+    this.now = end === null || this.playback.canPlayPastEnd() ? time.schedule.positionAt(time.ms).at : end.at
+    this.clock.displayed = time
   }
 
   private pump(): void {
@@ -273,7 +300,9 @@ export class Playhead {
     this.moveClock(frame, request, target)
     this.display(frame)
     // Long seeks and large record sets take several responses. A seek forward shows its progress.
-    if (request === this.pending && frame.reached) this.pending = null
+    if (request !== this.pending || !frame.reached) return
+    this.pending = null
+    if (request.kind === 'load') this.playback.onLoad(frame)
   }
 
   /**
@@ -297,9 +326,11 @@ export class Playhead {
 
   /** Returns `null` if the request was made without a viewing time, or is no longer pending. */
   private findScheduleTarget(request: PositionRequest): ScheduleTarget | null {
-    const viewingMs = this.clock.requestedMs
-    if (request !== this.pending || viewingMs === null) return null
-    return { viewingMs, point: this.clock.schedule.pointAt(viewingMs) }
+    if (request !== this.pending || request.time === undefined) return null
+    // In a long run, the new records may cover another part of it, which replaces the schedule and shifts its times.
+    const schedule = this.clock.getSchedule(request.time.schedule.pacing)
+    const ms = convertViewingTime(request.time, schedule)
+    return { time: { schedule, ms }, point: schedule.positionAt(ms) }
   }
 
   /** Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong one. */
@@ -312,7 +343,7 @@ export class Playhead {
       return toSeekPosition(target.point)
     if (!this.playback.isFollowing() || request !== this.pending) return null
     // The shared clock moved before this run's records showed a hold on the way, so it must catch up at its own pace.
-    const ownPoint = this.clock.getPoint()
+    const ownPoint = this.clock.getPosition()
     return ownPoint !== null && isFramePast(frame, ownPoint) ? toSeekPosition(ownPoint) : null
   }
 
@@ -327,7 +358,7 @@ export class Playhead {
 
   /** Sets the displayed time and the viewing time for a frame that is about to be displayed. */
   private moveClock(frame: Frame, request: PositionRequest, target: ScheduleTarget | null): void {
-    if (target !== null) return this.showPoint(frame, target.point, target.viewingMs)
+    if (target !== null) return this.setTime(frame, target.time)
     this.now = this.timeAt(frame, request.position)
     this.resetViewingTime(frame, request)
   }
@@ -336,11 +367,10 @@ export class Playhead {
   private pauseAt(eventCount: number, frame: Frame): void {
     const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
-    this.clock.requestedMs = null
     this.state.setState({ playing: false })
     if (eventCount < frame.eventCount || frame.time > frame.at) return
     this.now = frame.at
-    this.clock.displayedMs = null
+    this.clock.displayed = null
     this.display(frame)
     if (request === this.pending) this.pending = null
   }
@@ -349,7 +379,7 @@ export class Playhead {
     const stop = frame.breakpoint && {
       ruleStop: { rule: frame.breakpoint, event: frame.eventCount - 1, isBreakpoint: true },
     }
-    this.state.setState({ frame, status: { kind: 'ready' }, ...stop })
+    this.state.setState({ frame, stage: this.findStage(frame), status: { kind: 'ready' }, ...stop })
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
@@ -368,7 +398,7 @@ export class Playhead {
    * Whether the frame that was fetched for `requested` is not the one at `point`. The records that came with it can
    * put a viewing time elsewhere, such as in the hold of an event on the way.
    */
-  private isMissed(frame: Frame, point: SchedulePoint, requested: RunPosition): boolean {
+  private isMissed(frame: Frame, point: PlaybackPosition, requested: RunPosition): boolean {
     if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
     if (frame.breakpoint) return isFramePast(frame, point)
     return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
@@ -379,12 +409,13 @@ export class Playhead {
     const { playing, frame: previous } = this.state.getState()
     const isEdit = kind === 'load' && frame.eventCount !== previous?.eventCount
     // What the user has just done skips the rest of any hold, but gets its own transition.
-    if (playing && isEdit)
-      this.clock.displayedMs = this.clock.schedule.viewingTimeOfEvent({
-        event: frame.eventCount - 1,
-        at: frame.time,
-      })
-    else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayedMs = null
+    if (playing && isEdit) {
+      const { schedule } = this.clock
+      this.clock.displayed = {
+        schedule,
+        ms: schedule.viewingTimeOfEvent({ event: frame.eventCount - 1, at: frame.time }),
+      }
+    } else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayed = null
   }
 
   /**

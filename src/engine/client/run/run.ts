@@ -12,7 +12,7 @@ import {
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
-import { isFrameAt, toSeekPosition } from '../schedule/schedule-point.ts'
+import { isFrameAt, toSeekPosition } from '../schedule/playback-position.ts'
 import {
   type FrameSourcePort,
   SimulationWorkerClient,
@@ -207,21 +207,25 @@ export class Run {
   /**
    * Fetches the moment that playback shows at a viewing time, in milliseconds, without displaying it.
    * Resolves to `null` if a request fails or the scenario is edited in the meantime.
-   * @param previous The frame of an earlier call with the same window, which is reused if it still applies.
+   * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
    */
-  async momentAt(viewingMs: number, window: LogWindow, previous?: Frame): Promise<PlaybackMoment | null> {
-    let frame = previous ?? null
+  async momentAt(
+    viewingMs: number,
+    window: LogWindow,
+    previous?: PlaybackMoment,
+  ): Promise<PlaybackMoment | null> {
+    let frame = previous !== undefined && previous.position.stage === undefined ? previous.frame : null
     let requested: RunPosition | null = null
     for (;;) {
       const { records } = this
       const { schedule } = this.player
-      const point = schedule.pointAt(viewingMs)
+      const point = schedule.positionAt(viewingMs)
       if (frame !== null && (isFrameAt(frame, point) || dequal(requested, toSeekPosition(point)))) {
-        const now = frame.end?.at ?? point.now
+        const now = frame.end?.at ?? point.at
         return createPlaybackMoment({
           frame,
           now,
-          transition: point.transition,
+
           viewingMs,
           records,
           schedule,

@@ -41,12 +41,12 @@ export class SharedClockFollower {
   sync(
     frame: Frame | null,
     epoch: number,
-    heldEventCount: number | null,
+    heldEventCount: number | undefined,
   ): { readonly now: number } | { readonly position: RunPosition } | null {
     const { now, eventCountAtTime } = this.clock.getTime()
     const at = Math.floor(now) as Micros
     const position: RunPosition =
-      heldEventCount === null
+      heldEventCount === undefined
         ? { kind: 'time', at, eventCountAtTime }
         : { kind: 'events', eventCount: heldEventCount }
     const isRequested = dequal({ epoch, position }, this.lastRequest)

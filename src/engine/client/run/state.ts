@@ -2,6 +2,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { InnerStage } from '../schedule/stages.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
 /** The playback speeds that the user can choose, as multiples of Auto speed. */
@@ -35,6 +36,8 @@ export interface RunState extends EditHistory {
   readonly edited: boolean
   /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
+  /** Set while playback is inside that frame's last event, which has been shown only through this stage. */
+  readonly stage: InnerStage | undefined
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
@@ -74,6 +77,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   restartCount: 0,
   edited: false,
   frame: null,
+  stage: undefined,
   seekProgress: null,
   playing: true,
   stepping: null,
@@ -88,5 +92,5 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   ruleStop: null,
 })
 
-/** What a step shows: the key events of one caption or, in an idle cluster, one round of heartbeats. */
-export type StepKind = 'keyEvents' | 'heartbeats'
+/** What a step shows: the key events of one caption, a state that will not change by itself, or a round of heartbeats. */
+export type StepKind = 'keyEvents' | 'stuck' | 'heartbeats'

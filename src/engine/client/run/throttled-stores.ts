@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { beginWork } from '../pending-work.ts'
+import { getFrameAfterStage } from './partial-frame.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
 
@@ -64,14 +65,14 @@ function throttleFrames(
   intervalMs: (state: RunState) => number,
   onInterval?: (elapsedMs: number) => void,
 ): StoreApi<RunState> {
-  const mirror = createStore(source.getState)
+  const mirror = createStore(() => withShownFrame(source.getState()))
   let lastAt = -Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
   let endWork: (() => void) | undefined
   const flush = () => {
     clearTimeout(timer)
     timer = undefined
-    mirror.setState(source.getState(), true)
+    mirror.setState(withShownFrame(source.getState()), true)
     endWork?.()
     endWork = undefined
   }
@@ -94,6 +95,12 @@ function throttleFrames(
     }
   })
   return mirror
+}
+
+/** Inside an event, views show the state after the current stage, whereas actions apply to the end of the event. */
+function withShownFrame(state: RunState): RunState {
+  const { frame, stage } = state
+  return frame === null || stage === undefined ? state : { ...state, frame: getFrameAfterStage(frame, stage) }
 }
 
 /** Rounds a time (ms) to the start of an `onThrottledTick` slot, so that all updates share one repaint. */

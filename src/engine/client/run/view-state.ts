@@ -8,7 +8,7 @@ import {
   type SelectedServerOrMessage,
 } from '#core/scenario/scenario.ts'
 import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
-import { countEventsShownAt } from '../schedule/schedule-point.ts'
+import { countEventsShownAt } from '../schedule/playback-position.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 

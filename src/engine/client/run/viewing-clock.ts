@@ -1,75 +1,111 @@
+import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { SchedulePoint } from '../schedule/schedule.ts'
-import { PlaybackSchedule } from '../schedule/schedule.ts'
+import type { PlaybackPosition } from '../schedule/playback-position.ts'
+import { type Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
 import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import type { RunState } from './state.ts'
 
+/** A viewing time in milliseconds, and the schedule in which it counts. */
+export interface ViewingTime {
+  readonly schedule: PlaybackSchedule
+  readonly ms: number
+}
+
+interface ClockOptions {
+  /** Whether any schedule has stages at present. */
+  hasStages(): boolean
+  /** Returns the pacing that playback has at present. */
+  choosePacing(): Pacing
+}
+
 /**
- * Keeps a run's playback schedule up to date with its records, and tracks the displayed viewing time. The position
- * alone does not determine that time, because it stays the same throughout a hold.
+ * Keeps a run's playback schedules up to date with its records, and tracks the displayed viewing time. The frame alone
+ * does not determine that time, because it stays the same throughout a hold and all the stages of an event.
  */
 export class ViewingClock {
-  /** The displayed viewing time in milliseconds, or `null` to take it from the position, with no transition. */
-  displayedMs: number | null = null
-  /** The viewing time that playback or a seek is fetching a frame for, if any. */
-  requestedMs: number | null = null
+  /** The displayed viewing time, or `null` to take it from the frame, whose last event is then complete. */
+  displayed: ViewingTime | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
-  private current: PlaybackSchedule
-  private version = 0
-  private truncationCount = 0
+  private readonly options: ClockOptions
+  /** The schedules that have been asked for, each with the version of the records that it has read. */
+  private readonly schedules = new Map<
+    Pacing,
+    { readonly schedule: PlaybackSchedule; version: number | null }
+  >()
+  /** What those schedules were built from. */
+  private source: readonly unknown[] = []
+  private followedServer: number | null = null
 
-  constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache, options: ClockOptions) {
     this.state = state
     this.records = records
-    this.current = new PlaybackSchedule(state.getState().scenario.settings)
+    this.options = options
   }
 
-  /** The schedule of the records received so far. It is replaced when records are, as after an edit. */
+  /** The schedule that playback goes by at present. */
   get schedule(): PlaybackSchedule {
-    const { records } = this
-    if (records.truncationCount !== this.truncationCount) this.rebuild()
-    else if (records.version !== this.version) this.current.extend(records)
-    this.version = records.version
-    this.truncationCount = records.truncationCount
-    return this.current
+    return this.getSchedule(this.options.choosePacing())
   }
 
-  /** Returns the displayed viewing time, given the displayed frame and simulated time (µs). */
-  getTime(frame: Frame, now: number): number {
+  /** Returns a schedule of the records received so far. It is replaced when records are, as after an edit. */
+  getSchedule(pacing: Pacing): PlaybackSchedule {
+    const { scenario } = this.state.getState()
+    const { truncationCount, version } = this.records
+    const hasStages = this.options.hasStages()
+    const source = [scenario.script, truncationCount, hasStages]
+    if (source.some((value, i) => value !== this.source[i])) this.schedules.clear()
+    this.source = source
+    const selected = pacing === 'steps' ? this.followedServer : null
+    const entry = this.schedules.get(pacing) ?? {
+      schedule: new PlaybackSchedule(scenario, { pacing, selected, hasStages }),
+      version: null,
+    }
+    this.schedules.set(pacing, entry)
+    if (entry.version !== version) entry.schedule.extend(this.records)
+    entry.version = version
+    return entry.schedule
+  }
+
+  /** Makes the step buttons follow a server through its stages, or with `null`, the one with the most to repair. */
+  followServer(server: number | null): void {
+    if (server !== this.followedServer) this.schedules.delete('steps')
+    this.followedServer = server
+  }
+
+  /** Returns the displayed viewing time in a schedule, given the displayed frame and simulated time (µs). */
+  getTime(frame: Frame, now: number, schedule = this.schedule): number {
+    const { displayed } = this
+    if (displayed === null) return schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })
+    return convertViewingTime(displayed, schedule)
+  }
+
+  /** Returns the position that playback has reached, or `null` if the displayed one came from a seek. */
+  getPosition(): PlaybackPosition | null {
+    if (this.displayed === null) return null
     const { schedule } = this
-    return this.displayedMs ?? schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })
-  }
-
-  /** Returns the point of the schedule that playback has reached, or `null` if the position came from a seek. */
-  getPoint(): SchedulePoint | null {
-    const { schedule, displayedMs } = this
-    return displayedMs === null ? null : schedule.pointAt(displayedMs)
+    return schedule.positionAt(convertViewingTime(this.displayed, schedule))
   }
 
   getMoment(frame: Frame, now: number): PlaybackMoment {
     const { schedule, records } = this
-    const viewingMs = this.getTime(frame, now)
-    const point = schedule.pointAt(viewingMs)
-    const transition = point.eventCount === frame.eventCount ? point.transition : 1
-    return createPlaybackMoment({ frame, now, transition, viewingMs, records, schedule })
+    return createPlaybackMoment({
+      frame,
+      now,
+      viewingMs: this.getTime(frame, now, schedule),
+      records,
+      schedule,
+    })
   }
+}
 
-  private rebuild(): void {
-    const { scenario, frame } = this.state.getState()
-    const previous = this.current
-    this.current = new PlaybackSchedule(scenario.settings)
-    this.current.extend(this.records)
-    if (frame === null) return
-    // In a long run, the new records may cover another part of it, which shifts all later viewing times.
-    const last = { event: frame.eventCount - 1, at: frame.at }
-    const shift = this.current.viewingTimeOfEvent(last) - previous.viewingTimeOfEvent(last)
-    if (shift === 0) return
-    this.displayedMs = null
-    this.requestedMs = null
-  }
+/** Returns the viewing time at which another schedule of the same run shows the same position. */
+export function convertViewingTime({ schedule, ms }: ViewingTime, target: PlaybackSchedule): number {
+  if (schedule === target) return ms
+  const position = schedule.positionAt(ms)
+  return dequal(target.positionAt(ms), position) ? ms : target.viewingTimeOf(position)
 }
 
 /** Keeps rounding from leaving a shared clock just short of an event that the compared run holds at. */
@@ -88,19 +124,19 @@ export function stepViewingTime(
   { schedule, from }: { readonly schedule: PlaybackSchedule; readonly from: number },
   { stepMs, limit, compared }: ViewingStep,
 ): number {
-  const comparedNow = compared?.clock.schedule.pointAt(compared.from + stepMs).now ?? Infinity
+  const comparedNow = compared?.clock.schedule.positionAt(compared.from + stepMs).at ?? Infinity
   const to = stepUpTo(schedule, from, stepMs, Math.min(limit, comparedNow + SHARED_CLOCK_MARGIN_MICROS))
-  if (compared !== null)
-    compared.clock.displayedMs = stepUpTo(
-      compared.clock.schedule,
-      compared.from,
-      stepMs,
-      schedule.pointAt(to).now,
-    )
+  if (compared !== null) {
+    const other = compared.clock.schedule
+    compared.clock.displayed = {
+      schedule: other,
+      ms: stepUpTo(other, compared.from, stepMs, schedule.positionAt(to).at),
+    }
+  }
   return to
 }
 
 function stepUpTo(schedule: PlaybackSchedule, from: number, stepMs: number, limit: number): number {
-  if (schedule.pointAt(from + stepMs).now <= limit) return from + stepMs
+  if (schedule.positionAt(from + stepMs).at <= limit) return from + stepMs
   return Math.max(from, schedule.viewingTimeOf({ at: limit }))
 }

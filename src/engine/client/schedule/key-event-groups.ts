@@ -8,6 +8,7 @@ import {
   type KeyEventTopic,
   mustBeTold,
 } from './key-event-topics.ts'
+import type { PlaybackPosition } from './playback-position.ts'
 
 /** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
 export interface KeyEventGroup extends KeyEventSubject {
@@ -19,6 +20,15 @@ export interface KeyEventGroup extends KeyEventSubject {
   readonly viewingMs: number
   /** All recorded facts of the group's events, in order. It grows as the run is simulated further. */
   readonly facts: readonly FactRecord[]
+  /** The first position that has the group's caption. */
+  readonly start: PlaybackPosition
+  /** Where a step rests to show the group. That of the latest group may still move on. */
+  readonly rest: PlaybackPosition
+  /**
+   * The simulated time at which a step checks whether the cluster is stuck, in µs: just after the news in flight has
+   * arrived. `null` if the next group comes first.
+   */
+  readonly quietAt: number | null
 }
 
 /** How long a round lasts, in milliseconds of travel. It is shorter than the fastest round trip. */
@@ -52,8 +62,9 @@ export class KeyEventGrouper {
    * @param travelMs The viewing time so far, not counting holds.
    */
   join(subject: KeyEventSubject, facts: readonly FactRecord[], travelMs: number): boolean {
-    const candidates = mustBeTold(subject, facts) ? this.open.slice(-1) : this.open
-    const group = candidates.findLast((other) => belongsToRound(subject, other, travelMs))
+    const group = this.listJoinable(subject, facts).findLast((other) =>
+      this.belongsToRound(subject, other, travelMs),
+    )
     if (group === undefined) return false
     // A second command is a repetition, unlike a second vote.
     if (subject.topic === 'request') this.countRepetition(subject)
@@ -76,7 +87,9 @@ export class KeyEventGrouper {
     if (!isSameElection) this.countRepetition(subject)
     if (!isSameElection && this.hasWornOff(topic) && !facts.some((record) => this.isStillNews(record)))
       return false
-    this.open = this.open.filter((other) => !isSimilar(other.subject, subject))
+    const isOver = (other: OpenGroup) =>
+      other.subject.term === undefined && travelMs - other.travelMs > ROUND_MS
+    this.open = this.open.filter((other) => !isSimilar(other.subject, subject) && !isOver(other))
     this.open.push({ subject, facts, travelMs })
     return true
   }
@@ -86,6 +99,23 @@ export class KeyEventGrouper {
     if (idleMs === 0) return
     for (const topic of this.repetitions.keys())
       if (idleMs >= getKeyEventTraits(topic).renewalMs) this.repetitions.delete(topic)
+  }
+
+  private listJoinable(subject: KeyEventSubject, facts: readonly FactRecord[]): readonly OpenGroup[] {
+    const { open } = this
+    if (subject.joins === 'never') return []
+    if (subject.joins === 'latest' || mustBeTold(subject, facts)) return open.slice(-1)
+    if (subject.joins === undefined) return open
+    return open.slice(open.findLastIndex((other) => other.subject.topic !== subject.topic) + 1)
+  }
+
+  private belongsToRound(subject: KeyEventSubject, group: OpenGroup, travelMs: number): boolean {
+    if (subject.term !== group.subject.term) return false
+    // Once a vote is split, the remaining refusals are no news.
+    if (subject.topic === 'voteRefused' && group.subject.topic === 'splitVote') return true
+    // To Auto speed, an election is one round however long it takes. A step stops for a late candidate or vote.
+    const spansElection = subject.term !== undefined && (this.wearsOff || subject.topic === 'voteRefused')
+    return isSimilar(group.subject, subject) && (spansElection || travelMs - group.travelMs <= ROUND_MS)
   }
 
   /** A term counts once, so that a minority's elections do not use up the majority's allowance. */
@@ -107,14 +137,5 @@ export class KeyEventGrouper {
   }
 }
 
-function belongsToRound(subject: KeyEventSubject, group: OpenGroup, travelMs: number): boolean {
-  if (subject.term !== group.subject.term) return false
-  // Once a vote is split, the remaining refusals are no news.
-  if (subject.topic === 'voteRefused' && group.subject.topic === 'splitVote') return true
-  return (
-    isSimilar(group.subject, subject) && (subject.term !== undefined || travelMs - group.travelMs <= ROUND_MS)
-  )
-}
-
 const isSimilar = (a: KeyEventSubject, b: KeyEventSubject): boolean =>
-  a.topic === b.topic && a.kind === b.kind && a.reason === b.reason
+  a.topic === b.topic && a.kind === b.kind && a.reason === b.reason && a.stage === b.stage

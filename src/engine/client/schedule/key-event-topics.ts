@@ -3,6 +3,7 @@
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Stage } from './stages.ts'
 
 /** How playback treats the key events of one topic. */
 interface KeyEventTraits {
@@ -18,6 +19,8 @@ interface KeyEventTraits {
   readonly isMinor?: true
   /** Whether the story would be incomplete without it. See `isEssentialFact`. */
   readonly isEssential?: true
+  /** Makes a step play on after its events, until their messages are well under way, or until all news has arrived. */
+  readonly restsWhen?: 'underWay' | 'delivered'
 }
 
 /** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
@@ -37,7 +40,8 @@ const KEY_EVENT_TOPICS = {
   lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
-  splitVote: { ...REPEATABLE, isEssential: true },
+  // The vote is split once all votes are cast, but the tallies show that only when they have arrived.
+  splitVote: { ...REPEATABLE, isEssential: true, restsWhen: 'delivered' },
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, allowance: 6 },
@@ -64,6 +68,12 @@ const KEY_EVENT_TOPICS = {
   messageFault: REPEATABLE,
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
+  // These are key events only in a command or a repair that is told in stages.
+  send: { ...ALWAYS, isBrief: true, restsWhen: 'underWay' },
+  backUp: { ...REPEATABLE, allowance: 8 },
+  batch: { ...REPEATABLE, allowance: 4 },
+  followers: ALWAYS,
+  stage: ALWAYS,
 } as const satisfies Record<string, KeyEventTraits>
 
 /** A class of key events that playback treats alike, such as `commit`. */
@@ -92,10 +102,17 @@ export interface KeyEventSubject {
   readonly topic: KeyEventTopic
   /** The kind of fact that makes it a key event. */
   readonly kind: Fact['kind']
-  /** Why a server refused. */
+  /** What else the events of a group have in common: why a server refused, or which entries they are about. */
   readonly reason?: string
   /** The term of an election, which is one round however long it takes. */
   readonly term?: number
+  /** Set if it is told as a stage of a command or a repair. */
+  readonly stage?: Stage
+  /**
+   * Which group it may join, if not any of its round: one that no other topic has interrupted, only the one that has the
+   * caption, or none.
+   */
+  readonly joins?: 'uninterrupted' | 'latest' | 'never'
 }
 
 /** The kinds of fact that always make a key event, and whose subject needs no term or reason. */

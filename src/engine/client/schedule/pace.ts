@@ -43,8 +43,6 @@ export class Pace {
   private trafficMs = 0
   /** The viewing time since news was last in flight. */
   idleMs = 0
-  /** The viewing time that all travel so far would have taken if traffic were never sped up. */
-  unhurriedMs = 0
 
   constructor(settings: PaceSettings) {
     this.settings = settings
@@ -93,7 +91,7 @@ export class Pace {
       stretches.push({ at, rate, isIdle: this.limits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
       this.idleMs = this.limits.size === 0 ? this.idleMs + ms : 0
-      this.unhurriedMs += ms * this.speedup()
+
       if (this.limits.size > 0) this.trafficMs += ms
       this.at = until
     }

@@ -3,7 +3,8 @@
 import { sum } from 'd3-array'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { isEssentialFact, type KeyEventTopic } from './key-event-topics.ts'
+import { isEssentialFact, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
+import type { Stage } from './stages.ts'
 
 /** The least viewing time from the start of one group of key events to the start of the next. */
 export const MIN_SUBJECT_MS = 2000
@@ -40,8 +41,28 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   reply: 2600,
 }
 
+/** The same for the stages that have a caption of their own. */
+const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
+  append: 2700,
+  send: 3700,
+  store: 3700,
+  commit: 4900,
+  learn: 4800,
+  reject: 4800,
+  backUp: 5000,
+  match: 3800,
+  delete: 4000,
+  copy: 2600,
+  apply: 3700,
+}
+
 /** Returns the viewing time that the caption of a key event needs, in milliseconds, given all the facts of the event. */
-export function estimateReadingMs(topic: KeyEventTopic, facts: readonly FactRecord[]): number {
+export function estimateReadingMs({ topic, stage }: KeyEventSubject, facts: readonly FactRecord[]): number {
+  const stageMs = stage && STAGE_READING_MS[stage]
+  if (stageMs !== undefined) {
+    const hasMoreToTell = facts.some(({ fact }) => fact.kind === 'CommandLost' || 'wasOnMajority' in fact)
+    return hasMoreToTell ? MAX_READING_MS : stageMs
+  }
   // Facts of one kind share a sentence, and so do an erasure and the catch-up that it is part of.
   const byKind = new Map(facts.map(({ fact }) => [fact.kind, fact]))
   if (byKind.has('EntriesErased')) byKind.delete('EntriesAppended')

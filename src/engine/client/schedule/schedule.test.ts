@@ -10,7 +10,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { MIN_SUBJECT_MS } from './reading-time.ts'
-import { HOLD_MS, PlaybackSchedule, TRANSITION_MS } from './schedule.ts'
+import { HOLD_MS, type Pacing, PlaybackSchedule, TRANSITION_MS } from './schedule.ts'
 import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
 
 const ROUNDING_MS = 1e-6
@@ -23,8 +23,8 @@ const scenarioWith = (settings: Partial<Settings>, ...acts: [ms: number, act: In
   script: acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act })),
 })
 
-function simulate(scenario: Scenario, until: number): HeadlessPlayback {
-  const playback = new HeadlessPlayback(scenario)
+function simulate(scenario: Scenario, until: number, pacing: Pacing = 'auto'): HeadlessPlayback {
+  const playback = new HeadlessPlayback(scenario, { pacing })
   playback.frameAt({ kind: 'time', at: until as Micros })
   return playback
 }
@@ -56,14 +56,18 @@ describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', { tags: 'sized' }, ({ 
     const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
     expect(Math.min(...gaps)).toBeGreaterThan(MIN_SUBJECT_MS - ROUNDING_MS)
     for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
-      const point = schedule.pointAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
-      expect(point).toEqual({ now: record.at, eventCount: record.event + 1, transition: expect.closeTo(0.5) })
+      const point = schedule.positionAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
+      expect(point).toMatchObject({
+        at: record.at,
+        eventCount: record.event + 1,
+        transition: expect.closeTo(0.5),
+      })
     }
   })
 
   test('events keep their order, and their times do not depend on later records', () => {
     const { schedule, records } = simulate(scenario, until)
-    const growing = new PlaybackSchedule(scenario.settings)
+    const growing = new PlaybackSchedule(scenario)
     const sampled = records.facts.filter((_, i) => i % Math.ceil(records.facts.length / 40) === 0)
     const times = sampled.map((record) => {
       const isKnown = ({ event }: { event: number }) => event <= record.event
@@ -85,32 +89,56 @@ describe('the pace', () => {
     expect(findGroup(playback, 'newLeader')?.viewingMs).toBeLessThan(8000)
   })
 
-  test('a command goes round in about eight seconds, and the heartbeat with its commit is news', () => {
+  test('the first command has stages, the next goes round in about eight seconds, and its commit is news', () => {
     const leader = simulate(FRESH_SCENARIO, millis(600)).records.facts.findLast(
       ({ fact }) => fact.kind === 'BecameLeader',
     )?.fact
     const server = leader?.kind === 'BecameLeader' ? leader.server : null
-    const playback = simulate(scenarioWith({}, [600, { ...PUT, server }]), millis(900))
-    expect(listTopics(playback).slice(3)).toEqual(['request', 'append', 'commit', 'reply'])
-    const [request, reply] = [findGroup(playback, 'request'), findGroup(playback, 'reply')]
+    const playback = simulate(
+      scenarioWith({}, [300, { ...PUT, server }], [600, { ...PUT, server }]),
+      millis(900),
+    )
+    const [first, next] = [
+      playback.schedule.keyEventGroups.slice(3, 10),
+      playback.schedule.keyEventGroups.slice(10),
+    ]
+    expect(first.map(({ stage, topic }) => stage ?? topic).join(' ')).toBe(
+      'request append send store commit reply learn',
+    )
+    expect(next.map(({ topic }) => topic)).toEqual(['request', 'append', 'commit', 'reply'])
+    const [request, reply] = [next[0], next[3]]
     expect((reply?.viewingMs ?? 0) - (request?.viewingMs ?? 0)).toBeCloseTo(8000, -3.4)
     const heartbeats = playback.records.messages.filter(
-      ({ tone, sentAt, newsTransitTime }) => tone === 'heartbeat' && sentAt > millis(400) && newsTransitTime,
+      ({ tone, sentAt, newsTransitTime }) => tone === 'heartbeat' && sentAt > millis(600) && newsTransitTime,
     )
     expect(heartbeats).toHaveLength(4)
   })
 
-  test('Figure 7 is repaired in about 40 seconds, holding at the probes of the worst log', () => {
+  test('in a lesson, Figure 7 is repaired in about 40 seconds, holding at the probes of the worst log', () => {
     const { scenario, until } = LIBRARY_RUNS.find(({ id }) => id === 'figure-7') ?? expect.unreachable()
-    const { schedule, records } = simulate(scenario, until)
+    const { schedule, records } = simulate(scenario, until, 'wholeEvents')
     const held = records.facts.filter(
-      (record) => schedule.pointAt(schedule.viewingTimeOfEvent(record)).eventCount === record.event + 1,
+      (record) => schedule.positionAt(schedule.viewingTimeOfEvent(record)).eventCount === record.event + 1,
     )
     const refusers = held.flatMap(({ fact }) => (fact.kind === 'AppendRefused' ? [fact.server] : []))
     expect(refusers).toEqual([7, 7])
     const catchUps = schedule.keyEventGroups.filter(({ topic }) => topic === 'catchUp')
     expect(catchUps).toHaveLength(2)
     expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(43_000)
+  })
+
+  test('only the first repair has stages', () => {
+    const missWrite = (ms: number): [number, Intervention][] => [
+      [ms, { kind: 'Crash', server: s1 }],
+      [ms + 10, { ...PUT, server: s3 }],
+      [ms + 200, { kind: 'Restart', server: s1 }],
+    ]
+    const { schedule } = simulate(scenarioWith({}, ...missWrite(300), ...missWrite(800)), millis(1300))
+    const listAfter = (ms: number) =>
+      schedule.keyEventGroups
+        .filter(({ at }) => at > millis(ms) && at < millis(ms + 200))
+        .map(({ stage, topic }) => stage ?? topic)
+    expect([listAfter(500), listAfter(1000)]).toEqual([['copy', 'apply'], ['catchUp']])
   })
 
   test.for([0.1, 1, 15, 40])('news crosses in about a second at a latency of %f ms', (ms) => {
@@ -138,7 +166,7 @@ describe('the pace', () => {
   test('the rate rises gradually after an election', () => {
     const playback = simulate(FRESH_SCENARIO, millis(600))
     const start = (findGroup(playback, 'newLeader')?.viewingMs ?? 0) + HOLD_MS
-    const times = Array.from({ length: 300 }, (_, i) => playback.schedule.pointAt(start + 16 * i).now)
+    const times = Array.from({ length: 300 }, (_, i) => playback.schedule.positionAt(start + 16 * i).at)
     const steps = times.slice(1).map((now, i) => now - (times[i] ?? 0))
     expect(Math.max(...steps.slice(1).map((step, i) => step / (steps[i] ?? 1)))).toBeLessThan(1.3)
     expect(steps.at(-1)).toBeGreaterThan(10 * (steps[0] ?? Infinity))
@@ -197,7 +225,7 @@ describe('the pace', () => {
 })
 
 test('a very long run keeps only recent groups, at unchanged viewing times', { tags: 'slow' }, () => {
-  const schedule = new PlaybackSchedule(FRESH_SCENARIO.settings)
+  const schedule = new PlaybackSchedule(FRESH_SCENARIO)
   const heal = (event: number) => ({ event, at: millis(event), cause: -1, fact: { kind: 'Healed' } }) as const
   const facts = Array.from({ length: 40_000 }, (_, i) => heal(500 * i))
   schedule.extend({ facts: facts.slice(0, 3000), messages: [] })

@@ -93,6 +93,9 @@ const createStep = (scene: Scenario, frame: Frame): LessonStep => ({
 /** Returns the moment just after a frame's last event. All that a step tells is news, so nothing has aged. */
 const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   frame,
+  position: { at: frame.at, eventCount: frame.eventCount },
+  stages: [],
+  repairsStagedUntil: 0,
   now: frame.at,
   transition: 1,
   facts: records.facts,

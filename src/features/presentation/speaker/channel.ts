@@ -2,7 +2,7 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
-import type { StepKind } from '#engine/client/run/state.ts'
+import type { Rest } from '#engine/client/run/find-rest.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
@@ -18,7 +18,8 @@ export interface PresentationStatus {
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
   /** The kind of playback step that is under way or at rest, if any. */
-  readonly stepping: StepKind | null
+  /** Where playback is while the presenter is stepping, which can be inside an event. */
+  readonly step: Rest | null
   /** The tab that is chosen in the debugger pane. If there is one, the arrows move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */

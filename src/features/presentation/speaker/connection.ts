@@ -154,10 +154,12 @@ type Status = Omit<PresentationStatus, 'scenario' | 'lessonState'>
 function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
 
+  const { stepping, stage, frame } = run.state.getState()
+  const eventCount = position.skip === null ? undefined : frame?.eventCount
   return {
     position,
     playback: getPlaybackStatus(run),
-    stepping: run.state.getState().stepping,
+    step: stepping && { kind: stepping, at: position.at, eventCount, stage },
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),

@@ -26,7 +26,7 @@ export function mirrorPresentation(
   const store = getLessonStore(run)
   let mirrored = store.getState()
   let isSuspended = false
-  let playback: PlaybackStatus = 'pausedByLesson'
+  let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
   // The run's scenario is a copy, so it is never the one in `opened`, and a lesson that has that counts as suspended.
   const showLesson = () => store.setState({ ...mirrored, opened: isSuspended ? mirrored.opened : null }, true)
@@ -38,7 +38,7 @@ export function mirrorPresentation(
     isSuspended = status.isSuspended
     playback = status.playback
     showPosition(run, status)
-    run.state.setState({ stepping: status.stepping })
+
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
     showLesson()
     onStatus(status)
@@ -78,13 +78,14 @@ export function mirrorPresentation(
   }
 }
 
-function showPosition(run: Run, { scenario, position }: PresentationStatus): void {
+function showPosition(run: Run, { scenario, position, step }: PresentationStatus): void {
   const isSame =
     scenario === null ||
     dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
-  if (isSame) return void run.player.seek(toRunPosition(position))
-  const { at, skip } = position
-  void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
+  if (!isSame) void run.open({ ...scenario, view: { ...scenario.view, ...position, selection: null } })
+  else if (step === null || run.records.knownTo < step.at) void run.player.seek(toRunPosition(position))
+  // A stage can be found only once its event has been simulated.
+  if (step !== null) run.withSettledFrame(() => void run.player.jumpToRest(step.kind, step))
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -4,6 +4,7 @@ import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
+import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { getCaptionStore } from './use-caption.ts'
@@ -32,18 +33,23 @@ export function ScreenReaderAnnouncer() {
  */
 function announceCaptions(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
-  let seen: { firstEvent: number | null; event?: number | undefined; epoch?: number | undefined } = {
+  let seen: {
+    firstEvent: number | null
+    stage?: Stage | undefined
+    event?: number | undefined
+    epoch?: number | undefined
+  } = {
     firstEvent: null,
   }
   let spokenAt = -Infinity
   const update = () => {
-    const { firstEvent, record, text } = captions.getState()
+    const { firstEvent, stage, record, text } = captions.getState()
     // The sentences are still loading.
     if (record !== null && text === null) return
     const { playing, stepping, frame } = run.state.getState()
     const followsEdit = frame?.epoch !== seen.epoch && record?.event !== seen.event
-    if (firstEvent === seen.firstEvent && !followsEdit) return
-    seen = { firstEvent, event: record?.event, epoch: frame?.epoch }
+    if (firstEvent === seen.firstEvent && stage === seen.stage && !followsEdit) return
+    seen = { firstEvent, stage, event: record?.event, epoch: frame?.epoch }
     const now = performance.now()
     if (
       !playing ||

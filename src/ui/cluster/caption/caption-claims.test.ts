@@ -20,7 +20,7 @@ import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText } from './caption-text.ts'
 
 function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof buildCaptionText>[2]) {
-  const playback = new HeadlessPlayback(scenario)
+  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
   playback.frameAt({ kind: 'time', at: millis(ms + 100) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))

@@ -1,11 +1,12 @@
 // Watches runs with faults at Auto speed. Every sentence about the state of the cluster must be true, its advice must
 // work, every change must be told, and elections that keep repeating must be explained.
 
-import { range } from 'd3-array'
+import { greatest, range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
 import { ADVICE_ORACLES } from './testing/oracles/advice.ts'
@@ -38,7 +39,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, 
   const runs = Object.entries(SCRIPTED_RUNS).map(([name, setup]) => ({
     name,
     setup,
-    samples: watchRun(setup, { viewingMs: 100_000, stepMs: 1000 }),
+    samples: watchRun(setup, { viewingMs: 125_000, stepMs: 1000 }),
   }))
   expect
     .soft(
@@ -82,7 +83,7 @@ test.for([
   ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'repairsToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
 ] as const)('with %s, one caption names the cause and stays', ([name, ids]) => {
-  const captions = watchRun(SCRIPTED_RUNS[name], { stepMs: 1000 }).map(({ claims }) =>
+  const captions = watchRun(SCRIPTED_RUNS[name], { viewingMs: 110_000, stepMs: 1000 }).map(({ claims }) =>
     claims.map(({ id }) => id).join(),
   )
   expect(new Set(captions.slice(-20))).toEqual(new Set([ids.join()]))
@@ -168,6 +169,10 @@ function isTrue({ id, values }: Claim & { id: StateClaimId }, run: StateEvidence
 /** Whether servers that can reach a majority have begun five terms since the last intervention, and keep doing so. */
 function isInTurmoil(run: StateEvidence): boolean {
   const { now, settings, setup, scriptDone } = run.world
+  // A server that has missed its removal counts a majority that the cluster no longer has.
+  const servers = run.world.hosts.map(({ server }) => server)
+  const bestInformed = greatest(servers, ({ configurations }) => configurations.at(-1)?.index) as Server
+  if (!currentConfiguration(bestInformed).voters.some((id) => run.hasMajority(id))) return false
   const changeTimes = setup.script
     .slice(0, scriptDone)
     .map(({ at, act }) => at + (act.kind === 'StallDisk' ? act.duration : 0))

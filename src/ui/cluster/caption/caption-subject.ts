@@ -2,7 +2,7 @@
 // the debugger. *Key* events are the few at which Auto speed holds, in groups (see `engine/client/schedule`). When
 // they repeat too often it stops holding, and they count as *routine*.
 
-import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
+import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
@@ -12,7 +12,9 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { StepKind } from '#engine/client/run/state.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { ELECTION_TOPICS, isEssentialFact, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
+import { comparePositions } from '#engine/client/schedule/playback-position.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
+import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
 import { canShareSentence } from './similar-facts.ts'
@@ -34,6 +36,10 @@ export interface CaptionSubject {
   readonly isStep?: true
   /** Set if a step has found that nothing more will happen, so that the state of the cluster is all there is to tell. */
   readonly isOver?: true
+  /** Set if a step rests after these events at a state that will not change by itself. */
+  readonly isStuck?: true
+  /** Set if the events are told as a stage of a command or a repair. */
+  readonly stage?: Stage
 }
 
 /** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
@@ -45,6 +51,16 @@ const ROUTINE_DELAY_MS = 6000
 const AFTERMATH_MS = 3000
 
 const COMMAND_FATES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
+
+/** The faults of single servers that `combineSimultaneousFacts` has no sentence for. */
+const SERVER_FAULTS: readonly FactKind[] = [
+  'ServerPaused',
+  'ServerResumed',
+  'Isolated',
+  'DiskStalled',
+  'DiskChanged',
+  'ClockChanged',
+]
 
 interface SubjectOptions {
   readonly schedule: PlaybackSchedule
@@ -62,17 +78,20 @@ export function findCaptionSubject(
   moment: PlaybackMoment,
   { schedule, isPaused, stepping = null }: SubjectOptions,
 ): CaptionSubject | null {
-  const step = schedule.findStep(moment.frame.eventCount)
+  const step = schedule.findKeyEventGroup(moment.position)
   const event = isPaused ? findEventJustShown(moment) : null
-  if (event === null && stepping !== 'keyEvents') {
+  if (event === null && (stepping === null || stepping === 'heartbeats')) {
     const latest = findLatestSubject(moment, schedule) ?? findSubjectWithoutKeyEvent(moment)
     return latest && stepping === 'heartbeats' ? { ...latest, isOver: true } : latest
   }
   const subject = step && findSubjectOfGroup(step, moment)
+  if (subject !== null && stepping === 'stuck' && isPaused) return { ...subject, isStep: true, isStuck: true }
   const isOfStep =
     event === null ||
     subject?.record.event === event.event ||
-    (stepping !== null && step?.rest.eventCount === event.event + 1)
+    (step !== null &&
+      (stepping !== null || step.stage !== undefined) &&
+      comparePositions(moment.position, step.rest) <= 0)
   if (!isOfStep) return { ...findSubjectOfEvent(event, moment), isStep: true }
   return subject && { ...subject, isStep: true }
 }
@@ -81,26 +100,33 @@ export function findCaptionSubject(
 export function listToldFacts({
   record,
   neighbors,
-}: Pick<CaptionSubject, 'record' | 'neighbors'>): FactRecord[] {
+  stage,
+}: Pick<CaptionSubject, 'record' | 'neighbors' | 'stage'>): FactRecord[] {
   if (!('fact' in record)) return []
+  if (stage !== undefined) return [...neighbors]
   const all = neighbors.includes(record) ? neighbors : [record, ...neighbors]
   return all.filter(
-    (other) => canShareSentence(other, record) || isEssentialFact(other.fact) || isRivalVote(other, record),
+    (other) => canShareSentence(other, record) || isEssentialFact(other.fact) || isCounterpart(other, record),
   )
 }
 
-const isRivalVote = ({ fact }: FactRecord, { fact: vote }: FactRecord): boolean =>
-  fact.kind === 'VoteGranted' && vote.kind === 'VoteGranted' && fact.candidate !== vote.candidate
+/** Whether a fact does to another server what the headline's does: a vote for a rival, or the same fault at that instant. */
+function isCounterpart({ fact, at }: FactRecord, headline: FactRecord): boolean {
+  const other = headline.fact
+  if (fact.kind === 'VoteGranted' && other.kind === 'VoteGranted') return fact.candidate !== other.candidate
+  const isSameFault = fact.kind === other.kind && at === headline.at && SERVER_FAULTS.includes(fact.kind)
+  return isSameFault && 'server' in fact && 'server' in other && fact.server !== other.server
+}
 
 /** Returns the subject during playback: the latest group of key events, unless routine work has gone on since. */
 function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): CaptionSubject | null {
-  const group = schedule.findKeyEventGroup(moment.frame.eventCount)
+  const group = schedule.findKeyEventGroup(moment.position)
   if (group === null) return null
   const routine = sampleRoutineEvent(group, moment)
   const subject = routine ?? findSubjectOfGroup(group, moment)
   if (subject === null) return null
   // Elections that cannot succeed are routine from the second one on.
-  const repeat = findFirstFutileRepeat(moment.frame, schedule)
+  const repeat = findFirstFutileRepeat(moment, schedule)
   if (repeat) return { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
   return routine ?? { ...subject, neighbors: [...subject.neighbors, ...listInterruptedFates(group, moment)] }
 }
@@ -119,21 +145,19 @@ function listInterruptedFates({ topic, event, at }: KeyEventGroup, { facts }: Pl
 }
 
 /** If the latest key events are all elections that no majority can hear, returns the start of the second one. */
-function findFirstFutileRepeat(frame: Frame, schedule: PlaybackSchedule): KeyEventGroup | undefined {
-  const isInMinority = ({ fact }: FactRecord) => {
-    const server = 'server' in fact ? frame.servers[fact.server - 1] : undefined
-    return server !== undefined && !canServerReachQuorum(frame, server)
-  }
+function findFirstFutileRepeat(
+  { frame, position }: PlaybackMoment,
+  schedule: PlaybackSchedule,
+): KeyEventGroup | undefined {
+  const withQuorum = listServersWithQuorum(frame)
+  const isInMinority = ({ fact }: FactRecord) =>
+    'server' in fact && !withQuorum.some(({ id }) => id === fact.server)
   // Candidates of one term share a group, even across a partition.
   const isFutile = ({ topic, facts }: KeyEventGroup) =>
     ELECTION_TOPICS.includes(topic) &&
     facts.filter(({ event, fact }) => event < frame.eventCount && 'server' in fact).every(isInMinority)
-  const futile: KeyEventGroup[] = []
-  let group = schedule.findKeyEventGroup(frame.eventCount)
-  while (group !== null && isFutile(group)) {
-    futile.unshift(group)
-    group = schedule.findKeyEventGroup(group.event) // The one before it.
-  }
+  const groups = schedule.keyEventGroups.slice(0, schedule.countGroupsUpTo(position))
+  const futile = groups.slice(groups.findLastIndex((group) => !isFutile(group)) + 1)
   const firstTerm = futile.find(({ term }) => term !== undefined)?.term ?? Infinity
   return futile.find(({ term }) => term !== undefined && term > firstTerm)
 }
@@ -176,12 +200,15 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
 
 /** Returns the subject of a group's events up to a moment, or `null` if none of them has happened yet. */
 export function findSubjectOfGroup(
-  group: Omit<KeyEventGroup, 'at' | 'viewingMs'>,
+  group: Pick<KeyEventGroup, 'topic' | 'kind' | 'stage' | 'event' | 'facts'>,
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)
   const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
   const [first] = keys
+  const { stage } = group
+  if (first !== undefined && stage !== undefined)
+    return { firstEvent: group.event, record: first, neighbors, stage }
   // The sentence stays with what happened first, so that it can be read. Of several faults, it shows the
   // latest, because the user has just caused that one.
   const followsLatest = isFaultTopic(group.topic)

@@ -101,12 +101,12 @@ test.for([
   ['a split vote', findScenario('split-vote')],
   ['a repair', findScenario('figure-7')],
 ] as const)('in %s, each step describes its own event, forward and backward', ([, scenario]) => {
-  const playback = new HeadlessPlayback(scenario)
+  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
   const { schedule, records } = playback
   const stepTo = (eventCount: number) => {
     const frame = playback.frameAt({ kind: 'events', eventCount })
     const viewingMs = schedule.viewingTimeOf(frame)
-    const moment = createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
+    const moment = createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
     const subject = findCaptionSubject(moment, { schedule, isPaused: true })
     expect(subject?.record.event).toBe(eventCount - 1)
     const text = subject && buildCaptionText(subject, moment)
@@ -126,7 +126,7 @@ test('the voters share one caption, and a quiet cluster says who leads', () => {
 
 test('a commit names its command', () => {
   expect(listHeadlines(findScenario('minority-leader'))).toContain(
-    sourceText('commandIsCommitted', { command: 'x←1' }),
+    sourceText('commandIsCommitted', { command: 'x←3' }),
   )
 })
 

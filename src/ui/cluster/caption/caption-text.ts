@@ -21,8 +21,8 @@ import {
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
 import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
+import { describeStage, describeStuckWrite } from './describe-stage.ts'
 import { describeSubject } from './describe-subject.ts'
 import { explainByRandomTimeouts } from './random-timeouts.ts'
 import { canShareSentence } from './similar-facts.ts'
@@ -66,7 +66,7 @@ const LIFETIME_MS = MAX_READING_MS
 const LIFETIME_BEFORE_ELECTION_MS = 12_000
 /** If several things are unsettled, they take turns of this much viewing time. */
 const STATUS_TURN_MS = 7000
-/** How many facts back to look for the latest commit. */
+/** How many facts back to look for the latest commit, or for the first candidate of a term. */
 const MAX_LOOKBACK = 100
 /** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */
 const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
@@ -120,8 +120,25 @@ export function chooseCaption(
     const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
     return { claims: claims.filter((claim) => claim !== null) }
   }
-  const status = source.isTrace || subject.isStep ? undefined : chooseStatus(record, subject, moment, source)
-  return status ? { ...status, isStatus: true } : describeEvents(record, neighbors, moment, source)
+  const status = subject.isStuck
+    ? describeStuckState(record, subject, moment)
+    : chooseStatus(record, subject, moment, source)
+  if (status) return { ...status, isStatus: true }
+  const caption = describeEvents(record, neighbors, moment, source)
+  const { stage } = subject
+  return stage ? { ...caption, claims: describeStage(stage, neighbors, moment, caption.claims) } : caption
+}
+
+/** After a stage of a command that cannot be committed, says why. Otherwise, sums up the state of the cluster. */
+function describeStuckState(
+  { fact }: FactRecord,
+  { stage }: CaptionSubject,
+  { frame }: PlaybackMoment,
+): Caption | undefined {
+  const leader = fact.kind === 'EntriesAppended' ? fact.leader : 'server' in fact ? fact.server : null
+  const claims = stage !== undefined && leader !== null ? describeStuckWrite(leader, frame) : null
+  if (claims !== null) return { claims, isCutOff: true }
+  return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
 
 /** Returns the caption about the state of the cluster whose turn it is, or `undefined` while the subject is news. */
@@ -131,10 +148,13 @@ function chooseStatus(
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
+  if (source.isTrace || subject.isStep) return undefined
   const restMs = measureRest(record, subject, moment)
   const repeatedElections = describeRepeatedElections(moment.frame)
   if (repeatedElections !== null)
-    return restMs <= 0 && subject.neighbors.some(isToldAmidElections) ? undefined : repeatedElections
+    return restMs <= 0 && (subject.stage || subject.neighbors.some(isToldAmidElections))
+      ? undefined
+      : repeatedElections
   if (restMs <= 0) return undefined
   const turns = listCaptionsAtRest(moment, source)
   return turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
@@ -183,20 +203,28 @@ function describeEvents(
           moment,
         )
   const reason =
-    findNoQuorumWarning(moment.frame) ?? findElectionCause(record, moment.frame) ?? chance ?? detail
+    findNoQuorumWarning(moment.frame) ?? findElectionCause(record, neighbors, moment) ?? chance ?? detail
   return {
     claims: reason && canBeSaid(reason, source) ? [...statements, reason] : statements,
     ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
   }
 }
 
-/** Says what was in the way, if a record is of a timer that ran out. */
-function findElectionCause(record: FactRecord, { diagnosis }: Frame): Claim | null {
-  const { fact } = record
-  const isTimeout = fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted'
-  return isTimeout && diagnosis?.obstacle && diagnosis.term === fact.term
-    ? describeObstacle(diagnosis.obstacle)
-    : null
+/** Says what was in the way, if a record is of a timer that ran out. The diagnosis is about the first of several rivals. */
+function findElectionCause(
+  { fact, cause }: FactRecord,
+  neighbors: readonly FactRecord[],
+  { frame: { diagnosis }, facts, factCount }: PlaybackMoment,
+): Claim | null {
+  if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
+  if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
+  const first = facts
+    .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
+    .find(
+      (other) =>
+        other.event > cause && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
+    )
+  return first === undefined || neighbors.includes(first) ? describeObstacle(diagnosis.obstacle) : null
 }
 
 function canBeSaid({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {

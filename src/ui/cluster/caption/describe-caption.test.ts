@@ -31,6 +31,9 @@ const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
       factCount: 0,
       messages: [],
       statusChanges: [],
+      position: { at: frame.at },
+      stages: [],
+      repairsStagedUntil: 0,
       ageOf: () => 0,
     },
   )

@@ -20,7 +20,7 @@ import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText, chooseCaption } from './caption-text.ts'
 
 function captionAt(setup: SimulationConfig, ms: number) {
-  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
   // As after rewinding, the future is known, and must make no difference.
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   const { schedule } = playback

@@ -3,6 +3,7 @@ import { shallow } from 'zustand/shallow'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
+import type { Stage } from '#engine/client/schedule/stages.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -15,6 +16,8 @@ interface Caption {
   readonly record: CaptionSubject['record'] | null
   /** Stays the same while similar events share the caption. */
   readonly firstEvent: number | null
+  /** Tells the captions of one event apart. */
+  readonly stage?: Stage | undefined
   /** Also `null` until `loadCaptionSentences` has finished. */
   readonly text: CaptionText | null
   /** Whether the facts up to the displayed position are still arriving. Until then, there is no caption. */
@@ -50,11 +53,11 @@ export const getCaptionStore = memoizePerRun((run) => {
     }
     const { playing, stepping } = run.state.getState()
     const subject = findCaptionSubject(moment, {
-      schedule: run.player.schedule,
+      schedule: run.player.currentSchedule,
       isPaused: !playing,
       stepping,
     })
-    const { record = null, firstEvent = null } = subject ?? {}
+    const { record = null, firstEvent = null, stage } = subject ?? {}
     const isScripted = [record ?? [], subject?.neighbors ?? []]
       .flat()
       .some((one) => 'fact' in one && isScriptedTimeout(getLessonStore(run).getState(), one))
@@ -62,7 +65,7 @@ export const getCaptionStore = memoizePerRun((run) => {
     const text = subject && (sentences?.buildCaptionText(subject, moment, source) ?? null)
     const before = caption.getState()
     const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)
-    if (!isSame || before.isLoading) caption.setState({ record, firstEvent, text, isLoading: false })
+    if (!isSame || before.isLoading) caption.setState({ record, firstEvent, stage, text, isLoading: false })
   }
   if (sentences === undefined) void loadCaptionSentences().then(update)
   onThrottledTick(run, update)

@@ -42,7 +42,7 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
     const placed = episodes.map((episode) => ({
       episode,
       left: (width * schedule.viewingTimeOfEvent(episode.start)) / spanMs,
-      right: (width * (schedule.viewingTimeOfEvent(episode.end) + HOLD_MS)) / spanMs,
+      right: (width * (schedule.viewingTimeOfLastStage(episode.end) + HOLD_MS)) / spanMs,
     }))
     return layOutEpisodeMarks(placed, { width, minWidth })
   }, [player, episodes, spanMs, width, minWidth])

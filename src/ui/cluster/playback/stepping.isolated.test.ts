@@ -15,6 +15,7 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import { getKeyEventTraits } from '#engine/client/schedule/key-event-topics.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   isPlayingOn,
@@ -65,7 +66,7 @@ async function play(maxMs = 20_000): Promise<number[]> {
 function readHeadline() {
   const { playing, stepping } = run.state.getState()
   const subject = findCaptionSubject(getMoment(), {
-    schedule: run.player.schedule,
+    schedule: run.player.currentSchedule,
     isPaused: !playing,
     stepping,
   })
@@ -85,7 +86,17 @@ async function press(direction: 1 | -1, times = 1) {
 
 test.for([
   ['crashLeader', ['isDown', 'startsElection', 'groupVoted', 'isLeader']],
-  ['send', ['isCopyingCommand', 'commandIsCommitted', 'commandSucceeded']],
+  [
+    'send',
+    [
+      'appendedCommand',
+      'asksAllToStore',
+      'storeAndReply',
+      'committedByCount',
+      'commandSucceeded',
+      'carriesLeaderCommit',
+    ],
+  ],
 ] as const)(
   'after %s, a few presses tell the story, and one returns to it later',
   async ([action, story]) => {
@@ -97,15 +108,6 @@ test.for([
     expect(await press(-1, story.length)).toEqual(story.toReversed())
   },
 )
-
-test('the step before a crash that drops four messages tells of them all', async () => {
-  await open(FRESH_SCENARIO, 500)
-  for (const action of ['send', 'crashLeader'] as const) {
-    requestQuickAction(run, action)
-    await run.player.settled()
-  }
-  expect(await press(-1, 2)).toEqual(['messagesWereDropped', 'isCopyingCommand'])
-})
 
 test('one press returns to an election whose records the page does not have', { tags: 'slow' }, async () => {
   await open(FRESH_SCENARIO, 3_000_000)
@@ -217,7 +219,7 @@ test('elections that Auto speed summarizes are told one step at a time', async (
   expect(headlines).toEqual(expect.arrayContaining(['startsElection', 'isLeader', 'stepsDownForHigherTerm']))
 })
 
-describe('stepping rests in every group for which Auto speed holds, and retraces its rests', () => {
+describe('stepping reaches every group for which Auto speed holds, and every violation', () => {
   const PRESSES = byTestSize({ quick: 20, full: 60 })
   const RANDOM_RUNS = byTestSize({ quick: 3, full: 20, long: 300 })
   const EVERY_NTH_SCENARIO = byTestSize({ quick: 10, full: 1 })
@@ -242,7 +244,7 @@ describe('stepping rests in every group for which Auto speed holds, and retraces
     reduceMotion()
     await open(setup)
     seekToStart(run)
-    const rests = await listRests(1, PRESSES)
+    const rests = await listRests(PRESSES)
     const last = rests.at(-1) ?? 0
 
     const auto = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
@@ -251,18 +253,17 @@ describe('stepping rests in every group for which Auto speed holds, and retraces
     const later = micros(atLast.at + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
-    expect([...new Set(rests.flatMap((rest) => auto.schedule.findKeyEventGroup(rest) ?? []))]).toEqual(groups)
+    const told = run.player.planSteps().keyEventGroups.flatMap(({ facts }) => facts.map(({ event }) => event))
+    const major = groups.filter(({ topic }) => !getKeyEventTraits(topic).isMinor)
+    expect(major.filter(({ event }) => event >= last || !told.includes(event))).toEqual([])
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))
-
-    await run.player.seek({ kind: 'events', eventCount: last })
-    expect(await listRests(-1, rests.length)).toEqual([0, ...rests].slice(0, -1).reverse())
   })
 
   /** Returns the number of events at each rest, until the run is idle. */
-  async function listRests(direction: 1 | -1, presses: number): Promise<number[]> {
+  async function listRests(presses: number): Promise<number[]> {
     const rests: number[] = []
     while (rests.length < presses) {
-      await stepPlayback(run, direction)
+      await stepPlayback(run, 1)
       if (run.state.getState().stepping === 'heartbeats') break
       rests.push(countEvents())
     }

@@ -43,8 +43,9 @@ export interface StepCaption {
 export function toStepCaption(told: readonly FactRecord[], schedule: PlaybackSchedule): StepCaption | null {
   const [first] = told
   if (first === undefined) return null
-  const start = schedule.findStep(first.event + 1)?.facts[0] ?? first
-  return { told, start, before: schedule.findStep(start.event)?.facts ?? [] }
+  const start = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })?.facts[0] ?? first
+  const before = schedule.findKeyEventGroup({ at: start.at, eventCount: start.event })
+  return { told, start: start.event === first.event ? first : start, before: before?.facts ?? [] }
 }
 
 /** Returns the subject that consists of some highlighted things. */

@@ -6,6 +6,7 @@ import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import { isStageCurrent } from '#engine/client/run/moment.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
@@ -43,8 +44,13 @@ export function useSubject(): Subject {
     return isAnswerRevealed ? 'outcome' : 'question'
   })
   const isAtStep = useIsAtStep()
+  // A stage has marks of its own, and those of its whole event would show too much.
+  const isAtStage = useRunState(
+    ({ playing, stage }) =>
+      !playing && (stage !== undefined || run.player.getMoment()?.stages.some(isStageCurrent) === true),
+  )
   const record = useRunState(({ frame, playing, stepping }) => {
-    if (playing || stepping !== null || frame === null || isAtStep) return null
+    if (playing || stepping !== null || frame === null || isAtStep || isAtStage) return null
     const found = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
     return found?.event === frame.eventCount - 1 ? found : null
   })
@@ -54,7 +60,7 @@ export function useSubject(): Subject {
   const isRuleTold = useRunState(
     ({ frame }) => caption?.told.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
   )
-  const deciding = isRuleTold ? rule : null
+  const deciding = isRuleTold && !isAtStage ? rule : null
   return useMemo(() => {
     if (isAtStep && step !== undefined) {
       if (stage === 'attempt') return NO_SUBJECT
@@ -73,13 +79,14 @@ function useStepCaption(): StepCaption | null {
   const { player } = useRun()
   const told = useRunState(
     useShallow(({ playing, stepping }) => {
-      const moment = stepping === 'keyEvents' ? player.getMoment() : null
+      const moment = stepping !== null && stepping !== 'heartbeats' ? player.getMoment() : null
       const subject =
-        moment && findCaptionSubject(moment, { schedule: player.schedule, isPaused: !playing, stepping })
+        moment &&
+        findCaptionSubject(moment, { schedule: player.currentSchedule, isPaused: !playing, stepping })
       return subject === null ? [] : listToldFacts(subject)
     }),
   )
-  return useMemo(() => toStepCaption(told, player.schedule), [told, player])
+  return useMemo(() => toStepCaption(told, player.currentSchedule), [told, player])
 }
 
 /** Whether playback has come to rest after a step button's step, at a lesson's step, or in an attempt at its goal. */

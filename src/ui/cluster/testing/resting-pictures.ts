@@ -10,6 +10,7 @@ import { micros, millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject, listToldFacts } from '../caption/caption-subject.ts'
 import {
@@ -69,14 +70,14 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
 
 /** Yields the first `count` pictures at which the step buttons rest in a scenario, each with its caption's subject. */
 export function* stepToRests(scenario: Scenario, count: number) {
-  const playback = new HeadlessPlayback(scenario, { first: 'head', columns: 64 })
+  const playback = new HeadlessPlayback(scenario, { window: { first: 'head', columns: 64 }, pacing: 'steps' })
   const { records, schedule } = playback
   const until = micros(Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(600))
   playback.frameAt({ kind: 'time', at: until })
-  for (const { rest } of schedule.steps.slice(0, count)) {
-    const frame = playback.frameAt({ kind: 'events', eventCount: rest.eventCount })
+  for (const { rest } of schedule.keyEventGroups.slice(0, count)) {
+    const frame = playback.frameAt(toSeekPosition(rest))
     const viewingMs = schedule.viewingTimeOf(rest)
-    const moment = createPlaybackMoment({ frame, now: rest.at, transition: 1, viewingMs, records, schedule })
+    const moment = createPlaybackMoment({ frame, now: rest.at, viewingMs, records, schedule })
     const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
     if (caption === null) continue
     yield {
@@ -88,10 +89,13 @@ export function* stepToRests(scenario: Scenario, count: number) {
 }
 
 function restAt(scenario: Scenario, { at, skip }: StoredPosition): PlaybackMoment {
-  const playback = new HeadlessPlayback(scenario, { first: 'head', columns: 64 })
+  const playback = new HeadlessPlayback(scenario, {
+    window: { first: 'head', columns: 64 },
+    pacing: 'wholeEvents',
+  })
   const frame = playback.frameAt(toRunPosition({ at, skip }))
   const { records, schedule } = playback
   const now = frame.end?.at ?? at
   const viewingMs = schedule.viewingTimeOf({ at: now, eventCount: frame.eventCount })
-  return createPlaybackMoment({ frame, now, transition: 1, viewingMs, records, schedule })
+  return createPlaybackMoment({ frame, now, viewingMs, records, schedule })
 }

@@ -4,8 +4,8 @@ import type { Frame, LogWindow } from '../../../protocol/protocol.ts'
 import { SimulationWorkerSession } from '../../../worker/session.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
 import { RunRecordsCache } from '../../run/record-cache.ts'
-import { PlaybackSchedule } from '../schedule.ts'
-import { isFrameAt, toSeekPosition } from '../schedule-point.ts'
+import { isFrameAt, toSeekPosition } from '../playback-position.ts'
+import { type Pacing, PlaybackSchedule } from '../schedule.ts'
 
 /** Shows a scenario at any viewing time, as playback at Auto speed would, without a browser or a worker. */
 export class HeadlessPlayback {
@@ -17,12 +17,15 @@ export class HeadlessPlayback {
 
   constructor(
     scenario: Scenario,
-    window: LogWindow = { first: 'head', columns: 12 },
-    session = new SimulationWorkerSession(() => 0),
+    {
+      window = { first: 'head', columns: 12 },
+      session = new SimulationWorkerSession(() => 0),
+      pacing = 'auto',
+    }: HeadlessOptions = {},
   ) {
     this.session = session
     this.window = window
-    this.schedule = new PlaybackSchedule(scenario.settings)
+    this.schedule = new PlaybackSchedule(scenario, { pacing })
     this.session.load({ scenario, epoch: 1 })
     this.frame = this.frameAt({ kind: 'events', eventCount: 0 })
   }
@@ -30,14 +33,13 @@ export class HeadlessPlayback {
   /** Returns the moment at a viewing time, in milliseconds. Past the end of the run, it is the last one. */
   momentAt(viewingMs: number): PlaybackMoment {
     const { records, schedule } = this
-    while (!isFrameAt(this.frame, schedule.pointAt(viewingMs)))
-      this.frame = this.frameAt(toSeekPosition(schedule.pointAt(viewingMs)))
+    while (!isFrameAt(this.frame, schedule.positionAt(viewingMs)))
+      this.frame = this.frameAt(toSeekPosition(schedule.positionAt(viewingMs)))
     const { frame } = this
-    const { now, transition } = schedule.pointAt(viewingMs)
+    const now = schedule.positionAt(viewingMs).at
     return createPlaybackMoment({
       frame,
       now: frame.end?.at ?? now,
-      transition,
       viewingMs,
       records,
       schedule,
@@ -59,23 +61,27 @@ export class HeadlessPlayback {
   }
 }
 
-interface PlayMomentsOptions {
+interface HeadlessOptions {
+  readonly window?: LogWindow
+  /** Defaults to one with the built-in Raft. */
+  readonly session?: SimulationWorkerSession
+  readonly pacing?: Pacing
+}
+
+interface PlayMomentsOptions extends HeadlessOptions {
   /** The viewing time between two moments, in milliseconds. */
   readonly stepMs: number
   /** The simulated time at which to stop, in µs. Playback also stops after the last transition of a run that ends. */
   readonly until: number
-  readonly window?: LogWindow
-  /** Defaults to one with the built-in Raft. */
-  readonly session?: SimulationWorkerSession
 }
 
 /** Yields the moments that playing a scenario from its start at Auto speed shows. */
 export function* playMoments(scenario: Scenario, options: PlayMomentsOptions): Generator<PlaybackMoment> {
-  const playback = new HeadlessPlayback(scenario, options.window, options.session)
+  const playback = new HeadlessPlayback(scenario, options)
   for (let step = 0; ; step++) {
     const moment = playback.momentAt(step * options.stepMs)
     if (moment.now > options.until) return
     yield moment
-    if (moment.frame.end !== null && moment.transition === 1) return
+    if (moment.frame.end !== null && moment.transition === 1 && moment.position.stage === undefined) return
   }
 }

@@ -69,7 +69,8 @@ export function describeRepeatedElections(frame: Frame): Caption | null {
   return problem && (splitIntoCaptions(problem, frame)[0] ?? null)
 }
 
-const doGuaranteesHold = ({ safety }: Frame): boolean =>
+/** Whether no bug, edit or lost disk may have broken Raft's invariants so far. */
+export const doGuaranteesHold = ({ safety }: Frame): boolean =>
   !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
 
 /** Whether a paused leader is about to be replaced, or a leader with a quorum to be deposed. */

@@ -19,6 +19,7 @@ export function watchRun(
       atMs: i * stepMs,
       durationMs: stepMs,
       eventCount: moment.frame.eventCount,
+      stage: moment.position.stage,
       claims,
       isInterrupted: false,
     }

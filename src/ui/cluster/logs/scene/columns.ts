@@ -258,8 +258,9 @@ function chooseOffset(
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const columnsUpToRepair = visible >= MANY_COLUMNS ? 3 : 2
+  const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxOffset
-  for (const { focus, index } of repairs)
+  for (const { focus, index } of [...repairs, ...stages])
     offset -= focus * (maxOffset - clamp(index - columnsUpToRepair, 0, maxOffset))
   const indexes = timing.subject.entries.map(({ index }) => index)
   // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.

@@ -103,7 +103,7 @@ function buildVerdict(
   const { fontSize, options, timing } = layout
   const style = { fontSize, tone: check.matches ? 'granted' : 'refused', opacity } as const
   const [left, right] = anchorsBeside(probe, fontSize)
-  const labels = describeOutcome(check).flatMap((text) => [
+  const labels = describeCheck(check).flatMap((text) => [
     labelShape(text, left, style),
     labelShape(text, right, { ...style, opacity: opacity * timing.transitionOf(record, PHASES.lateVerdict) }),
   ])
@@ -115,7 +115,7 @@ function buildVerdict(
 }
 
 /** Returns the ways to say how a check came out, longest first. */
-function describeOutcome({ index, leaderTerm, followerTerm, matches }: Check): string[] {
+export function describeCheck({ index, leaderTerm, followerTerm, matches }: Check): string[] {
   const values = { index: displayIndex(index) }
   if (matches) return [t('same up to entry {index}', values)]
   return leaderTerm === null || followerTerm === null

@@ -4,6 +4,8 @@ import { sum } from 'd3-array'
 import { dequal } from 'dequal'
 import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { isLeaderAppend } from './backlogs.ts'
@@ -38,7 +40,10 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
     const count =
       countSubjectCopies(layout, leader) ??
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
-    return count === undefined || count.opacity === 0 || isLeftOut(layout, count) ? [] : [count]
+    if (count === undefined || isLeftOut(layout, count)) return []
+    // The words of a repair's stage may take the tally's place, in the second half of its fading in.
+    const opacity = count.opacity * Math.max(0, 1 - 2 * layout.timing.repairStageOpacity)
+    return opacity === 0 ? [] : [{ ...count, opacity }]
   })
 }
 
@@ -107,10 +112,27 @@ function followCaption(
     // An earlier leader may have committed the entry without this one knowing.
     return fact.index > layout.frame.committed ? { ...count, status: 'held' } : undefined
   }
+  const [{ fact: headline }] = caption.told as [FactRecord]
+  if (headline.kind === 'CommitLearned') return undefined
+  const copied = findCopiedEntry(headline, leader)
+  if (copied !== undefined) return countCopies(layout, leader, copied.index)
   const entry = leader.entries.find(({ index }) => index === usual?.index)
   const commands = own.flatMap(({ fact }) => ('command' in fact ? fact.command : []))
   const isNamed = commands.some((command) => dequal(command, entry?.command))
   return isNamed || (commands.length === 0 && usual?.status !== 'committed') ? usual : undefined
+}
+
+/** Returns the last entry that a leader sends or a follower stores in a fact, if enough copies of it would commit it. */
+function findCopiedEntry(
+  fact: Fact,
+  { id, entries, commitIndex, currentTerm }: ServerViewModel,
+): LogEntry | undefined {
+  const isCopy =
+    (fact.kind === 'EntriesSent' && fact.server === id) ||
+    (fact.kind === 'EntriesAppended' && fact.leader === id)
+  return isCopy
+    ? entries.find(({ index, term }) => index === fact.last && index > commitIndex && term === currentTerm)
+    : undefined
 }
 
 function findLastCommit({ timing }: LogsLayout, { id }: ServerViewModel) {
@@ -136,7 +158,7 @@ function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount
     const count = countCopies(layout, leader, commitIndex)
     if (isDecidingCount(leader, count)) {
       change = Math.min(change, timing.easeAfter(commit, SUPERSEDED_LIFETIME_MS))
-      const opacity = (1 - 2 * change) * timing.opacityOf(commit, COMMITTED_LIFETIME_MS)
+      const opacity = (1 - 2 * change) * timing.stageOpacityOf(commit, COMMITTED_LIFETIME_MS)
       if (opacity > 0)
         return { ...count, status: 'committed', commitsEarlier: commit.fact.first < commitIndex, opacity }
     }

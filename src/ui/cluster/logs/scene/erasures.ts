@@ -1,5 +1,6 @@
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { isDivisibleEvent } from '#engine/client/schedule/event-parts.ts'
 import type { Phase, SceneTiming, Topic } from './timing.ts'
 
 /** How long erased entries stay visible, in milliseconds of viewing time. */
@@ -26,6 +27,12 @@ export function listErasures(timing: SceneTiming): Erasure[] {
     const { fact } = record
     const removal = findRemoval(record)
     if (removal === null || timing.isLeftOut(removal)) continue
+    if (
+      fact.kind === 'EntriesErased' &&
+      timing.isToldInStages(record.at) &&
+      isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
+    )
+      continue
     const { server, entries } = removal
     const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
     const opacity = measureOpacity(timing, record, removal) * timing.untilNextCaption(record)

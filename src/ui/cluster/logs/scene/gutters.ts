@@ -40,7 +40,7 @@ export function measureGutters(
     ...repair,
     focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
   }))
-  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(frame, timing, lanes)])
+  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)])
     gutters.push(
       { server, isAbove: leader < server, holds: 'request', open: focus },
       { server, isAbove: leader > server, holds: 'marker', open: focus },

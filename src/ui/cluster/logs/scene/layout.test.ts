@@ -5,6 +5,7 @@ import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-
 import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
+import type { Pacing } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { NO_SUBJECT } from '../../scene/subject.ts'
 import {
@@ -41,13 +42,17 @@ const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 1, full: 12, long: 
   randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
 )
 
+const PACINGS = byTestSize<readonly Pacing[]>({ quick: ['auto'], full: ['auto', 'wholeEvents'] })
+const withEachPacing = <Case>(cases: readonly Case[]) =>
+  PACINGS.flatMap((pacing) => cases.map((one) => ({ ...one, pacing })))
+
 afterEach(() => activateCatalog(SOURCE_CATALOG))
 
 describe('nothing is clipped, and what stands still does not overlap', () => {
-  test.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('$name', { tags: 'sized' }, (run) => {
+  test.for(withEachPacing([...LIBRARY_RUNS, ...RANDOM_RUNS]))('$name, $pacing', { tags: 'sized' }, (run) => {
     const problems = new Set<string>()
     let count = 0
-    for (const moment of playRun(run, byTestSize({ quick: 3700, full: 1900, long: 700 }))) {
+    for (const moment of playRun(run, byTestSize({ quick: 3700, full: 1900, long: 700 }), run.pacing)) {
       activateCatalog(count++ % 2 === 0 ? SOURCE_CATALOG : { locale: 'zh-CN', messages })
       for (const [pane, options] of Object.entries(PANES)) {
         const scene = buildRunScene(run, moment, options)
@@ -89,33 +94,45 @@ describe('between two frames, no entry jumps or vanishes', () => {
     { name: 'minority-leader', plan: 'a plan that it outgrows', options: { plannedLength: 1 } },
     { name: 'long-absent', plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
   ]
-  test.for(cases)('$name with $plan', { tags: 'slow' }, ({ name: id, options }) => {
-    const run = libraryRun(id)
-    const problems: string[] = []
-    let before: ReturnType<typeof locateEntries> = new Map()
-    for (const moment of playRun(run, 25)) {
-      const scene = buildRunScene(run, moment, options)
-      const after = locateEntries(scene)
-      for (const [name, { box, index, server, opacity }] of before) {
-        const next = after.get(name)?.box
-        const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
-        const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
-        if (
-          next === undefined
-            ? opacity > 0.2 && !isCompacted && !isAtEdge
-            : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
-        )
-          problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
+  test.for(withEachPacing(cases))(
+    '$name with $plan, $pacing',
+    { tags: 'slow' },
+    ({ name: id, options, pacing }) => {
+      const run = libraryRun(id)
+      const problems: string[] = []
+      let before: ReturnType<typeof locateEntries> = new Map()
+      for (const moment of playRun(run, 25, pacing)) {
+        const scene = buildRunScene(run, moment, options)
+        const after = locateEntries(scene)
+        for (const [name, { box, index, server, opacity }] of before) {
+          const next = after.get(name)?.box
+          const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
+          const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
+          if (
+            next === undefined
+              ? opacity > 0.2 && !isCompacted && !isAtEdge
+              : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
+          )
+            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
+        }
+        before = after
       }
-      before = after
-    }
-    expect(problems.slice(0, 5)).toEqual([])
-  })
+      expect(problems.slice(0, 5)).toEqual([])
+    },
+  )
 })
 
 /** Finds each server's entries, whether they are in its log or have been erased from it. */
-function locateEntries({ rows, erasures }: LogsScene) {
+function locateEntries({ rows, erasures, stageMarks }: LogsScene) {
+  const struckInPlace = rows.flatMap(({ server, nameBox }) =>
+    stageMarks.flatMap((shape) =>
+      shape.kind === 'entry' && shape.look !== 'expected' && shape.box.y === nameBox.y
+        ? [{ ...shape, server: server.id }]
+        : [],
+    ),
+  )
   const all = [
+    ...struckInPlace,
     ...erasures.flatMap(({ server, shapes }) =>
       shapes.flatMap((shape) =>
         shape.kind === 'entry' && shape.look === 'erased' ? [{ ...shape, server }] : [],
@@ -133,7 +150,7 @@ test.for(['figure-7', 'figure-8', 'minority-leader'].map(libraryRun))(
   (run) => {
     const stepMs = 1730
     const played = [...mapLazily(playRun(run, stepMs), (moment) => describeScene(buildRunScene(run, moment)))]
-    const playback = new HeadlessPlayback(run.scenario, PAGE_LOG_WINDOW)
+    const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, pacing: 'wholeEvents' })
     for (let step = played.length - 1; step >= 0; step--)
       expect(describeScene(buildRunScene(run, playback.momentAt(step * stepMs)))).toEqual(played[step])
   },

@@ -23,6 +23,7 @@ import {
 import { buildRows, type LogRow } from './rows.ts'
 import { fitTextIn, type Shape } from './shapes.ts'
 import { buildCompaction, buildSnapshotTransfer } from './snapshots.ts'
+import { buildStageMarks } from './stage-marks.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
 import { SceneTiming } from './timing.ts'
@@ -42,6 +43,8 @@ export interface LogsScene extends Size {
   readonly forgottenCommit: ForgottenCommit | null
   readonly check: ConsistencyCheck | null
   readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
+  /** The marks of a repair that is told in stages. */
+  readonly stageMarks: readonly Shape[]
   /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
   /** The markers, arrows and notes in and beside the rows. */
@@ -71,10 +74,12 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     columns,
     indexes: buildIndexes(layout),
     rows,
-    followed: layout.repairs[0]?.server ?? null,
+    stageMarks: buildStageMarks(layout),
+    followed: timing.repairStages[0]?.follower ?? layout.repairs[0]?.server ?? null,
     request: buildRepairRequest(layout),
     tallies,
-    forgottenCommit: tallies.length === 0 ? buildForgottenCommit(layout) : null,
+    forgottenCommit:
+      tallies.length === 0 && timing.repairStages.length === 0 ? buildForgottenCommit(layout) : null,
     check,
     erasures: layout.erasures.map((erasure) => ({
       server: erasure.server,
@@ -106,7 +111,11 @@ export function createLogsSceneBuilder(): typeof buildLogsScene {
   return (moment, options) => {
     const { frame, transition } = moment
     const ageMs = moment.ageOf({ event: frame.eventCount - 1, at: frame.at })
-    if (last?.moment.frame === frame && dequal(last.options, options)) {
+    if (
+      last?.moment.frame === frame &&
+      last.moment.repairsStagedUntil === moment.repairsStagedUntil &&
+      dequal(last.options, options)
+    ) {
       const isLater = ageMs >= last.ageMs && transition >= last.moment.transition
       if (moment === last.moment || (isLater && ageMs - last.ageMs < last.scene.steadyMs)) return last.scene
     }
@@ -123,6 +132,7 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
     ...scene.tallies.map(({ shapes }, i) => ({ key: `tally ${i}`, shapes })),
     { key: 'forgotten commit', shapes: scene.forgottenCommit?.shapes ?? [] },
     ...scene.erasures.map(({ server, shapes }) => ({ key: `erasure ${server}`, shapes })),
+    { key: 'stage', shapes: scene.stageMarks },
     { key: 'check', shapes: scene.check?.shapes ?? [] },
     { key: 'request', shapes: scene.request?.shapes ?? [] },
   ]

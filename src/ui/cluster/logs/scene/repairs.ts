@@ -33,12 +33,12 @@ type FoundRepair = Omit<Repair, 'focus'>
 
 /**
  * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the selected server,
- * one that the caption tells while the user is stepping, or else the one with the most to do. A lesson's step with a
- * subject has only the repairs that it is about.
+ * or else the one with the most to do. A lesson's step with a subject has only the repairs that it is about. Of a repair
+ * that is told in stages, only the transfer of a snapshot is listed.
  */
 export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
   const backlogs = new Backlogs(frame)
-  const steps = groupRepairSteps(frame, timing.facts, backlogs)
+  const steps = groupRepairSteps(frame, timing, backlogs)
   const ranked = frame.servers
     .flatMap((server) => findRepair({ frame, timing, backlogs }, server, steps.get(server.id) ?? []) ?? [])
     .filter((repair) => !timing.subject.isExclusive || isSubject(frame, timing, repair))
@@ -46,30 +46,11 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
     .map((repair) => ({ repair, work: measureWork(frame, repair) }))
     .sort((a, b) => b.work - a.work)
     .map(({ repair }) => repair)
-  const follow = (told: readonly FactRecord[]) => {
-    const rank = (repair: FoundRepair) => (repair.server === selected ? 2 : Number(isTold(repair, told)))
-    return shareFocus(
-      timing,
-      ranked.toSorted((a, b) => rank(b) - rank(a)),
-    )
-  }
-  const { caption } = timing.subject
-  if (caption === null) return follow([])
-  return shiftFocus(follow(caption.before), follow(caption.told), timing.easeAfter(caption.start))
-}
-
-const isTold = ({ steps }: FoundRepair, told: readonly FactRecord[]): boolean =>
-  steps.some((step) => isStepAtFollower(step) && told.some(({ event }) => event === step.event))
-
-/** Moves the focus a fraction of the way from one sharing to another, so that the rows glide when the caption changes. */
-function shiftFocus(from: readonly Repair[], to: Repair[], fraction: number): Repair[] {
-  if (fraction === 1) return to
-  const find = (repairs: readonly Repair[], { server }: Repair) =>
-    repairs.find((one) => one.server === server)
-  return [...to, ...from.filter((repair) => find(to, repair) === undefined)].map((repair) => ({
-    ...repair,
-    focus: lerp(find(from, repair)?.focus ?? 0, find(to, repair)?.focus ?? 0, fraction),
-  }))
+  const isSelected = ({ server }: FoundRepair) => Number(server === selected)
+  return shareFocus(
+    timing,
+    ranked.sort((a, b) => isSelected(b) - isSelected(a)),
+  )
 }
 
 /** Gives each repair as much focus as its activity exceeds that of the ones before it, and drops those that are over. */
@@ -96,7 +77,7 @@ export function measureLastStep(timing: SceneTiming, repair: FoundRepair, lifeti
     last?.fact.kind === 'AppendRefused'
       ? timing.evidenceOpacityOf(end, lifetimeMs, repair)
       : timing.opacityOf(end, lifetimeMs)
-  return opacity * timing.untilNextCaption(last ?? end)
+  return opacity * timing.untilNextCaption(last ?? end) * timing.easeAfterStages(steps[0])
 }
 
 const isStepAtFollower = ({ fact }: FactRecord): boolean => !('follower' in fact)
@@ -122,7 +103,6 @@ function isSubject(
 
 /** Lists the repair, if any, whose request was dropped on its way and whose share of the focus is still fading. */
 export function listDroppedRepairs(
-  frame: Frame,
   timing: SceneTiming,
   repairs: readonly Repair[],
 ): Pick<Repair, 'server' | 'leader' | 'focus'>[] {
@@ -133,7 +113,8 @@ export function listDroppedRepairs(
     const request = timing.findLostMessage(record)
     if (
       request === undefined ||
-      !wasRepairRequest(frame, request) ||
+      timing.isToldInStages(request.sentAt) ||
+      !wasRepairRequest(request) ||
       timing.isLeftOut({ server: request.to })
     )
       continue
@@ -148,15 +129,9 @@ export function listDroppedRepairs(
 /** How much of the focus the repairs have together, from 0 to 1. */
 export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
 
-/** Whether a request would have failed the consistency check, or have erased entries. */
-function wasRepairRequest({ servers }: Frame, { kind, tone, from, to, repairSize }: MessageRecord): boolean {
-  if (repairSize !== undefined) return true
-  const [leader, follower] = [servers[from - 1], servers[to - 1]]
-  if (kind !== 'AppendEntries' || tone === 'heartbeat' || !leader || !follower) return false
-  const index = Math.min(leader.lastIndex, follower.lastIndex)
-  const isCurrent = leader.currentTerm >= follower.currentTerm && follower.state === 'up'
-  return isCurrent && termsDiffer(findTerm(leader, index), findTerm(follower, index))
-}
+/** Whether a request had a lane. One that brings a single missing entry has none. */
+const wasRepairRequest = ({ tone, repairSize = 0, newsTransitTime }: MessageRecord): boolean =>
+  newsTransitTime !== undefined && repairSize > (tone === 'heartbeat' ? 0 : 1)
 
 /** Whether a repair's last step at its follower came while another had the focus. It is then not shown late. */
 function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, other: FoundRepair): boolean {
@@ -166,18 +141,15 @@ function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, other: FoundRepai
 }
 
 /** Collects the steps of each follower's repair, and leaves `backlogs` at the present. */
-function groupRepairSteps(
-  frame: Frame,
-  facts: readonly FactRecord[],
-  backlogs: Backlogs,
-): Map<number, FactRecord[]> {
+function groupRepairSteps(frame: Frame, timing: SceneTiming, backlogs: Backlogs): Map<number, FactRecord[]> {
   const steps = new Map<number, FactRecord[]>()
-  for (const record of facts) {
+  for (const record of timing.facts) {
     const { fact } = record
     const server = 'follower' in fact ? fact.follower : 'rule' in fact ? fact.server : 0
     const earlier = steps.get(server) ?? []
     const isStep = isRepairStep(frame, backlogs, record, earlier)
-    if (isStep) steps.set(server, [...earlier, record])
+    const hasLane = !timing.isToldInStages(record.at) || 'lastIncludedIndex' in fact
+    if (isStep && hasLane) steps.set(server, [...earlier, record])
     backlogs.note(record, isStep)
   }
   return steps
@@ -223,6 +195,7 @@ function findRepair(
   const requests = frame.inFlightMessages.filter(
     (flight) =>
       isRepairRequest(frame, backlogs, server, flight) &&
+      (!timing.isToldInStages(flight.sentAt) || flight.message.kind === 'InstallSnapshot') &&
       (timing.subject.isExclusive || !timing.restsBefore(flight)),
   )
   const last = steps.at(-1)

@@ -1,5 +1,6 @@
 // What is drawn in and around a row: its shading, the leader's markers, and notes.
 
+import { sum } from 'd3-array'
 import { dequal } from 'dequal'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -31,10 +32,14 @@ const MARKER_EM = { min: 0.45, max: 0.8 } as const
 /** The width of a triangle relative to its height. */
 const TRIANGLE_ASPECT = 1.5
 
-/** Builds the shading that ties a row to the request and the erased entries beside it. */
+/** Builds the shading that ties a row to the request and the erased entries beside it, or marks it as a stage's. */
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const { columns, options } = layout
-  const { above, below, emphasis } = rowOf(layout, server)
+  const { above, below, emphasis: ofGutters } = rowOf(layout, server)
+  const ofStages = sum(layout.timing.repairStages, ({ follower, opacity }) =>
+    follower === server ? opacity : 0,
+  )
+  const emphasis = Math.max(ofGutters, ofStages)
   if (emphasis === 0) return []
   const [x, y] = [columns.margin / 2, above.y + 1]
   const box = { x, y, width: options.width - 2 * x, height: Math.max(0, below.y + below.height - 1 - y) }
@@ -64,7 +69,10 @@ export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel
     if (message.prevLogIndex !== lastIndex || message.prevLogTerm !== lastTerm) continue
     for (const { index, term } of message.entries) {
       if (places.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index })) continue
-      const opacity = timing.easeAfter({ event: cause, at: sentAt }) * columnOpacity(columns, index)
+      const opacity =
+        timing.easeAfter({ event: cause, at: sentAt }) *
+        columnOpacity(columns, index) *
+        (1 - timing.repairStageOpacity)
       places.set(index, { ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity), term })
     }
   }
@@ -192,5 +200,5 @@ function findNextIndexPosition({ timing, frame }: LogsLayout, { id, nextIndex }:
   const before = typeof change?.before === 'number' ? change.before : nextIndex
   return before === nextIndex
     ? before
-    : lerp(before, nextIndex, timing.transitionOf({ event: frame.eventCount - 1 }))
+    : lerp(before, nextIndex, timing.transitionOf({ event: frame.eventCount - 1, at: frame.at }))
 }

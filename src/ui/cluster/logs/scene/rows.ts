@@ -15,6 +15,7 @@ import { PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { FOLD_PHASE, findSnapshotChange, measureSnapshotState } from './snapshots.ts'
+import { addsEntry } from './stages.ts'
 import { buildStateMachine, type StateMachineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
 
@@ -139,6 +140,10 @@ function buildCell(
       (isLeaderAppend(fact) && fact.index === index),
   )
   const { band, opacity } = placeArrival(layout, server.id, addition)
+  // In a comparison, an outline means that the other run lacks the entry.
+  const isNewInStage =
+    layout.options.comparison === undefined &&
+    layout.timing.stages.some((stage) => stage.opacity > 1 / 2 && addsEntry(stage, server.id, index))
   return {
     entry,
     box: cellBox(layout, band, index),
@@ -150,7 +155,8 @@ function buildCell(
     isRetained: isCoveredBySnapshot(server, index),
     hasLabel: layout.columns.hasLabels,
     hasTerm: hasNumbers(layout.options),
-    outline: findOutline(layout, server.id, (other) => other === index),
+    outline:
+      findOutline(layout, server.id, (other) => other === index) ?? (isNewInStage ? 'highlighted' : null),
   }
 }
 
@@ -189,7 +195,8 @@ export function placeArrival(
 function findPreviousLook({ timing, frame }: LogsLayout, index: number, changes: readonly FactRecord[]) {
   const fading = (look: EntryLook, progress: number) =>
     progress < 1 ? { look, opacity: 1 - progress } : null
-  const hasAppended = changes.some(({ fact }) => fact.kind === 'EntriesAppended')
+  const hasAppended =
+    timing.stages[0]?.kind !== 'apply' && changes.some(({ fact }) => fact.kind === 'EntriesAppended')
   for (const record of changes) {
     const { fact } = record
     if (fact.kind === 'ServerCrashed' && index <= findForgottenCommitIndex(frame, fact.server))

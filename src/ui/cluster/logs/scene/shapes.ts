@@ -85,6 +85,7 @@ interface RectShape extends Placed {
     | 'column'
     | 'card'
     | 'prefix'
+    | 'match'
     | 'mismatch'
     | 'conflict'
     | 'envelope'

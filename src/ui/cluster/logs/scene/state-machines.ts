@@ -1,7 +1,8 @@
-import { greatest, range } from 'd3-array'
+import { greatest, range, sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { getStoreBeforeEvent } from '#engine/client/run/partial-frame.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Box, centerOf, estimateLabelWidth, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { isLeaderAppend } from './backlogs.ts'
@@ -58,7 +59,7 @@ export function buildStateMachine(layout: LogsLayout, server: ServerViewModel): 
   if (server.state === 'down') return { box, store: null, texts: [], highlight: 0 }
   const change = findLastChange(layout, server)
   const isApplied = change === undefined || timing.transitionOf(change.record, PHASES.grow) === 1
-  const store = isApplied ? server.store : undoLastChanges(layout, server)
+  const store = isApplied ? server.store : getStoreBeforeEvent(layout.frame, server)
   const highlight =
     change === undefined ? 0 : change.opacity * timing.transitionOf(change.record, PHASES.highlight)
   return { box, store, texts: placeValues(layout, box, sortByLastWrite(store, server)), highlight }
@@ -72,7 +73,10 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const { record, index } = change
   const hasErased = layout.erasures.some((erasure) => erasure.record.event === record.event)
   const appearance = timing.transitionOf(record, hasErased ? PHASES.lateAppear : PHASES.appear)
-  const opacity = change.opacity * appearance * measureClearance(layout, server, change)
+  // The words and the struck entries of a repair's other stages may lie in the arrow's way.
+  const hidden = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
+  const opacity =
+    change.opacity * appearance * Math.max(0, 1 - 2 * hidden) * measureClearance(layout, server, change)
   const cell = cellBox(layout, rowOf(layout, server.id), index)
   const [start, end] = [rightOf(cell) + PADDING_PX, columns.machines.x - PADDING_PX]
   if (opacity === 0 || !isInView(columns, index) || end - start < fontSize) return []
@@ -82,7 +86,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`
   const arrow: Shape = pathShape('arrow', d, { opacity })
   const isLoad = record.fact.kind === 'SnapshotInstalled'
-  if (!isLoad && server.role !== 'leader') return [arrow]
+  if (!isLoad && server.role !== 'leader' && timing.stages.length === 0) return [arrow]
   const height = Math.min(fontSize, cell.height / 2 - PADDING_PX)
   const above = { x: start, y: y - PADDING_PX - height, width: end - start - head, height }
   const style = { fontSize, minFontSize, style: 'note', opacity: opacity * growth } as const
@@ -106,7 +110,9 @@ function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateC
     return {
       record,
       index,
-      opacity: isLeftOut ? 0 : timing.opacityOf(record, CHANGE_LIFETIME_MS) * timing.untilNextCaption(record),
+      opacity: isLeftOut
+        ? 0
+        : timing.stageOpacityOf(record, CHANGE_LIFETIME_MS) * timing.untilNextCaption(record),
     }
   }
   return undefined
@@ -137,16 +143,6 @@ function measureClearance(
       (fact.kind === 'EntriesAppended' ? fact.first : fact.index) === index + 1,
   )
   return growth === undefined ? 0 : 1 - timing.transitionOf(growth, [0, PHASES.appear[0]])
-}
-
-function undoLastChanges({ frame }: LogsLayout, { id, store }: ServerViewModel): Store {
-  const values = new Map(store)
-  for (const change of frame.changes) {
-    if (change.server !== id || change.name !== 'store') continue
-    if (change.before === null) values.delete(change.key)
-    else values.set(change.key, change.before)
-  }
-  return [...values]
 }
 
 /** Puts the most recently written keys first, because only a few may fit. */

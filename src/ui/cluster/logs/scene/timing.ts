@@ -1,11 +1,14 @@
+import { sum } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { getTransitionOf } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
 import type { LogsSceneOptions } from './options.ts'
+import { type RepairStageInView, type StageInView, toRepairStage } from './stages.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
@@ -35,6 +38,10 @@ export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
   readonly subject: Subject
+  /** The stage that the caption tells, and the one before while it fades. The latest is first. */
+  readonly stages: readonly StageInView[]
+  /** Those of them that belong to a repair. */
+  readonly repairStages: readonly RepairStageInView[]
   /** For how many more milliseconds of viewing time all fractions returned so far hold, unless an event comes first. */
   steadyMs = Infinity
   private readonly moment: PlaybackMoment
@@ -51,12 +58,40 @@ export class SceneTiming {
     this.isAtRest = isAtRest
     this.isStill = reducedMotion || isAtRest
     this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)
+    this.stages = moment.stages
+      .map(({ kind, facts, ageMs, lifetimeMs }) => ({
+        kind,
+        facts,
+        opacity: this.rise(ageMs) - this.rise(ageMs - lifetimeMs),
+      }))
+      .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
+    this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage) ?? [])
+  }
+
+  /** How much a repair's stages are the subject, from 0 to 1. Other marks give way to them. */
+  get repairStageOpacity(): number {
+    return Math.min(
+      1,
+      sum(this.repairStages, ({ opacity }) => opacity),
+    )
+  }
+
+  /** Whether a repair at a simulated time (µs) is told in stages. It then gets no lane, and erased entries stay in their row. */
+  isToldInStages(at: number): boolean {
+    return at < this.moment.repairsStagedUntil
+  }
+
+  /** Like `easeAfter` if a fact's request was sent while repairs had stages, so that no lane opened for it. Otherwise 1. */
+  easeAfterStages(record: FactRecord | undefined): number {
+    if (record === undefined || this.isToldInStages(record.at)) return 1
+    const { messages } = this.moment
+    const request = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
+    return request !== undefined && this.isToldInStages(request.sentAt) ? this.easeAfter(record) : 1
   }
 
   /** How far the change that an event made has been shown. It runs during one phase of the transition. */
-  transitionOf({ event }: Pick<EventTime, 'event'>, phase: Phase = [0, 1]): number {
-    const { frame, transition } = this.moment
-    return this.isStill || event !== frame.eventCount - 1 ? 1 : this.ease(transition, phase)
+  transitionOf(record: EventTime, phase: Phase = [0, 1]): number {
+    return this.isStill ? 1 : this.ease(getTransitionOf(this.moment, record), phase)
   }
 
   /** How far a message has come through one phase of its flight. */
@@ -66,7 +101,11 @@ export class SceneTiming {
 
   /** Rises from 0 to 1 shortly after an event, or `delayMs` later. */
   easeAfter(record: EventTime, delayMs = 0): number {
-    const elapsed = this.moment.ageOf(record) - delayMs
+    return this.rise(this.moment.ageOf(record) - delayMs)
+  }
+
+  /** Rises from 0 to 1 once `elapsed`, a viewing time in milliseconds, is no longer negative. */
+  private rise(elapsed: number): number {
     if (elapsed >= 0) return this.isStill ? 1 : this.ease(elapsed, [0, EASE_MS])
     this.steadyMs = Math.min(this.steadyMs, -elapsed)
     return 0
@@ -93,6 +132,12 @@ export class SceneTiming {
   /** The opacity of a mark that an event leaves for `lifetimeMs`. */
   opacityOf(record: EventTime, lifetimeMs: number): number {
     return 1 - this.easeAfter(record, lifetimeMs)
+  }
+
+  /** Like `opacityOf`, but the mark of a stage stays for as long as its caption. */
+  stageOpacityOf(record: FactRecord, lifetimeMs: number): number {
+    const stage = this.stages.find(({ facts }) => facts.some(({ fact }) => fact === record.fact))
+    return Math.max(stage?.opacity ?? 0, this.opacityOf(record, lifetimeMs))
   }
 
   /** Like `opacityOf`, but in a step about its topic, the mark stays until another leader is elected. */

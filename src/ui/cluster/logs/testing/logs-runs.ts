@@ -11,6 +11,7 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Pacing } from '#engine/client/schedule/schedule.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'
 import { randomIntervention, randomSetup } from '../../ring/testing/random-runs.ts'
@@ -81,10 +82,14 @@ export function growingRun(length: number, servers = 5): NamedRun {
 /** The log window that the page asks for. */
 export const PAGE_LOG_WINDOW = { first: 'head', columns: 48 } as const
 
-/** Plays a run at Auto speed until shortly after its script ends. */
-export function playRun({ scenario }: NamedRun, stepMs: number): Generator<PlaybackMoment> {
+/** Plays a run, by default at a lesson's pace, until shortly after its script ends. */
+export function playRun(
+  { scenario }: NamedRun,
+  stepMs: number,
+  pacing: Pacing = 'wholeEvents',
+): Generator<PlaybackMoment> {
   const until = Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(500)
-  return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW })
+  return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW, pacing })
 }
 
 /** Returns a moment shortly after a run's script has ended. */

@@ -176,15 +176,23 @@ const startsNewStory = (fact: Fact): boolean =>
 const isGrant = ({ kind }: Fact): boolean => kind === 'VoteGranted' || kind === 'PreVoteGranted'
 
 /**
- * Whether a decision is not worth a card: a correct vote, if the same request made the voter step down, and a read under a
+ * Whether a decision is not worth a card: a correct vote, if the voter steps down at the same moment, and a read under a
  * workload, where such cards would flicker.
  */
-function isLeftOut({ fact, event }: RecentFact, recent: readonly RecentFact[], { settings }: Frame): boolean {
+function isLeftOut(
+  { fact, event, ageMs }: RecentFact,
+  recent: readonly RecentFact[],
+  { settings }: Frame,
+): boolean {
   if (fact.kind === 'ReadAnswered') return settings.clientRate > 0
   if (fact.kind !== 'VoteGranted' && fact.kind !== 'VoteRefused') return false
   if (isWrongGrant(fact)) return false
   return recent.some(
-    (other) => other.event === event && other.fact.kind === 'TermAdopted' && other.fact.role === 'leader',
+    (other) =>
+      other.event === event &&
+      other.ageMs === ageMs &&
+      other.fact.kind === 'TermAdopted' &&
+      other.fact.role === 'leader',
   )
 }
 

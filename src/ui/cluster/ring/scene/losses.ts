@@ -31,7 +31,9 @@ const MAX_LOSSES = 12
 
 /** Marks the latest lost message of each link, the last one sent first. */
 export function listLosses(moment: PlaybackMoment, layout: RingLayout, wall: Wall | null): SceneLoss[] {
-  const lost = listLostMessages(moment).filter((record) => deservesMark(record, moment.frame))
+  const lost = listLostMessages(moment).filter(
+    (record) => deservesMark(record, moment.frame) && !isUnsent(record, moment),
+  )
   return chooseLatestPerLink(lost, moment).map((loss) => placeLoss(loss, layout, wall))
 }
 
@@ -45,6 +47,19 @@ function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageReco
     .slice(Math.max(0, end - MAX_SEARCHED_MESSAGES), end)
     .filter((record) => record.lost !== null && record.endsAt <= now && !isStillInFlight(record))
     .reverse()
+}
+
+/** Whether playback shows a message as not sent: its event is not over, or its leader crashed just as it appended the entries. */
+function isUnsent(
+  { event, from, sentAt, endsAt, entries }: MessageRecord,
+  { position, statusChanges }: PlaybackMoment,
+): boolean {
+  if (endsAt > sentAt) return false
+  if (position.stage !== undefined && event + 1 === position.eventCount) return true
+  return (
+    entries !== undefined &&
+    statusChanges.some(({ server, state, at }) => server === from && state === 'down' && at === sentAt)
+  )
 }
 
 /**

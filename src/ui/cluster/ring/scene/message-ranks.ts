@@ -2,6 +2,8 @@
 
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isRepairStage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Subject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
@@ -34,7 +36,8 @@ const HEAVY_LOAD_MESSAGES = 32
  * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While the user is
  * stepping, the news that the caption's events have sent comes right after the subject.
  */
-export function rankMessages(frame: Frame, subject: Subject): RankedMessage[] {
+export function rankMessages(moment: PlaybackMoment, subject: Subject): RankedMessage[] {
+  const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const toldEvents = new Set(subject.caption?.told.map(({ event }) => event))
@@ -46,12 +49,33 @@ export function rankMessages(frame: Frame, subject: Subject): RankedMessage[] {
       if (distractsFrom(subject, flight, frame))
         return { flight, rank: MESSAGE_RANK.routine, mayHaveLabel: false }
       const rank = rankMessage(flight, frame)
+      if (distractsFromCaption(flight, moment, subject)) return { flight, rank, mayHaveLabel: false }
       return { flight, rank, mayHaveLabel: !isHeavyLoad || rank <= MESSAGE_RANK.voteRequest }
     })
     .sort(
       (a, b) =>
         Number(comesFirst(b)) - Number(comesFirst(a)) || a.rank - b.rank || a.flight.serial - b.flight.serial,
     )
+}
+
+/** Whether a message's label would draw the eye away from the step or the stage that the caption tells. */
+function distractsFromCaption(
+  { message, cause, sentAt }: InFlightMessage,
+  moment: PlaybackMoment,
+  { caption }: Subject,
+): boolean {
+  const stage = moment.stages.find(isStageCurrent)
+  // The reply to the client has a caption of its own, after that of the commit.
+  if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
+  if (moment.position.stage === 'roleChange') return message.kind !== 'RequestVote'
+  const told = stage?.facts ?? caption?.told
+  if (told === undefined || told.some(({ event }) => event === cause)) return false
+  if (stage === undefined || !isRepairStage(stage.kind))
+    return message.kind === 'AppendEntriesReply' && !message.success
+  const isNextBatch =
+    message.kind === 'AppendEntries' &&
+    told.some(({ fact }) => 'server' in fact && fact.server === message.to)
+  return !isNextBatch
 }
 
 /** Whether the frame's last event sent a message. */

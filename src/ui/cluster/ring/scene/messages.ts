@@ -94,7 +94,7 @@ const DOT_SIZE_EM = 0.6
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
-  const ranked = rankMessages(moment.frame, options.subject)
+  const ranked = rankMessages(moment, options.subject)
   const labeled = labelMessages(ranked, moment)
   const focused = focusOnRepair(labeled, moment, options)
   const placed = placeInOrder(focused, moment, options)

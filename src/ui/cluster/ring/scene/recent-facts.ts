@@ -2,7 +2,7 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { getTransitionOf, listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 
 /** How long the marks of an event stay on the ring, in milliseconds of viewing time. */
@@ -63,7 +63,7 @@ export const listMarkedFacts = (
       fact: isScriptedTimeout?.(record) ? toOrdinaryTimeout(record.fact) : record.fact,
       event: record.event,
       ageMs: moment.ageOf(record),
-      transition: record.event === moment.frame.eventCount - 1 ? moment.transition : 1,
+      transition: getTransitionOf(moment, record),
     }))
     .reverse()
 

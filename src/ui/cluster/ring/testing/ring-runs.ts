@@ -73,13 +73,13 @@ export function getLibraryScenario(id: string): Scenario {
 
 /** Yields the moment after each event, as stepping shows it, until a while after the script has ended. */
 export function* stepThrough(scenario: Scenario, maxEvents: number): Generator<PlaybackMoment> {
-  const playback = new HeadlessPlayback(scenario)
+  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
   const until = (scenario.script.at(-1)?.at ?? 0) + millis(500)
   for (let eventCount = 1; eventCount <= maxEvents; eventCount++) {
     const frame = playback.frameAt({ kind: 'events', eventCount })
     if (frame.eventCount < eventCount || frame.at > until) return
     const { records, schedule } = playback
     const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
-    yield createPlaybackMoment({ frame, now: frame.at, transition: 1, viewingMs, records, schedule })
+    yield createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
   }
 }

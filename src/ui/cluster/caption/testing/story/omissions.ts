@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import type { Claim } from '#content/narration/facts/claim.ts'
+import type { InnerStage } from '#engine/client/schedule/stages.ts'
 import { type Change, listChanges } from './changes.ts'
 import { type ClusterState, listClusterStates } from './cluster-state.ts'
 import { makesStatement, type Statement } from './statements.ts'
@@ -58,7 +59,8 @@ export const formatOmission = ({ kind, server, command, atMs }: Omission): strin
   [kind, server, command, `at ${atMs / 1000} s`].filter(Boolean).join(' ')
 
 function checkChange(change: Change, samples: readonly CaptionSample[]): Omission[] {
-  const later = listSamplesAfter(change.event, samples)
+  const later = listSamplesAfter(change.event, samples).filter((sample) => isOnScreen(change, sample))
+  if (later.length === 0) return []
   const { atMs } = later[0] as CaptionSample
   const timely = later.filter((sample) => sample.atMs < atMs + DEADLINE_MS)
   if (isReadable(change, timely)) return []
@@ -72,6 +74,17 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
   const summary = { kind: 'repeatedElections', atMs } as const
   return isInterrupted || isReadable(summary, listSamplesAfter(change.repeatsEvent, samples)) ? [] : [summary]
 }
+
+/** The stages of its event during which the picture does not show a change yet. */
+const STAGES_BEFORE: Partial<Record<Change['kind'], readonly InnerStage[]>> = {
+  erasure: ['roleChange', 'match'],
+  loss: ['roleChange', 'match'],
+  catchUp: ['roleChange', 'match', 'delete'],
+  commit: ['append'],
+}
+
+const isOnScreen = ({ kind, event }: Change, { eventCount, stage }: CaptionSample): boolean =>
+  eventCount > event + 1 || stage === undefined || !STAGES_BEFORE[kind]?.includes(stage)
 
 /** Whether a step of an election happens under the steady caption that says why elections keep repeating. */
 const isSummedUp = ({ kind }: Change, [first]: readonly CaptionSample[]): boolean =>

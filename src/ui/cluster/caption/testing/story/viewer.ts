@@ -4,6 +4,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import type { InnerStage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
 import { findCaptionSubject } from '../../caption-subject.ts'
@@ -23,6 +24,8 @@ export interface CaptionSample {
   readonly durationMs: number
   /** The number of events that have happened. */
   readonly eventCount: number
+  /** Set if the last of them has been shown only through this stage. */
+  readonly stage?: InnerStage | undefined
   /** The headline and the detail. Empty before the first key event. */
   readonly claims: readonly Claim[]
   /** Whether this is the instant just before one of the user's actions takes effect. */
@@ -96,11 +99,13 @@ export class Viewer {
       atMs: this.nowMs,
       durationMs,
       eventCount,
+      stage: this.moment.position.stage,
       claims: this.readCaption(),
       isInterrupted: false,
     })
     this.nowMs += durationMs
-    await player.seekToViewingTime(player.getViewingTime() + durationMs)
+    const schedule = player.currentSchedule
+    await player.seekToViewingTime(player.getViewingTime(schedule) + durationMs, schedule.pacing)
     await this.settle()
   }
 
@@ -113,7 +118,7 @@ export class Viewer {
 
   private readCaption(): readonly Claim[] {
     const { moment } = this
-    const subject = findCaptionSubject(moment, { schedule: this.run.player.schedule, isPaused: false })
+    const subject = findCaptionSubject(moment, { schedule: this.run.player.currentSchedule, isPaused: false })
     return subject === null ? [] : chooseCaption(subject, moment).claims
   }
 }

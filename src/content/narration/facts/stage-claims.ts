@@ -1,0 +1,57 @@
+// The sentences about the stages of a command and of a log repair (§5.3). Each ID has an oracle in
+// `src/ui/cluster/testing/stage-claim-oracles.ts`. `count` is the number of servers, and `length` that of entries.
+
+import { msg } from '#core/i18n/translate.ts'
+
+export type StageClaimId = keyof typeof STAGE_MESSAGES
+
+/** The messages of `stageClaim`, by claim ID. */
+export const STAGE_MESSAGES = {
+  // A command
+  asksAllToStore: msg('{leader} asks its followers to store {contents}.'),
+  asksSomeToStore: msg('{leader} asks {servers} to store {contents}.'),
+  storeAndReply: msg(
+    '{servers} {count, plural, one {stores {contents} and replies} other {store {contents} and reply}} to {leader}.',
+  ),
+  writeBeforeReplying: msg(
+    '{servers} {count, plural, one {writes} other {write}} {contents} to disk before replying.',
+  ),
+  cannotApplyYet: msg('{length, plural, one {It} other {They}} cannot be applied yet.'),
+  committedByCount: msg(
+    '{commands} {length, plural, one {is committed: {copyCount} of {total} servers confirmed it} other {are committed: {copyCount} of {total} servers confirmed them}}.',
+  ),
+  committedByOwnEntry: msg(
+    '{copyCount} of {total} servers confirmed entry {index} from the current term, which commits all before it.',
+  ),
+  serversApply: msg(
+    '{servers} {count, plural, one {applies} other {apply}} {length, plural, one {it} other {them}}.',
+  ),
+  carriesLeaderCommit: msg(
+    '{leader}’s next AppendEntries carries leaderCommit: {contents} {length, plural, one {is} other {are}} committed.',
+  ),
+  writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
+  tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
+
+  // A repair
+  failsCheck: msg('{server} rejects {leader}’s AppendEntries.'),
+  expectsOtherTerm: msg(
+    '{leader} expects entry {index} to be from term {leaderTerm}, but {server}’s is from term {term}.',
+  ),
+  expectsMissingEntry: msg('{leader} expects it to have entry {index}, but its log is too short.'),
+  lowersNextIndex: msg('{leader} lowers {server}’s nextIndex from {from} to {to} and tries again.'),
+  skipsConflictingTerm: msg('That skips {server}’s conflicting entries from term {term}.'),
+  skipsToLogEnd: msg('Entry {index} is the first that {server} lacks.'),
+  shareEntry: msg('{server} and {leader} both have entry {index} from term {term}.'),
+  passesCheck: msg('{server} accepts {leader}’s entries after index {index}.'),
+  logsAgree: msg('So their logs agree up to there.'),
+  deletesConflict: msg(
+    'Entry {index} conflicts, so {server} deletes {length, plural, one {it} other {it and all after it}}.',
+  ),
+  neverCommitted: msg('{length, plural, one {It was} other {They were}} never committed.'),
+
+  copiesEntries: msg('{server} stores {contents} from {leader}.'),
+  copiesAndCatchesUp: msg('{server} stores {contents} from {leader} and catches up.'),
+  learnsAndApplies: msg(
+    '{server} learns that {contents} {length, plural, one {is committed, and applies it} other {are committed, and applies them}}.',
+  ),
+}

@@ -1,0 +1,265 @@
+// The captions of the stages of a command and of a log repair (§5.3). See `engine/client/schedule/stages.ts`.
+
+import { greatest } from 'd3-array'
+import { dequal } from 'dequal'
+import { canServerReachQuorum, countVotersTowardQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
+import { type Claim, stageClaim } from '#content/narration/facts/claim.ts'
+import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
+import type { Stage } from '#engine/client/schedule/stages.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { doGuaranteesHold } from './status/cluster-status.ts'
+
+/** The most entries that a sentence names by their commands. */
+const MAX_NAMED_COMMANDS = 3
+
+/**
+ * Returns the sentences about one stage.
+ * @param records The facts that the stage tells. The first is the one that makes it this stage.
+ * @param ordinary The caption that these facts would have outside a stage. It stays where an unusual case needs it.
+ */
+export function describeStage(
+  stage: Stage,
+  records: readonly FactRecord[],
+  moment: PlaybackMoment,
+  ordinary: readonly Claim[],
+): readonly Claim[] {
+  const { frame } = moment
+  const [record] = records
+  if (record === undefined) return ordinary
+  if (stage === 'otherRepair') return describeOtherRepair(records, frame, ordinary)
+  if (stage === 'send') return describeSending(record, moment) ?? ordinary
+  const { fact } = record
+  const servers = listServersWith(fact.kind, records)
+  switch (fact.kind) {
+    case 'CommandAppended':
+      return ordinary[0]?.id === 'isCopyingCommand' ? (listFactClaims(fact).summary ?? ordinary) : ordinary
+    case 'Committed':
+      return describeCommit(fact, frame, ordinary)
+    case 'AppendRefused':
+      return describeRejection(fact)
+    case 'NextBackedUp':
+      return fact.to < fact.from ? describeBackingUp(fact, frame) : ordinary
+    case 'EntriesErased':
+      return describeDeletion({ ...record, fact }, frame, ordinary)
+    case 'EntriesAppended':
+      if (stage === 'match') return describeMatch(fact, frame)
+      return stage === 'store' ? describeStoring(fact, servers, moment) : describeCopy(fact, frame)
+    case 'CommitLearned':
+      return doGuaranteesHold(frame) ? describeApplying(stage, fact, servers, frame) : ordinary
+    default:
+      return ordinary
+  }
+}
+
+/** Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other server. */
+export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
+  const leader = runningLeaders(frame.servers).find((server) => server.id === id)
+  if (leader === undefined || !hasStuckWrite(frame, leader)) return null
+  const { lastIndex: last, members, peers } = leader
+  const hasCopy = (voter: number) =>
+    voter === id
+      ? (leader.writing?.durableIndex ?? last) >= last
+      : peers.some((peer) => peer.id === voter && peer.matchIndex >= last)
+  const { count: copyCount, needed } = countVotersTowardQuorum(members, frame.settings, hasCopy)
+  if (copyCount >= needed) return null
+  const values = { leader: id, ...nameEntries({ server: id, first: last, last }, frame), copyCount, needed }
+  return [
+    stageClaim('writeIsStuck', values),
+    ...(members.next === null ? [stageClaim('tooFewCopies', values)] : []),
+  ]
+}
+
+/** Returns `null` if the records of the event's messages are no longer at hand. */
+function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMoment): Claim[] | null {
+  const countUpTo = (end: number) => countLeadingMatches(messages, (message) => message.event < end)
+  const requests = messages
+    .slice(countUpTo(event), countUpTo(event + 1))
+    .flatMap(({ from, to, entries }) => (entries ? { from, to, ...entries } : []))
+  // A follower that lags is sent older entries, which are not what this stage is about.
+  const newest = greatest(requests, (a, b) => a.last - b.last || a.first - b.first)
+  if (newest === undefined) return null
+  const { first, last } = newest
+  const leader = frame.servers[newest.from - 1] as ServerViewModel
+  const servers = [...new Set(requests.filter((request) => request.last === last).map(({ to }) => to))]
+  const values = { leader: leader.id, servers, ...nameEntries({ server: leader.id, first, last }, frame) }
+  const headline = stageClaim(
+    leader.peers.length > 1 && leader.peers.every(({ id }) => servers.includes(id))
+      ? 'asksAllToStore'
+      : 'asksSomeToStore',
+    values,
+  )
+  if (!canServerReachQuorum(frame, leader)) return [headline, CAPTION_UPDATES.leaderLacksMajority(leader.id)]
+  const needsOneMajority =
+    first === last && last > leader.commitIndex && leader.members.next === null && doGuaranteesHold(frame)
+  return needsOneMajority ? [headline, CAPTION_UPDATES.entryNeedsMajority] : [headline]
+}
+
+function describeStoring(
+  fact: FactOfKind<'EntriesAppended'>,
+  servers: ServerId[],
+  moment: PlaybackMoment,
+): Claim[] {
+  const { frame } = moment
+  const followers = frame.servers.filter(({ id }) => servers.includes(id))
+  const entries = nameEntries(fact, frame)
+  const values = { servers, count: servers.length, leader: fact.leader, ...entries }
+  const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
+  // A request that comes late may already say that its entries are committed, which is then the next stage.
+  const next = moment.position.stage && moment.facts[moment.factCount]?.fact
+  const isAboutToApply = next?.kind === 'CommitLearned' && next.last >= fact.first
+  const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
+  return [
+    stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values),
+    ...(isUnapplied ? [stageClaim('cannotApplyYet', values)] : []),
+  ]
+}
+
+/** Adds the count and the applying to the caption of a commit by one plain majority. */
+function describeCommit(
+  fact: FactOfKind<'Committed'>,
+  frame: Frame,
+  ordinary: readonly Claim[],
+): readonly Claim[] {
+  const [headline, ...others] = ordinary
+  const { members } = frame.servers[fact.server - 1] as ServerViewModel
+  const { command, commands = command === undefined ? [] : [command] } = headline?.values ?? {}
+  const isPlain = headline?.id === 'commandIsCommitted' || headline?.id === 'commandsAreCommitted'
+  const hasSameVoters = members.next === null && members.index < fact.first
+  if (!isPlain || !hasSameVoters || members.voters.length === 1 || !doGuaranteesHold(frame)) return ordinary
+  const values = { ...nameEntries(fact, frame), length: commands.length, leader: fact.server }
+  const copyCount = fact.storedOn.filter((id) => members.voters.includes(id)).length
+  const counted = { ...values, commands, index: fact.last, copyCount, total: members.voters.length }
+  const applying = stageClaim('serversApply', { ...values, servers: [fact.server], count: 1 })
+  if (fact.earlier === 0) return [stageClaim('committedByCount', counted), applying, ...others]
+  // Copies of an entry from an earlier term are never what commits it (§5.4.2).
+  return [
+    headline,
+    stageClaim('committedByOwnEntry', counted),
+    ...others.filter(({ id }) => id !== 'neverLost'),
+  ]
+}
+
+function describeApplying(
+  stage: Stage,
+  fact: FactOfKind<'CommitLearned'>,
+  servers: ServerId[],
+  frame: Frame,
+): Claim[] {
+  const values = { leader: fact.leader, ...nameEntries(fact, frame) }
+  if (stage === 'apply') return [stageClaim('learnsAndApplies', { ...values, server: fact.server })]
+  return [
+    stageClaim('carriesLeaderCommit', values),
+    stageClaim('serversApply', { ...values, servers, count: servers.length }),
+  ]
+}
+
+function describeRejection({ server, leader, why }: FactOfKind<'AppendRefused'>): Claim[] {
+  const claims = [stageClaim('failsCheck', { server, leader })]
+  if (why.kind === 'LogTooShort')
+    claims.push(stageClaim('expectsMissingEntry', { server, leader, index: why.prevLogIndex }))
+  if (why.kind === 'TermDiffers')
+    claims.push(
+      stageClaim('expectsOtherTerm', {
+        server,
+        leader,
+        index: why.index,
+        term: why.mine,
+        leaderTerm: why.theirs,
+      }),
+    )
+  return claims
+}
+
+/** A leader that backs up by more than one entry uses the follower's hint (end of §5.3), so the caption says how. */
+function describeBackingUp(fact: FactOfKind<'NextBackedUp'>, frame: Frame): Claim[] {
+  const { server: leader, follower: server, from, to, why, conflictTerm: term } = fact
+  const values = { leader, server, from, to }
+  const claims = [stageClaim('lowersNextIndex', values)]
+  if (to === from - 1 || !doGuaranteesHold(frame)) return claims
+  if (why === 'LogEnds') claims.push(stageClaim('skipsToLogEnd', { ...values, index: to }))
+  if ((why === 'PastTerm' || why === 'ToOwnTerm') && term !== null)
+    claims.push(stageClaim('skipsConflictingTerm', { ...values, term }))
+  return claims
+}
+
+/** One equal entry makes the logs equal up to it only while Log Matching holds (§5.3). */
+function describeMatch({ server, leader, first }: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[] {
+  const values = { server, leader, index: first - 1 }
+  if (!doGuaranteesHold(frame)) return [stageClaim('passesCheck', values)]
+  const [term, leaderTerm] = [server, leader].map(
+    (id) => frame.servers[id - 1]?.entries.find(({ index }) => index === values.index)?.term,
+  )
+  const evidence =
+    term === undefined || term !== leaderTerm
+      ? stageClaim('passesCheck', values)
+      : stageClaim('shareEntry', { ...values, term })
+  return [evidence, stageClaim('logsAgree', values)]
+}
+
+function describeDeletion(
+  record: FactRecord & { readonly fact: FactOfKind<'EntriesErased'> },
+  frame: Frame,
+  ordinary: readonly Claim[],
+): Claim[] {
+  const { server, first, last } = record.fact
+  const values = { server, index: first, length: last - first + 1 }
+  const headline = stageClaim('deletesConflict', values)
+  // A delayed request can delete an entry that the leader of a later term has committed without this follower.
+  const { currentTerm } = frame.servers[server - 1] as ServerViewModel
+  const mayBeCommitted =
+    frame.committed >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
+  const losses = ordinary.filter(({ id }) => id === 'commandWasLost' || id === 'commandsWereLost')
+  if (mayBeCommitted || !doGuaranteesHold(frame)) return [headline, ...losses]
+  return [headline, describeErasedMajority(record) ?? stageClaim('neverCommitted', values), ...losses]
+}
+
+function describeCopy(fact: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[] {
+  const { server, leader, catchUp } = fact
+  return [
+    stageClaim(catchUp === 'complete' ? 'copiesAndCatchesUp' : 'copiesEntries', {
+      server,
+      leader,
+      ...nameEntries(fact, frame),
+    }),
+  ]
+}
+
+/** The ordinary caption of a deletion tells of the new entries only if they complete a catch-up. This adds any others. */
+function describeOtherRepair(
+  records: readonly FactRecord[],
+  frame: Frame,
+  ordinary: readonly Claim[],
+): readonly Claim[] {
+  const [copy, ...more] = records.flatMap(({ fact }) => (fact.kind === 'EntriesAppended' ? fact : []))
+  if (copy === undefined || copy.catchUp === 'complete' || more.length > 0) return ordinary
+  return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(copy, frame)]
+}
+
+const listServersWith = (kind: FactKind, records: readonly FactRecord[]): ServerId[] =>
+  records
+    .flatMap(({ fact }) => (fact.kind === kind && 'server' in fact ? fact.server : []))
+    .sort((a, b) => a - b)
+
+/** Returns the values of `contents` and `length`. A few entries are named by their commands, and others by their indexes. */
+function nameEntries(
+  { server, first, last }: Record<'server' | 'first' | 'last', number>,
+  { servers }: Frame,
+) {
+  const length = last - first + 1
+  const commands = (servers[server - 1]?.entries ?? []).flatMap(({ index, command }) =>
+    index >= first && index <= last && isKeyValueCommand(command) ? command : [],
+  )
+  const areDistinct = commands.every(
+    (command, i) => i === commands.findIndex((other) => dequal(other, command)),
+  )
+  const areNamed = areDistinct && commands.length === length && length <= MAX_NAMED_COMMANDS
+  return { contents: { first, last, commands: areNamed ? commands : [] }, length }
+}
