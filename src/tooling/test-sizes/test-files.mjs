@@ -29,6 +29,7 @@ export const LONG_TEST_PARTS = {
   captions: 'src/ui/cluster/caption/caption-',
   completeness: 'src/ui/cluster/caption/completeness.',
   stepping: 'src/ui/cluster/playback/',
+  stages: 'src/ui/cluster/stages.',
   rests: 'src/ui/cluster/rests.',
   verdicts: 'src/ui/cluster/ring/',
 }

@@ -1,0 +1,120 @@
+// Steps through runs, and compares the stages at which they rest with what an outside observer of the run finds.
+
+import { greatest, range } from 'd3-array'
+import { expect, test } from 'vitest'
+import { type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
+import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { doGuaranteesHold } from './caption/status/cluster-status.ts'
+import { createRandomRun } from './caption/testing/fault-runs.ts'
+import { ALL_LIBRARY_IDS, libraryRun, type NamedRun, randomRun } from './logs/testing/logs-runs.ts'
+import { STAGE_ORACLES } from './testing/stage-claim-oracles.ts'
+import {
+  type ExpectedStage,
+  findEntry,
+  listExpectedStages,
+  type WatchedEvent,
+  type WatchedServer,
+  watchEvents,
+} from './testing/stage-oracle.ts'
+import { type SeenRest, Stepper } from './testing/stepper.ts'
+
+stubAnimationFrames()
+
+const PRESSES = byTestSize({ quick: 25, full: 70 })
+const RANDOM_RUNS = byTestSize({ quick: 1, full: 20, long: 300 })
+const SEEDS = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
+const RUNS: readonly NamedRun[] = [
+  ...byTestSize<readonly string[]>({ quick: ['figure-7'], full: ALL_LIBRARY_IDS }).map(libraryRun),
+  ...SEEDS.map((seed) => ({
+    name: `faults with seed ${seed}`,
+    scenario: { ...FRESH_SCENARIO, ...createRandomRun(seed) },
+  })),
+  ...SEEDS.map((seed) => randomRun(seed)),
+]
+
+test.for(RUNS)(
+  'each stage of $name gets a true rest, in both directions',
+  { tags: 'sized' },
+  async ({ scenario }) => {
+    const follower = findBusiestFollower(scenario)
+    const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, follower)
+    const rests = await stepper.press(1, PRESSES)
+    const last = rests.at(-1)
+    if (last === undefined) return expect.unreachable('every run has an election or an intervention')
+    const events = watchEvents(scenario, last.moment.frame.eventCount)
+
+    // With a bug or a lost disk, an event can break the very rules that the stages stand for.
+    const sound = rests.filter(({ moment }) => doGuaranteesHold(moment.frame))
+    const end = (sound.at(-1)?.moment.frame.eventCount ?? 0) - 1
+    expect(
+      listUntoldStages(
+        listExpectedStages(events, follower).filter(({ event }) => event < end),
+        rests,
+      ),
+    ).toEqual([])
+    expect(rests.flatMap((rest) => listFalseClaims(rest, events))).toEqual([])
+    for (const rest of sound) checkPartialFrame(rest, events)
+
+    await stepper.run.player.jumpToRest(last.kind, { at: last.moment.now + 1 })
+    const back = await stepper.press(-1, rests.length + PRESSES)
+    const summarize = ({ moment, claims }: SeenRest) => [moment.position, claims]
+    expect(
+      back
+        .toReversed()
+        .slice(0, rests.length - 1)
+        .map(summarize),
+    ).toEqual(rests.slice(0, -1).map(summarize))
+  },
+)
+
+function findBusiestFollower(scenario: Scenario): number {
+  const events = watchEvents(scenario, 400)
+  return greatest(range(1, scenario.servers + 1), (id) => listExpectedStages(events, id).length) ?? 1
+}
+
+/** Lists the stages that have no rest of their own after that of the stage before. */
+function listUntoldStages(expected: readonly ExpectedStage[], rests: readonly SeenRest[]): ExpectedStage[] {
+  let previous = -1
+  return expected.filter(({ event, names }) => {
+    const index = rests.findIndex(({ caption, claims }, i) => {
+      const name = claims.some(({ id }) => id === 'stepsDownForHigherTerm') ? 'stepDown' : caption?.stage
+      return (
+        i > previous && names.includes(name ?? '') && caption?.neighbors.some((one) => one.event === event)
+      )
+    })
+    previous = Math.max(previous, index)
+    return index === -1
+  })
+}
+
+function listFalseClaims({ caption, claims, moment }: SeenRest, events: readonly WatchedEvent[]): string[] {
+  const told = [...new Set(caption?.neighbors.flatMap(({ event }) => events[event] ?? []))]
+  const evidence = { told, past: events.slice(0, moment.frame.eventCount) }
+  return claims
+    .filter(
+      ({ id, values }) =>
+        STAGE_ORACLES[id as StageClaimId]?.(values as Required<ClaimValues>, evidence) === false,
+    )
+    .map((claim) => `${formatClaim(claim)} (after ${moment.frame.eventCount} events)`)
+}
+
+/** Inside an event, each server is shown as it was before, apart from what the stages so far have done to its log. */
+function checkPartialFrame({ moment: { frame, position } }: SeenRest, events: readonly WatchedEvent[]): void {
+  const { stage } = position
+  if (stage === undefined) return
+  const { before, after } = events[frame.eventCount - 1] as WatchedEvent
+  expect(frame.inFlightMessages.filter(({ cause }) => cause === frame.eventCount - 1)).toEqual([])
+  for (const shown of frame.servers.filter(({ state }) => state !== 'down')) {
+    const [old, now] = [before[shown.id - 1], after[shown.id - 1]] as [WatchedServer, WatchedServer]
+    const kept = old.entries.filter(({ index, term }) => findEntry(now, index)?.term === term)
+    const entries =
+      stage === 'delete' ? kept : (stage === 'roleChange' || stage === 'match' ? old : now).entries
+    expect(shown.entries).toEqual(entries.filter(({ index }) => index >= frame.firstLogIndex))
+    const { store, commitIndex, lastApplied } = stage === 'commit' ? now : old
+    expect(new Map(shown.store)).toEqual(store)
+    expect(shown).toMatchObject({ commitIndex, lastApplied, role: now.role })
+  }
+}

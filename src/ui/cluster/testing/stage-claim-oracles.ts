@@ -1,0 +1,208 @@
+// Checks the sentences about stages against the servers' states and messages.
+
+import { dequal } from 'dequal'
+import type { ClaimValues } from '#content/narration/facts/claim.ts'
+import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
+import { logIndex } from '#core/base/ids.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
+import { findTermAt } from '#core/raft/model/log.ts'
+import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
+import { findEntry, type WatchedEvent, type WatchedServer } from './stage-oracle.ts'
+
+/** What an oracle sees. */
+interface StageEvidence {
+  /** The events that the caption is about, in order. */
+  readonly told: readonly WatchedEvent[]
+  /** All events up to the rest. */
+  readonly past: readonly WatchedEvent[]
+}
+
+type Values = Required<ClaimValues>
+type Oracle = (values: Values, evidence: StageEvidence) => boolean
+
+/** Returns the told event in which a server received a message, with its states around that event. */
+function findTurn(id: number, { told }: StageEvidence) {
+  const event = told.find(({ received }) => received?.to === id) ?? (told[0] as WatchedEvent)
+  const [old, now] = [event.before[id - 1], event.after[id - 1]] as [WatchedServer, WatchedServer]
+  return { ...event, old, now, request: event.received as AppendEntries }
+}
+
+const getLatest = (id: number, { past }: StageEvidence) => past.at(-1)?.after[id - 1] as WatchedServer
+
+const hasContents = (
+  entries: readonly LogEntry[],
+  { contents: { first, last, commands } }: Values,
+): boolean => {
+  const found = entries.filter(({ index }) => index >= first && index <= last).map(({ command }) => command)
+  return found.length === last - first + 1 && (commands.length === 0 || dequal(found, commands))
+}
+
+const countAcknowledged = (leader: WatchedServer, index: number): number =>
+  currentConfiguration(leader).voters.filter((voter) =>
+    voter === leader.id
+      ? leader.durableIndex >= index
+      : leader.peers.some(({ id, matchIndex }) => id === voter && matchIndex >= index),
+  ).length
+
+const asksToStore: Oracle = (values, { told }) =>
+  values.servers.every((id) => {
+    const requests = told
+      .flatMap(({ sent }) => sent)
+      .filter(({ from, to }) => from === values.leader && to === id)
+    return requests.some(
+      (request) => request.kind === 'AppendEntries' && hasContents(request.entries, values),
+    )
+  })
+
+function stores(id: number, values: Values, evidence: StageEvidence): boolean {
+  const { old, now, request } = findTurn(id, evidence)
+  const { first } = values.contents
+  const isNew = findEntry(old, first)?.term !== findEntry(now, first)?.term
+  return isNew && request.from === values.leader && hasContents(now.entries, values)
+}
+
+function applies(id: number, values: Values, evidence: StageEvidence): boolean {
+  const { old, now } = findTurn(id, evidence)
+  return (
+    old.lastApplied < values.contents.first &&
+    now.lastApplied >= values.contents.last &&
+    hasContents(now.entries, values)
+  )
+}
+
+const commitsByCount: Oracle = ({ leader, index, copyCount, total }, evidence) => {
+  const { old, now } = findTurn(leader, evidence)
+  const isCounted =
+    countAcknowledged(now, index) === copyCount && currentConfiguration(now).voters.length === total
+  return (
+    isCounted &&
+    old.commitIndex < index &&
+    now.commitIndex === index &&
+    findEntry(now, index)?.term === now.currentTerm
+  )
+}
+
+const neverCommitted: Oracle = ({ server, index }, evidence) => {
+  const { term } = findEntry(findTurn(server, evidence).old, index) as LogEntry
+  return !evidence.past.some(({ after }) =>
+    after.some((other) => other.commitIndex >= index && findEntry(other, index)?.term === term),
+  )
+}
+
+const isOnDisk = (id: number, { contents }: Values, evidence: StageEvidence) =>
+  getLatest(id, evidence).durableIndex >= contents.last
+
+const getHint = ({ leader }: Values, evidence: StageEvidence) =>
+  (findTurn(leader, evidence).received as AppendEntriesReply).conflict
+
+/** The oracle of each sentence about a stage, by claim ID. */
+export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
+  asksAllToStore: (values, evidence) =>
+    asksToStore(
+      { ...values, servers: getLatest(values.leader, evidence).peers.map(({ id }) => id) },
+      evidence,
+    ),
+  asksSomeToStore: asksToStore,
+  storeAndReply: (values, evidence) =>
+    values.servers.every((id) => stores(id, values, evidence) && isOnDisk(id, values, evidence)),
+  writeBeforeReplying: (values, evidence) =>
+    values.servers.every((id) => stores(id, values, evidence)) &&
+    values.servers.some((id) => !isOnDisk(id, values, evidence)),
+  cannotApplyYet: ({ servers, contents }, evidence) =>
+    servers.every((id) => findTurn(id, evidence).now.commitIndex < contents.last),
+  committedByCount: (values, evidence) =>
+    commitsByCount(values, evidence) &&
+    values.commands.every((command) => {
+      const { old, now } = findTurn(values.leader, evidence)
+      return now.entries.some(
+        (entry) =>
+          entry.index > old.commitIndex && entry.index <= now.commitIndex && dequal(entry.command, command),
+      )
+    }),
+  committedByOwnEntry: commitsByCount,
+  serversApply: (values, evidence) => values.servers.every((id) => applies(id, values, evidence)),
+  carriesLeaderCommit: ({ leader, contents }, { told }) =>
+    told.every(
+      ({ received }) =>
+        received?.kind === 'AppendEntries' &&
+        received.from === leader &&
+        received.leaderCommit >= contents.last,
+    ),
+  writeIsStuck: (values, evidence) => {
+    const leader = getLatest(values.leader, evidence)
+    return (
+      leader.role === 'leader' &&
+      leader.commitIndex < values.contents.first &&
+      hasContents(leader.entries, values)
+    )
+  },
+  tooFewCopies: ({ leader, contents, copyCount, needed }, evidence) => {
+    const server = getLatest(leader, evidence)
+    const majority = Math.floor(currentConfiguration(server).voters.length / 2) + 1
+    return countAcknowledged(server, contents.last) === copyCount && copyCount < needed && needed === majority
+  },
+
+  failsCheck: ({ server, leader }, evidence) => {
+    const { old, now, request } = findTurn(server, evidence)
+    return (
+      request.from === leader &&
+      findEntry(old, request.prevLogIndex)?.term !== request.prevLogTerm &&
+      dequal(old.entries, now.entries)
+    )
+  },
+  expectsOtherTerm: ({ server, index, term, leaderTerm }, evidence) => {
+    const { old, request } = findTurn(server, evidence)
+    return (
+      request.prevLogIndex === index &&
+      request.prevLogTerm === leaderTerm &&
+      (findEntry(old, index)?.term ?? old.log.baseTerm) === term
+    )
+  },
+  expectsMissingEntry: ({ server, index }, evidence) => {
+    const { old, request } = findTurn(server, evidence)
+    return request.prevLogIndex === index && old.log.length < index
+  },
+  lowersNextIndex: ({ leader, server, from, to }, evidence) => {
+    const { old, now } = findTurn(leader, evidence)
+    return (
+      to < from &&
+      dequal(
+        [old, now].map(({ peers }) => peers.find(({ id }) => id === server)?.nextIndex),
+        [from, to],
+      )
+    )
+  },
+  skipsConflictingTerm: (values, evidence) => getHint(values, evidence)?.conflictTerm === values.term,
+  skipsToLogEnd: (values, evidence) => getLatest(values.server, evidence).log.length === values.index - 1,
+  shareEntry: ({ server, leader, index, term }, evidence) =>
+    [server, leader].every(
+      (id) =>
+        findTermAt((findTurn(server, evidence).before[id - 1] as WatchedServer).log, logIndex(index)) ===
+        term,
+    ),
+  passesCheck: ({ server, index }, evidence) => {
+    const { now, request } = findTurn(server, evidence)
+    return request.entries.some((entry) => dequal(entry, findEntry(now, index + 1)))
+  },
+  logsAgree: ({ server, leader, index }, evidence) => {
+    const theirs = getLatest(leader, evidence)
+    const compared = findTurn(server, evidence).old.entries.filter(
+      (entry) => entry.index > theirs.log.base && entry.index <= index,
+    )
+    return compared.every((entry) => dequal(entry, findEntry(theirs, entry.index)))
+  },
+  deletesConflict: ({ server, index, length }, evidence) => {
+    const { old, now } = findTurn(server, evidence)
+    const deleted = old.entries.filter((entry) => entry.term !== findEntry(now, entry.index)?.term)
+    return deleted[0]?.index === index && index + length - 1 === old.log.length
+  },
+  neverCommitted,
+  copiesEntries: (values, evidence) => stores(values.server, values, evidence),
+  copiesAndCatchesUp: (values, evidence) => {
+    const next = findEntry(getLatest(values.leader, evidence), values.contents.last + 1)
+    const lacksOldEntry = next !== undefined && next.term < findTurn(values.server, evidence).request.term
+    return stores(values.server, values, evidence) && !lacksOldEntry
+  },
+  learnsAndApplies: (values, evidence) => applies(values.server, values, evidence),
+}
