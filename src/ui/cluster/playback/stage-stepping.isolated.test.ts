@@ -78,12 +78,14 @@ describe('a repair', () => {
     )
   })
 
-  test('does not show the client that its commands are lost before they are deleted', async () => {
+  test('shows neither a loss nor a commit before its stage', async () => {
     const stepper = await Stepper.open(createDeposedLeaderRun())
     const countLost = ({ moment }: SeenRest) =>
       moment.frame.clients[0]?.open.filter((one) => 'lostIn' in one).length
     expect(countLost(await stepToStage(stepper, 'match'))).toBe(0)
     expect(countLost(await stepToStage(stepper, 'delete'))).toBe(2)
+    const [copied] = (await stepToStage(stepper, 'copy')).moment.frame.servers
+    expect(copied).toMatchObject({ lastIndex: 3, commitIndex: 1, store: [['x', '1']] })
   })
 })
 

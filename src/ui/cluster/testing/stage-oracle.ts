@@ -83,7 +83,7 @@ const hasCommandBetween = ({ commands }: Memory, server: WatchedServer, after: n
       entry.index > after && entry.index <= last && isSameEntry(entry, findEntry(server, entry.index)),
   )
 
-function* listLeaderStages({ before, after, sent }: WatchedEvent, memory: Memory) {
+function* listLeaderStages({ before, after, sent, received }: WatchedEvent, memory: Memory) {
   for (const leader of after.filter(({ role }) => role === 'leader')) {
     const old = before[leader.id - 1] as WatchedServer
     const added = leader.entries.filter(
@@ -100,7 +100,8 @@ function* listLeaderStages({ before, after, sent }: WatchedEvent, memory: Memory
       : [],
   )
   const unsent = memory.unsent.filter((entry) => !carried.some((other) => isSameEntry(entry, other)))
-  if (unsent.length < memory.unsent.length) yield 'send'
+  const isRetry = received?.kind === 'AppendEntriesReply' && !received.success
+  if (unsent.length < memory.unsent.length) yield isRetry ? 'send or backUp' : 'send'
   memory.unsent = unsent
 }
 
