@@ -18,7 +18,7 @@ export interface PresentationStatus {
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
   /** The kind of playback step that is under way or at rest, if any. */
-  /** Where playback is while the presenter is stepping, which can be inside an event. */
+  /** Where playback is while the presenter is stepping, or while it is inside an event. */
   readonly step: Rest | null
   /** The tab that is chosen in the debugger pane. If there is one, the arrows move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null

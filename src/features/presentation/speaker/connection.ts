@@ -155,11 +155,13 @@ function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
 
   const { stepping, stage, frame } = run.state.getState()
+  // Auto speed also stops inside events, and a crash from the speaker window must apply to what the audience sees.
+  const kind = stepping ?? (stage === undefined ? null : 'keyEvents')
   const eventCount = position.skip === null ? undefined : frame?.eventCount
   return {
     position,
     playback: getPlaybackStatus(run),
-    step: stepping && { kind: stepping, at: position.at, eventCount, stage },
+    step: kind && { kind, at: position.at, eventCount, stage },
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
