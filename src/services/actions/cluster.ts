@@ -11,6 +11,7 @@ import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention, addInterventions } from './edit.ts'
+import { getPlaybackStatus } from './playback.ts'
 import { suggestCommand } from './suggestions.ts'
 
 /** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
@@ -29,7 +30,9 @@ export function crashOrRestartServer(run: Run, id: number): void {
  */
 export function crashServers(run: Run, ids: readonly ServerId[]): void {
   run.withSettledFrame(({ inFlightMessages, eventCount }) => {
-    const isBeforeSending = run.player.getMoment()?.position.stage === 'append'
+    // A goal that allows a crash need not allow dropping messages.
+    const isBeforeSending =
+      run.player.getMoment()?.position.stage === 'append' && getPlaybackStatus(run) !== 'pausedByGoal'
     const leaving = isBeforeSending ? inFlightMessages.filter(({ cause }) => cause === eventCount - 1) : []
     const unsent = leaving.filter(({ message }) => ids.some((id) => id === message.from))
     addInterventions(run, [
