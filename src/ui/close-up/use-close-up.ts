@@ -1,6 +1,8 @@
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
 import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type Step } from '#core/scenario/step.ts'
+import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { useLessonState } from '../hooks/use-lesson-state.ts'
@@ -66,8 +68,12 @@ export function useHasImprovisedFault(): boolean {
     () =>
       scenario !== original &&
       scenario.script.some(
-        (item) => item.act.kind !== 'Command' && !original.script.some((other) => dequal(other, item)),
+        (item) => !isPartOfCommand(item.act) && !original.script.some((other) => dequal(other, item)),
       ),
     [scenario, original],
   )
 }
+
+/** A command that is sent from a pause is also delivered at once. */
+const isPartOfCommand = (act: Intervention): boolean =>
+  act.kind === 'Command' || (act.kind === 'Deliver' && act.message.from === MANUAL_CLIENT_ID)
