@@ -60,10 +60,8 @@ describe('the Algorithm panel', () => {
     await expectText(heading, 'S7 handles AppendEntries from S1')
     await expectText(() => row(RULE_TEXT['appendEntries.term'].text), 'term 8 = currentTerm 8')
     await expectText(currentRow, 'log[10].term 3 ≠ prevLogTerm 6 reply success = false')
-    expect(readTexts('.highlighted', region('Logs'))).toEqual([
-      expect.stringMatching(/^S1, entry 10:/),
-      expect.stringMatching(/^S7, entry 10:/),
-    ])
+    // The run's first repair is told in stages, which outline the two entries themselves.
+    expect(region('Logs').querySelectorAll('.mismatch')).toHaveLength(2)
 
     const ownTerm = RULE_TEXT['leader.ownTerm'].text
     await clickButton('Leaders', sidePanel())
@@ -74,6 +72,7 @@ describe('the Algorithm panel', () => {
       `log[10].term 6 ≠ currentTerm 8 ${sourceText('doNotCommitYet', { index: 10 })}`,
     )
     expect(readTexts('[data-highlighted]', variables())).toEqual(['8', '0'])
+    expect(readTexts('.highlighted', region('Logs'))).toContainEqual(expect.stringMatching(/^S1, entry 10:/))
   })
 
   test('pauses at each hit of a breakpoint, and goes back to the previous one', async () => {

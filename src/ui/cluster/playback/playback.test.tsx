@@ -84,9 +84,13 @@ test('one click replays a repair from before it starts, and pauses once the pict
   await wait(100)
   expect(run.state.getState().playing).toBe(true)
   expect(events()).toBeLessThanOrEqual(repair?.start.event ?? -1)
-  await wait(12_000)
+  await wait(32_000)
   expect(run.state.getState().playing).toBe(false)
-  expect(repair && run.player.getMoment()?.ageOf(repair.end)).toBeCloseTo(4000, -1)
+  const { player } = run
+  expect(repair && player.getViewingTime() - player.schedule.viewingTimeOfLastStage(repair.end)).toBeCloseTo(
+    4000,
+    -1,
+  )
 })
 
 test('a run that was playing goes on after a replay', async () => {
@@ -96,7 +100,7 @@ test('a run that was playing goes on after a replay', async () => {
   fireEvent.click(screen.getByRole('button', { name: /repair/ }))
   await wait(100)
   expect(run.player.now).toBeLessThan(repair?.end.at ?? 0)
-  await wait(4000)
+  await wait(9000)
   expect(run.state.getState().playing).toBe(true)
   expect(repair && run.player.getMoment()?.ageOf(repair.end)).toBeGreaterThan(5000)
 })
