@@ -16,6 +16,7 @@ test.for<[string, SimulationConfig, string[]]>([
   ['a split vote', shortRun({}, splitAt(1)), [SPLIT]],
   ['a split vote that the user ends', shortRun({}, splitAt(1), [50, timeOut(1)]), []],
   ['a forced timeout', shortRun({}, ELECT_S1), []],
+  ['a forced leader that crashes', shortRun({}, ELECT_S1, [100, crash(1)]), [FIRST]],
   ['fixed timeouts', shortRun({ settings: { electionTimeoutMax: millis(150) } }), []],
   ['one server', shortRun({ servers: 1 }), []],
 ])('a run with %s credits random timeouts only where they decide, and once', ([, setup, expected]) => {

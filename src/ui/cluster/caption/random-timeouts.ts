@@ -1,4 +1,4 @@
-// Election timeouts are random (§5.2). The captions say so twice in a run: when that decides who starts the first
+// Election timeouts are random (§5.2). The captions say so twice in a run: when that first decides who starts an
 // election, and when it first ends a split vote.
 
 import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts/caption-updates.ts'
@@ -35,7 +35,7 @@ export function explainByRandomTimeouts(
     servers.length === records.length &&
     servers.length < frame.servers.filter(({ state }) => state === 'up').length &&
     first.event < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
-    facts.find((record) => isCampaign(record.fact) || isInterference(record))?.event === first.event
+    findFirstRace(facts)?.event === first.event
   return isFirstRace ? describeFirstTimeouts(servers) : null
 }
 
@@ -51,6 +51,25 @@ function isInterference(record: FactRecord): boolean {
   if (isForcedTimeout(record.fact) || record.fact.kind === 'TimerEdited') return true
   const topic = findKeyEventSubject([record])?.topic
   return record.at > 0 && topic !== undefined && (isFaultTopic(topic) || topic === 'messageFault')
+}
+
+/**
+ * Finds the first candidacy that chance decided. That is the run's first one, unless a server was forced to time out.
+ * Then it is the one that follows the crash of that server as the leader. Any other intervention rules both out.
+ */
+function findFirstRace(facts: readonly FactRecord[]): FactRecord | undefined {
+  let forcedServer: number | null = null
+  for (const record of facts) {
+    const { fact } = record
+    if (isCampaign(fact)) {
+      if (isForcedTimeout(fact)) forcedServer ??= fact.server
+      if (forcedServer === null) return record
+      if (forcedServer !== fact.server) return undefined
+    } else if (fact.kind === 'ServerCrashed' && fact.wasLeader && fact.server === forcedServer)
+      forcedServer = null
+    else if (isInterference(record)) return undefined
+  }
+  return undefined
 }
 
 /** Finds the first victory of a server that was the first to time out after a split vote, without interference. */
