@@ -17,7 +17,7 @@ export interface PresentationStatus {
   readonly scenario: Scenario | null
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
-  /** The kind of playback step that is under way or at rest, if any. */
+
   /** Where playback is while the presenter is stepping, or while it is inside an event. */
   readonly step: Rest | null
   /** The tab that is chosen in the debugger pane. If there is one, the arrows move by single events. */

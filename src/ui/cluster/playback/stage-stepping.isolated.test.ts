@@ -20,7 +20,7 @@ import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { isRepairStage, type Stage } from '#engine/client/schedule/stages.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { crashServers } from '#services/actions/cluster.ts'
-import { resumePlayback, stepPlaybackByEvent } from '#services/actions/playback.ts'
+import { resumePlayback, setPausedStatusSource, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import { type QuickAction, requestQuickAction } from '#services/actions/quick-actions.ts'
 import { sendCommand } from '#services/actions/send-command.ts'
 import { SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
@@ -134,6 +134,16 @@ describe('from a pause', () => {
     expect(
       messages.filter((message) => message.kind === 'AppendEntries' && message.entries.length > 0),
     ).toEqual([])
+  })
+
+  test('a crash in a goal drops no messages, which the goal may not allow', async () => {
+    const stepper = await openIdleCluster()
+    const { run } = stepper
+    await act(stepper, 'send')
+    setPausedStatusSource(run, () => 'pausedByGoal')
+    crashServers(run, [serverId(3)])
+    await stepper.look()
+    expect(run.state.getState().scenario.script.map(({ act }) => act.kind)).toEqual(['Command', 'Crash'])
   })
 
   test('a second Send lets the first entry leave, which is then stored like any other', async () => {
