@@ -143,7 +143,11 @@ describe('from a pause', () => {
     setPausedStatusSource(run, () => 'pausedByGoal')
     crashServers(run, [serverId(3)])
     await stepper.look()
-    expect(run.state.getState().scenario.script.map(({ act }) => act.kind)).toEqual(['Command', 'Crash'])
+    expect(run.state.getState().scenario.script.map(({ act }) => act.kind)).toEqual([
+      'Command',
+      'Deliver',
+      'Crash',
+    ])
   })
 
   test('a second Send lets the first entry leave, which is then stored like any other', async () => {
