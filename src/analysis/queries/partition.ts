@@ -1,5 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
+import { findSides } from '#core/simulation/cluster/partition.ts'
 import { type ClusterSummary, clusterConfiguration, findServerWithCurrentMembership } from './cluster.ts'
 
 /** A group of servers that has no working link, in either direction, to any server outside it. */
@@ -26,11 +27,10 @@ type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
 export function listPartitionSides({ servers, cuts }: Cluster): readonly PartitionSide[] {
   if (cuts.length === 0) return []
   const isCut = (from: ServerId, to: ServerId) => cuts.some(([a, b]) => a === from && b === to)
-  const groups = findConnectedGroups(
+  const groups = findSides(
     servers.map(({ id }) => id),
-    (a, b) => !isCut(a, b) || !isCut(b, a),
+    isCut,
   )
-  if (groups.length < 2) return []
   return groups.flatMap((ids): PartitionSide[] => {
     const side = servers.filter(({ id }) => ids.includes(id))
     const up = side.filter(({ state }) => state === 'up')
@@ -62,20 +62,4 @@ function countVoters(
     share: margins.every((margin) => margin > 0) ? 'majority' : isMinority ? 'minority' : 'neither',
     voters: next === null ? { running: count(voters), total: voters.length } : null,
   }
-}
-
-/** Returns the connected components of an undirected graph, each sorted by ID. */
-function findConnectedGroups(
-  ids: readonly ServerId[],
-  areLinked: (a: ServerId, b: ServerId) => boolean,
-): ServerId[][] {
-  let groups: ServerId[][] = []
-  for (const id of ids) {
-    const linked = groups.filter((group) => group.some((other) => areLinked(id, other)))
-    groups = [
-      ...groups.filter((group) => !linked.includes(group)),
-      [...linked.flat(), id].sort((a, b) => a - b),
-    ]
-  }
-  return groups.sort(([a = 0], [b = 0]) => a - b)
 }

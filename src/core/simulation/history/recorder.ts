@@ -1,5 +1,7 @@
+import { dequal } from 'dequal'
 import { NEVER } from '../../base/ids.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
+import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
@@ -22,6 +24,8 @@ export class RunRecorder extends RunRecords {
   end: number
   /** The latest status of each server, indexed by ID. */
   private latest: (ServerStatusChange | undefined)[] = []
+  /** The sides of the partition after the last recorded event. */
+  private sides: Sides
   /**
    * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
    */
@@ -34,18 +38,28 @@ export class RunRecorder extends RunRecords {
     super(minRetained)
     this.completeFromEvent = world.eventCount
     this.end = world.eventCount
+    this.sides = findWorldSides(world)
     this.facts.push(...initialFacts)
     this.messages.push(...listUndeliveredMessages(world).map((flight) => recordMessage(flight, world)))
     this.recordStatusChanges(world)
   }
 
   /** Records a fact of the current event, with what the earlier records add to it, unless it is routine. */
-  fact(reported: Fact, { event, at, cause }: ExecutedEvent, world: World): void {
+  fact(reported: Fact, { event, at, cause, what }: ExecutedEvent, world: World): void {
     const fact =
       reported.kind === 'EntriesErased'
         ? noteErasedMajority(reported, this.facts, world)
         : noteRetryAfterDrop(reported, this.messages, world)
-    if (factImportance(fact) !== 'quiet') this.facts.push({ event, at, cause, fact })
+    if (factImportance(fact) === 'quiet') return
+    const record = { event, at, cause, fact }
+    this.facts.push(what.kind === 'Act' ? this.noteChangeOfSides(record, world) : record)
+  }
+
+  /** Adds `sidesBefore` to the record of an intervention that has changed the sides. */
+  private noteChangeOfSides(record: FactRecord, world: World): FactRecord {
+    const sidesBefore = this.sides
+    this.sides = findWorldSides(world)
+    return dequal(this.sides, sidesBefore) ? record : { ...record, sidesBefore }
   }
 
   sent(flight: InFlightMessage, world: World): void {
@@ -75,6 +89,7 @@ export class RunRecorder extends RunRecords {
   rewindTo(world: World): void {
     this.end = world.eventCount
     this.truncateFrom(this.end)
+    this.sides = findWorldSides(world)
     this.latest = []
     for (const status of this.statusChanges) this.latest[status.server] = status
     this.redirected(world)
@@ -111,6 +126,9 @@ export class RunRecorder extends RunRecords {
     }
   }
 }
+
+const findWorldSides = (world: World): Sides =>
+  findSides(world.ids(), (from, to) => world.network.isCut(from, to))
 
 /** Returns the messages that are in flight or queued at paused servers, in sending order. */
 function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {

@@ -4,6 +4,7 @@ import type { Message, MessageKind } from '../../raft/model/messages.ts'
 import type { Role } from '../../raft/model/server.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
+import type { Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 
 /**
@@ -158,6 +159,8 @@ export interface FactRecord {
   readonly at: Micros
   readonly cause: number
   readonly fact: Fact
+  /** Set if the fact began, changed or ended a partition: the sides that the network had until then. */
+  readonly sidesBefore?: Sides
 }
 
 /**

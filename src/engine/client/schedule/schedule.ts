@@ -270,17 +270,22 @@ export class PlaybackSchedule {
     // An event that must be told adds to its group's caption, whose time then starts again.
     if (!isJoining || mustBeTold(subject, facts))
       this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + estimateReadingMs(subject, facts))
-    const holdMs = this.chooseHoldMs(subject, after, isJoining)
+    const holdMs = this.chooseHoldMs(part, after, isJoining)
     if (holdMs === 0) return
     this.standStill({ ...after, isHold: true }, holdMs)
     this.pace.restartAfterHold()
   }
 
-  private chooseHoldMs({ topic }: KeyEventSubject, position: PlaybackPosition, isJoining: boolean): number {
+  private chooseHoldMs(
+    { subject, facts }: EventPart,
+    position: PlaybackPosition,
+    isJoining: boolean,
+  ): number {
     // A rest inside an event needs a viewing time of its own, since only that tells it from the event's end.
     if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
-    const { showsEveryTransition, isBrief } = getKeyEventTraits(topic)
-    if (isJoining) return showsEveryTransition ? TRANSITION_MS : 0
+    const { showsEveryTransition, isBrief } = getKeyEventTraits(subject.topic)
+    const movesServers = facts.some(({ sidesBefore }) => sidesBefore !== undefined)
+    if (isJoining) return showsEveryTransition || movesServers ? TRANSITION_MS : 0
     return isBrief ? TRANSITION_MS : HOLD_MS
   }
 
