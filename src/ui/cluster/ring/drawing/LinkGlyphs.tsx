@@ -2,11 +2,10 @@ import { dequal } from 'dequal'
 import { memo } from 'react'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { formatPath, slicePath } from '../layout/message-paths.ts'
-import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
-import { findWallCrossing, type Wall } from '../layout/wall.ts'
+import { formatPoint } from '../../scene/geometry.ts'
+import { areSeparated, type RingLayout } from '../layout/ring-layout.ts'
+
 import type { SceneLinkLabel } from '../scene/link-labels.ts'
-import type { SceneSide } from '../scene/partition-sides.ts'
 import { DECORATIVE } from './button-props.ts'
 import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'
 
@@ -15,11 +14,11 @@ interface LinksProps {
   /** The crashed servers. */
   readonly down: readonly number[]
   readonly cuts: Frame['cuts']
-  readonly wall: Wall | null
+  readonly wallOpacity: number
 }
 
-/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut elsewhere than at the wall. */
-export const Links = memo(function Links({ layout, down, cuts, wall }: LinksProps) {
+/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. A wall replaces the links through it. */
+export const Links = memo(function Links({ layout, down, cuts, wallOpacity }: LinksProps) {
   const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
   const pairs = layout.servers.flatMap((a, i) =>
     layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
@@ -27,13 +26,16 @@ export const Links = memo(function Links({ layout, down, cuts, wall }: LinksProp
   return (
     <g className={cuts.length > 0 ? 'links has-cuts' : 'links'}>
       {pairs.map(({ a, b, from, to }) => {
+        const ends = { x1: a.x, y1: a.y, x2: b.x, y2: b.y }
+        if (areSeparated(layout, from, to))
+          return <line key={`${from}-${to}`} className="link cut" opacity={1 - wallOpacity} {...ends} />
         const [forward, backward] = [isCut(from, to), isCut(to, from)]
         const state =
           forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : 'working'
         return (
           <g key={`${from}-${to}`}>
-            <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
-            {(forward || backward) && findWallCrossing(wall, { start: a, end: b }) === null && (
+            <line className={`link ${state}`} {...ends} />
+            {(forward || backward) && (
               <CutMark
                 from={forward ? a : b}
                 to={forward ? b : a}
@@ -57,11 +59,6 @@ export const LinkLabels = ({ layout, labels }: { layout: RingLayout; labels: rea
     </g>
   ))
 
-/** Draws the wall between the two sides of a partition, up to `progress` (0 to 1) of its length. */
-export const PartitionWall = ({ wall, progress }: { readonly wall: Wall; readonly progress: number }) => (
-  <path className="partition" d={formatPath(slicePath(wall, 0, progress))} />
-)
-
 interface CutMarkProps {
   readonly from: Point
   readonly to: Point
@@ -82,23 +79,19 @@ function CutMark({ from, to, isOneWay, scale }: CutMarkProps) {
   )
 }
 
-interface BandsProps {
-  readonly layout: RingLayout
-  /** The runs of neighbors on the ring that are on the same side of a partition. */
-  readonly arcs: SceneSide['arcs']
-}
-
-/** Shades the servers on each side of a partition. */
-export const PartitionBands = memo(function PartitionBands({ layout, arcs }: BandsProps) {
-  return arcs.map((arc) => {
-    const points = arc.map((id) => getNodePosition(layout, id))
-    return (
+/** Shades each side of a partition, and draws the walls between them. */
+export const PartitionRegions = memo(function PartitionRegions({ layout }: { readonly layout: RingLayout }) {
+  const { sides, walls, fontSize } = layout
+  if (sides.length === 0) return null
+  return (
+    <>
+      {sides.map(({ servers, box }) => (
+        <rect key={servers[0]} className="partition-region" {...box} rx={1.5 * fontSize} />
+      ))}
       <path
-        key={arc[0]}
-        className="partition-side-band"
-        d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}l0 0.01`}
-        strokeWidth={2 * (layout.radius + 14 * layout.scale)}
+        className="partition"
+        d={walls.map(({ a, b }) => `M${formatPoint(a)}L${formatPoint(b)}`).join('')}
       />
-    )
-  })
-}, dequal)
+    </>
+  )
+})

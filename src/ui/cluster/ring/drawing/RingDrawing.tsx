@@ -9,7 +9,7 @@ import { layOutLabel } from '../scene/label.ts'
 import { listFrontMessages } from '../scene/messages.ts'
 import type { RingScene, SceneServer } from '../scene/ring-scene.ts'
 import { buttonProps, DECORATIVE } from './button-props.ts'
-import { LinkLabels, Links, PartitionBands, PartitionWall } from './LinkGlyphs.tsx'
+import { LinkLabels, Links, PartitionRegions } from './LinkGlyphs.tsx'
 import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
 import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
 import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
@@ -39,20 +39,22 @@ interface Props {
 
 /** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
-  const { layout, servers, sides, messages } = scene
+  const { layout, servers, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
   return (
     <svg className="ring-svg" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>
-      <SiteOutlines layout={layout} selected={selectedSite} />
-      <PartitionBands layout={layout} arcs={sides.flatMap(({ arcs }) => arcs)} />
+      <g className={layout.sites.length > 0 ? 'has-sites' : undefined} opacity={regionOpacity}>
+        <PartitionRegions layout={layout} />
+        <SiteOutlines layout={layout} selected={selectedSite} />
+      </g>
       <Links
         layout={layout}
         cuts={scene.cuts}
-        wall={scene.wall}
+        wallOpacity={regionOpacity}
         down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
       />
-      {scene.wall !== null && <PartitionWall wall={scene.wall} progress={scene.wallProgress} />}
+
       {underlay}
       <LinkLabels layout={layout} labels={scene.linkLabels} />
       <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
@@ -78,7 +80,9 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
         messages={messages.filter(({ isShape, isRaised }) => isShape && !isRaised)}
         layout={layout}
       />
-      <SiteLabels layout={layout} selected={selectedSite} onPick={interaction?.onPickSite} />
+      <g opacity={regionOpacity}>
+        <SiteLabels layout={layout} selected={selectedSite} onPick={interaction?.onPickSite} />
+      </g>
       {scene.clients.map((client) => (
         <ClientGlyph key={client.id} client={client} layout={layout} onPick={interaction?.onPickClient} />
       ))}
@@ -90,13 +94,15 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
 }
 
 /** Draws the labels that stand still. */
-function Labels({ scene: { layout, servers, clients, sides, decisions } }: { readonly scene: RingScene }) {
+function Labels({ scene }: { readonly scene: RingScene }) {
+  const { layout, servers, clients, sides, decisions, regionOpacity } = scene
   return (
     <>
       {sides.map(({ share, accessibleName, placed }) => (
         <g
           key={accessibleName}
           className={`partition-side ${share}`}
+          opacity={regionOpacity}
           {...buttonProps(undefined)}
           aria-label={accessibleName}
         >

@@ -16,9 +16,9 @@ interface Props {
 
 /** Draws the area of each site, behind its servers. */
 export const SiteOutlines = memo(function SiteOutlines({ layout, selected }: Props) {
-  return layout.sites.map(({ name, outline, isDisconnected }) => (
+  return layout.sites.map(({ name, servers, outline, isDisconnected }) => (
     <path
-      key={name}
+      key={`${name} ${servers}`}
       className="site-outline"
       data-selected={name === selected}
       data-disconnected={isDisconnected}
@@ -37,7 +37,7 @@ export const SiteLabels = memo(function SiteLabels({
     <>
       {layout.sites.map(({ name, servers, isDisconnected, label }) => (
         <g
-          key={name}
+          key={`${name} ${servers}`}
           className="site-label"
           data-disconnected={isDisconnected}
           aria-label={joinPhrases(

@@ -11,23 +11,24 @@ import {
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { getCrownBox } from './glyph-metrics.ts'
-import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
+import { areSeparated, getClientBox, getNodePosition, type RingLayout, type Wall } from './ring-layout.ts'
 import { distanceToNode } from './spots.ts'
 
-/** A quadratic Bézier curve between the centers of two nodes. It is straight between servers. */
+/** A quadratic Bézier curve between the centers of two nodes. It is straight along a link. */
 export interface MessagePath {
   readonly start: Point
   readonly control: Point
   readonly end: Point
 }
 
-/** Returns the path between two nodes. A client's path bends into the ring to get around other servers. */
+/** Returns the path between two nodes. A client's path, or one toward a wall, bends to get around other servers. */
 function getMessagePath(layout: RingLayout, from: number, to: number): MessagePath {
   const [start, end] = [getNodePosition(layout, from), getNodePosition(layout, to)]
   const middle = lerpPoint(start, end, 0.5)
-  if (getClientBox(layout, Math.max(from, to)) === undefined) return { start, control: middle, end }
-  const others = layout.servers.filter((_, i) => i + 1 !== Math.min(from, to))
-  const room = layout.radius + 3 * layout.fontSize
+  const hasClient = getClientBox(layout, Math.max(from, to)) !== undefined
+  if (!hasClient && !areSeparated(layout, from, to)) return { start, control: middle, end }
+  const others = layout.servers.filter((_, i) => i + 1 !== from && i + 1 !== to)
+  const room = layout.radius + (hasClient ? 3 : 1) * layout.fontSize
   const length = distanceBetween(start, end) || 1
   // The same curve serves both directions.
   const side = from < to ? 1 : -1
@@ -42,7 +43,9 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
         (gap) => gap + layout.radius,
       ),
     ])
-    return { path, clearance: Math.min(room, ...gaps) }
+    // A cut message must run into the wall, and not around its end.
+    const avoidsWall = !hasClient && listWallCrossings(layout.walls, path).length === 0
+    return { path, clearance: avoidsWall ? 0 : Math.min(room, ...gaps) }
   })
   return paths.reduce((best, other) => (other.clearance > best.clearance ? other : best)).path
 }
@@ -73,6 +76,8 @@ export interface Track {
   readonly first: number
   /** The fraction at which it touches the receiver. It is below `first` if the box does not fit in between. */
   readonly last: number
+  /** The fractions at which the path meets a wall, in ascending order. */
+  readonly crossings: readonly number[]
 }
 
 /** The two ends of a message's path, and which of them wear a crown. */
@@ -103,7 +108,12 @@ export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size:
       while (Math.abs(fraction - start) < 1 && covers(fraction + stride)) fraction += stride
     return clamp(fraction + step, 0, 1)
   }
-  const track = { path, first: findExit(from, 0, TRACK_STEP), last: findExit(to, 1, -TRACK_STEP) }
+  const track = {
+    path,
+    first: findExit(from, 0, TRACK_STEP),
+    last: findExit(to, 1, -TRACK_STEP),
+    crossings: listWallCrossings(layout.walls, path),
+  }
   cache.set(key, track)
   return track
 }
@@ -111,3 +121,24 @@ export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size:
 /** Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). */
 export const fractionOnTrack = ({ first, last }: Track, progress: number): number =>
   first > last ? (first + last) / 2 : lerp(first, last, progress)
+
+/** A curved path is searched as this many straight segments. */
+const SEGMENTS = 12
+
+/** Lists the fractions (0 to 1) of a path at which it meets a wall, in ascending order. */
+function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] {
+  const crossings: number[] = []
+  for (const { a, b } of walls)
+    for (let i = 0; i < SEGMENTS; i++) {
+      const [from, to] = [pointOnPath(path, i / SEGMENTS), pointOnPath(path, (i + 1) / SEGMENTS)]
+      const [before, after] = [getSide(a, b, from), getSide(a, b, to)]
+      const crossesLine = before > 0 !== after > 0
+      const passesBetweenEnds = getSide(from, to, a) > 0 !== getSide(from, to, b) > 0
+      if (crossesLine && passesBetweenEnds) crossings.push((i + before / (before - after)) / SEGMENTS)
+    }
+  return crossings.sort((first, second) => first - second)
+}
+
+/** Returns a number whose sign tells on which side of the line from `a` to `b` a point is, and whose size how far. */
+const getSide = (a: Point, b: Point, { x, y }: Point): number =>
+  (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

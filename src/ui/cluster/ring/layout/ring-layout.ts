@@ -2,6 +2,7 @@ import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
+  type Box,
   boxAround,
   distanceBetween,
   distanceToBox,
@@ -40,13 +41,32 @@ export interface RingLayout extends Omit<PaneSize, 'chips'> {
   readonly radius: number
   /** The font size of labels. */
   readonly fontSize: number
-  /** The server IDs in clockwise order. A site without servers leaves a gap, which is listed as 0. */
+  /** The server IDs in clockwise order, side after side. A site without servers leaves a gap, which is listed as 0. */
   readonly ring: readonly number[]
+  /** The sides of a partition and the walls between them. Both are empty while the network is in one piece. */
+  readonly sides: readonly SideRegion[]
+  readonly walls: readonly Wall[]
+  /** A site that a partition divides has a region on each side. */
   readonly sites: readonly SiteRegion[]
   /** The latencies between neighboring sites, each on their border. */
   readonly latencyLabels: readonly (LayoutLabel & { readonly description: string })[]
   /** The place of C1 and of C2, if it has one. */
   readonly clientPlaces: readonly (ClientPlace | null)[]
+}
+
+/** The area of the ring's pane that shows one side of a partition. */
+export interface SideRegion {
+  readonly servers: readonly ServerId[]
+  /** The shaded rectangle around its servers. */
+  readonly box: Box
+  /** The part of the pane up to the walls. The labels of its servers stay within it. */
+  readonly bounds: Box
+}
+
+/** The straight line from `a` to `b` that separates sides of a partition. */
+export interface Wall {
+  readonly a: Point
+  readonly b: Point
 }
 
 /** A line of text in a box on the ring. */
@@ -101,12 +121,13 @@ function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSi
 }
 
 /** Radii of a disc, in ems of the smallest text. Large text raises the limit from `MAX_RADIUS_PX` to `max`. */
-const RADIUS_EM = { min: 1.3, withWord: 1.9, wanted: 2.2, max: 3 } as const
+export const RADIUS_EM = { min: 1.3, withWord: 1.9, wanted: 2.2, max: 3 } as const
 /** The distance between the centers of neighbors, in radii. */
 const LINK_RADII = { min: 3, wanted: 3.9 } as const
 /** The ratio of width to height above which a pane counts as wide. */
 const WIDE_ASPECT = { usual: 1.3, nineServers: 1.5 } as const
-const SHRINK_FACTOR = 0.96
+/** Servers that are too large for their pane are shrunk repeatedly by this factor. */
+export const SHRINK_FACTOR = 0.96
 
 /** Lays out `count` servers on an ellipse, without sites. See also `layOutRing`. */
 export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
@@ -147,6 +168,8 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
     radius,
     fontSize,
     ring: servers.map((_, i) => i + 1),
+    sides: [],
+    walls: [],
     sites: [],
     latencyLabels: [],
     clientPlaces: [],
@@ -221,7 +244,7 @@ export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, heig
 const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
 
 /** The sizes of a client's box with a status, in ems. */
-const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
+export const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
 
 /** The room between a client and a server, and what a client with a status needs in addition. */
 const CLIENT_CLEARANCE = { radii: 0.4, statusEm: 2 } as const
@@ -287,20 +310,30 @@ export const getNodePosition = (layout: RingLayout, address: number): Point =>
   layout.servers[address - 1] ??
   getClientBox(layout, address) ?? { x: layout.width / 2, y: layout.height / 2 }
 
+/** Returns the side of the partition that a server is on. `undefined` for a client, or if there is no partition. */
+export const findSideOf = ({ sides }: RingLayout, address: number): SideRegion | undefined =>
+  sides.find(({ servers }) => servers.some((id) => id === address))
+
+/** Whether two servers are on different sides of a partition. */
+export const areSeparated = (layout: RingLayout, a: number, b: number): boolean =>
+  findSideOf(layout, a) !== findSideOf(layout, b)
+
 /**
  * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within
- * `hitRadius` CSS pixels.
+ * `hitRadius` CSS pixels. A link between the sides of a partition is not drawn, and is found only in the gap between them.
  */
 export function findLinkAtPoint(
-  { servers }: RingLayout,
+  layout: RingLayout,
   { x, y }: Point,
   hitRadius: number,
 ): readonly [ServerId, ServerId] | null {
+  const { servers, sides } = layout
+  const isOnSide = sides.some(({ box }) => distanceToBox({ x, y }, box) === 0)
   let minDistance = hitRadius
   let found: readonly [ServerId, ServerId] | null = null
   for (const [i, a] of servers.entries()) {
     for (const [j, b] of servers.entries()) {
-      if (j <= i) continue
+      if (j <= i || (isOnSide && areSeparated(layout, i + 1, j + 1))) continue
       const length = distanceBetween(a, b)
       const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
       const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length

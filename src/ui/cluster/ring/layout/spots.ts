@@ -15,7 +15,14 @@ import {
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { overlapArea } from './free-space.ts'
 import { getCrownBox, getOuterRadius } from './glyph-metrics.ts'
-import { getClientBox, getNodePosition, type RingLayout } from './ring-layout.ts'
+import {
+  areSeparated,
+  findSideOf,
+  getClientBox,
+  getNodePosition,
+  type RingLayout,
+  type SideRegion,
+} from './ring-layout.ts'
 
 /** A free box beside a node. A lower cost means a better place. */
 export interface Spot {
@@ -56,9 +63,14 @@ const RANKING_COST = { covering: 6, fromHome: 3, fromNode: 5 } as const
 function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPurpose): Spot[] {
   const homes = getStatusHomes(layout)
   const home = purpose === 'note' ? undefined : homes[node - 1]
-  const others = [...homes.filter((other) => other !== home), getChipCorner(layout)]
+  // A client's label would be misread as belonging to the side of a partition that it lies on.
+  const sides = getClientBox(layout, node) ? layout.sides.map(({ box }) => box) : []
+  const others = [...homes.filter((other) => other !== home), getChipCorner(layout), ...sides]
   const center = getNodePosition(layout, node)
-  const ownLinks = purpose === 'tally' ? layout.servers.map((b) => ({ a: center, b })) : []
+  const ownLinks =
+    purpose === 'tally'
+      ? layout.servers.flatMap((b, i) => (areSeparated(layout, node, i + 1) ? [] : { a: center, b }))
+      : []
   return listFreeSpots(layout, node, size)
     .map(({ box, gap, cost }) => ({
       box,
@@ -94,7 +106,7 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
       const total =
         cost +
         (HOME_COST.fromBelow * distanceBetween(centerOf(box), below)) / radius +
-        HOME_COST.covering * sumCoveredShares(box, homes)
+        HOME_COST.covering * sumCoveredShares(box, [...homes, ...listSideLabelRooms(layout)])
       if (total >= lowestCost) continue
       best = box
       lowestCost = total
@@ -115,11 +127,30 @@ export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   height: CHIP_CORNER_EM.height * fontSize,
 })
 
+/** The size of the short form of a side's label, in ems. */
+const SIDE_LABEL_EM = { width: 7, height: 1.9 } as const
+
+/** The label of a partition's side is centered on the side's lower edge. */
+export const getSideLabelCenter = ({ box }: SideRegion): Point => ({
+  x: centerOf(box).x,
+  y: box.y + box.height,
+})
+
+/** Returns the room that other labels should leave to the labels of a partition's sides. */
+export const listSideLabelRooms = ({ sides, fontSize }: RingLayout): Box[] =>
+  sides.map((side) =>
+    boxAround(getSideLabelCenter(side), {
+      width: SIDE_LABEL_EM.width * fontSize,
+      height: SIDE_LABEL_EM.height * fontSize,
+    }),
+  )
+
 const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
   x: Math.sin(angle),
   y: Math.cos(angle),
 }))
-const GAPS_EM = [0.3, 1.7]
+/** The distances from its node at which a label is tried. A partition's sides are tighter than the ring, and need more tries. */
+const GAPS_EM = { whole: [0.3, 1.7], partitioned: [0.3, 1, 1.7, 3] } as const
 const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
 /** How far a message reaches to each side of its link. */
 const MESSAGE_REACH_EM = 1.2
@@ -129,11 +160,13 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   const { servers, fontSize, radius } = layout
   const crowns = servers.map((at) => getCrownBox(at, radius))
   const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b })))
+  const bounds = getLabelBounds(layout, node)
+  if (size.width > bounds.width || size.height > bounds.height) return []
   const others = servers.filter((_, i) => i + 1 !== node)
   const spots: Spot[] = []
-  for (const gapEm of GAPS_EM)
+  for (const gapEm of layout.sides.length > 0 ? GAPS_EM.partitioned : GAPS_EM.whole)
     for (const direction of DIRECTIONS) {
-      const box = moveOut(layout, node, size, direction, gapEm * fontSize)
+      const box = moveInto(bounds, moveOut(layout, node, size, direction, gapEm * fontSize))
       const gap = distanceToNode(layout, node, box)
       if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
         continue
@@ -151,7 +184,7 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   return spots
 }
 
-/** Moves a box away from a node's center until it is `gap` CSS pixels from the node, then back onto the ring. */
+/** Moves a box away from a node's center until it is `gap` CSS pixels from the node. */
 function moveOut(layout: RingLayout, node: number, size: Size, direction: Point, gap: number): Box {
   const center = getNodePosition(layout, node)
   const { width, height } = size
@@ -159,16 +192,24 @@ function moveOut(layout: RingLayout, node: number, size: Size, direction: Point,
   // Moving by the missing gap never overshoots.
   for (let missing = Infinity; missing > 0.5; distance += missing)
     missing = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
-  const { x, y } = boxAround(moveBy(center, direction, distance), size)
-  // The outline of a site runs just inside the edge.
-  const margin = layout.sites.length > 0 ? 9 : Math.max(3, 0.3 * layout.fontSize)
-  return {
-    x: clamp(x, margin, layout.width - width - margin),
-    y: clamp(y, margin, layout.height - height - margin),
-    width,
-    height,
-  }
+  return boxAround(moveBy(center, direction, distance), size)
 }
+
+/** Returns the area that a node's labels must stay in: the pane, or the node's side of a partition. */
+function getLabelBounds(layout: RingLayout, node: number): Box {
+  const { width, height, sites, fontSize } = layout
+  // The outline of a site runs just inside the edge.
+  const margin = sites.length > 0 ? 9 : Math.max(3, 0.3 * fontSize)
+  return inflate(findSideOf(layout, node)?.bounds ?? { x: 0, y: 0, width, height }, -margin)
+}
+
+/** Moves a box as little as it takes to lie within `bounds`. */
+export const moveInto = (bounds: Box, { x, y, width, height }: Box): Box => ({
+  x: clamp(x, bounds.x, bounds.x + bounds.width - width),
+  y: clamp(y, bounds.y, bounds.y + bounds.height - height),
+  width,
+  height,
+})
 
 /** Returns the distance from a box to the edge of a server or client. It is at most 0 if they overlap. */
 export function distanceToNode(layout: RingLayout, node: number, box: Box): number {

@@ -1,34 +1,37 @@
 // Lays out a cluster with sites or placed clients. The servers stay on a ring, so that no two links overlap. Each
-// site takes one arc of the ring, and its outline is the sector of the ring's pane around that arc.
+// site takes one arc of the ring, and its outline is the sector of the ring's pane around that arc. In a partition,
+// each side is such a ring.
 
-import { range, sum } from 'd3-array'
+import { greatest, range, sum } from 'd3-array'
 import { formatSiteLatency } from '#content/narration/sites.ts'
-import type { ClientId } from '#core/base/ids.ts'
+import type { ClientId, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
-import { CLIENT_IDS, findSiteIndex, type Topology } from '#core/simulation/model/topology.ts'
+import type { Sides } from '#core/simulation/cluster/partition.ts'
+import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '#core/simulation/model/topology.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { centerOf, directionTo, distanceBetween, moveBy } from '../../scene/geometry.ts'
+import { type Box, centerOf, directionTo, distanceBetween, moveBy } from '../../scene/geometry.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
 import { type CenteredBox, getCrownBox, getOuterRadius, MIN_FONT_SIZE_PX } from './glyph-metrics.ts'
+import { layOutPartition } from './partition-layout.ts'
 import { cornerAt, insetPolygon } from './polygon.ts'
 import {
   computeRingLayout,
+  findSideOf,
   getSmallClientSize,
   type LayoutLabel,
   type PaneSize,
   type RingLayout,
   type SiteRegion,
 } from './ring-layout.ts'
-import { getChipCorner, getStatusHomes } from './spots.ts'
+import { getChipCorner, getStatusHomes, listSideLabelRooms } from './spots.ts'
 
 /** The parts of a frame that determine where things are on the ring. */
 export interface RingContents {
   readonly servers: number
   readonly topology: Topology
-  /** The server IDs in clockwise order, by default ascending. Sites have an order of their own. */
-  readonly order?: readonly number[]
+  readonly sides?: Sides
 }
 
 /** How much being far from the center of the ring counts, relative to being near the intended place. */
@@ -41,40 +44,102 @@ const CLIENT_GAP_EM = 7
 export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   const { topology } = contents
   const hasSites = topology.sites.length > 0
-  const { layout, slots, bounds } = layOutServers(contents, pane)
+  const whole = layOutServers(contents, pane)
+  const { layout, rings, bounds } = contents.sides?.length ? splitRing(whole.layout, contents, pane) : whole
   if (!hasSites && Object.keys(topology.clients).length === 0) return layout
   const docked = layout.clients.filter((_, i) => topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
   const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
-  const { sites, latencyLabels } = hasSites
-    ? layOutSites(topology, slots, bounds, space, pane.minFontSize)
-    : layout
+  const parts = hasSites ? rings.map((ring) => layOutSites(topology, ring, space, pane.minFontSize)) : []
+  const sites = parts.flatMap((part) => part.sites)
+  // The sides of a partition have no room to spare for the latencies between their sites.
+  const latencyLabels = rings.length > 1 ? [] : parts.flatMap((part) => part.latencyLabels)
   const clients = CLIENT_IDS.map((id, i) => {
     const place = topology.clients[id]
     if (place === undefined) return layout.clients[i] as CenteredBox
-    const site = sites[findSiteIndex(topology, id)]
-    const neighbor = place.kind === 'server' ? layout.servers[place.server - 1] : undefined
-    const anchor = neighbor ?? site?.label ?? centroidOf(slots)
-    // Leave room for messages between the client and its server, and stay out of the links inside the ring.
-    const gap = neighbor === undefined ? 0 : layout.radius + CLIENT_GAP_EM * layout.fontSize
-    const cost = (at: Point) =>
-      Math.abs(distanceBetween(at, anchor) - gap) -
-      OUTWARD_WEIGHT.client * distanceBetween(at, centroidOf(slots))
-    return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, site?.outline)
+    return placeClient(place, { ...layout, sites }, space)
   })
   const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
   return { ...layout, sites, latencyLabels, clients, clientPlaces }
 }
 
+/** Finds room for a client in its site, or next to its server and on the same side of any partition. */
+function placeClient(place: ClientPlace, layout: RingLayout, space: FreeSpace): CenteredBox {
+  const server = place.kind === 'server' ? place.server : undefined
+  const site = layout.sites.find(({ name, servers }) =>
+    place.kind === 'server' ? servers.includes(place.server) : name === place.site,
+  )
+  const side = server && findSideOf(layout, server)
+  const neighbor = server && layout.servers[server - 1]
+  const center = centroidOf(layout.servers)
+  const anchor = neighbor ?? site?.label ?? center
+  // Leave room for messages between the client and its server, and stay out of the links inside the ring.
+  const gap = neighbor === undefined ? 0 : layout.radius + CLIENT_GAP_EM * layout.fontSize
+  const cost = (at: Point) =>
+    Math.abs(distanceBetween(at, anchor) - gap) - OUTWARD_WEIGHT.client * distanceBetween(at, center)
+  const outline = site?.outline ?? (side && listCorners(toBounds(side.box)))
+  return space.take(getSmallClientSize(layout.fontSize), space.grid, cost, outline)
+}
+
+/** A ring that is to be divided among sites: the whole cluster's, or that of one side of a partition. */
+interface SiteRing {
+  /** Each lists only its servers on this ring. */
+  readonly sites: readonly Site[]
+  /** The centers of the servers and of the gaps for empty sites, clockwise. */
+  readonly slots: readonly Point[]
+  readonly bounds: Bounds
+}
+
+/** Where the servers are, before sites and clients are placed within `bounds`. */
+interface ServerLayout {
+  readonly layout: RingLayout
+  readonly rings: readonly SiteRing[]
+  readonly bounds: Bounds
+}
+
+/** Lists the IDs for `RingLayout.ring`. */
+const listRingIds = (sites: readonly Site[]): number[] =>
+  sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
+
+/** Gives each side of a partition its own ring. Sites without servers go with the largest side that is still connected. */
+function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pane: PaneSize): ServerLayout {
+  const cutOff = topology.sites
+    .filter(({ name }) => topology.disconnected.includes(name))
+    .flatMap(({ servers }) => servers)
+  const mainSide = greatest(sides, (side) => side.filter((id) => !cutOff.includes(id)).length)
+  const listSitesOn = (side: readonly ServerId[]) =>
+    topology.sites.flatMap((site) => {
+      const servers = site.servers.filter((id) => side.includes(id))
+      const isHere = site.servers.length === 0 ? side === mainSide : servers.length > 0
+      return isHere ? { ...site, servers } : []
+    })
+  const contents = sides.map((servers) => ({
+    servers,
+    ring: topology.sites.length > 0 ? listRingIds(listSitesOn(servers)) : servers,
+  }))
+  const { layout, slots } = layOutPartition(whole, contents, pane.chips ?? null)
+  const rings = layout.sides.map(({ servers, box }, i) => ({
+    sites: listSitesOn(servers),
+    slots: slots[i] ?? [],
+    bounds: toBounds(box),
+  }))
+  return { layout, rings, bounds: toBounds({ ...pane, x: 0, y: 0 }) }
+}
+
+const toBounds = ({ x, y, width, height }: Box): Bounds => ({
+  left: x,
+  right: x + width,
+  top: y,
+  bottom: y + height,
+})
+
 /**
  * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
  * without a place go in a gutter, outside all sites.
  */
-function layOutServers({ servers: count, topology, order }: RingContents, pane: PaneSize) {
+function layOutServers({ servers: count, topology }: RingContents, pane: PaneSize): ServerLayout {
   const hasSites = topology.sites.length > 0
   const ids = range(1, count + 1)
-  const ring = hasSites
-    ? topology.sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
-    : (order ?? ids)
+  const ring = hasSites ? listRingIds(topology.sites) : ids
   const client = getSmallClientSize(computeRingLayout(ring.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
   const gutter = hasGutter ? client.width + 6 : 0
@@ -92,16 +157,21 @@ function layOutServers({ servers: count, topology, order }: RingContents, pane: 
   const clients = hasGutter
     ? [client.height, pane.height - client.height].map((y) => ({ ...client, x: 4 + client.width / 2, y }))
     : plain.clients
-  return { layout: { ...plain, width: pane.width, servers, ring, clients }, slots, bounds }
+  return {
+    layout: { ...plain, width: pane.width, servers, ring, clients },
+    rings: [{ sites: topology.sites, slots, bounds }],
+    bounds,
+  }
 }
 
-/** Returns the boxes of the servers, their crowns and statuses, and the status chips. */
+/** Returns the boxes of the servers, their crowns and statuses, the labels of the sides, and the status chips. */
 function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
   const { servers, radius } = layout
   const diameter = 2 * getOuterRadius(radius)
   const boxes = [
     ...servers.map((at) => getCrownBox(at, radius)),
     ...getStatusHomes(layout),
+    ...listSideLabelRooms(layout),
     getChipCorner(layout),
   ]
   return [
@@ -115,9 +185,8 @@ const SITE_GAP_PX = 4
 const LABEL_FONT_SIZE_PX = 12
 
 function layOutSites(
-  { sites, latencies, disconnected }: Topology,
-  slots: readonly Point[],
-  bounds: Bounds,
+  { sites: allSites, latencies, disconnected }: Topology,
+  { sites, slots, bounds }: SiteRing,
   space: FreeSpace,
   minFontSize: number,
 ): Pick<RingLayout, 'sites' | 'latencyLabels'> {
@@ -126,6 +195,9 @@ function layOutSites(
     width: (estimateTextWidthEm(text, 0.58) + 1.2) * fontSize,
     height: Math.max(24, 1.5 * fontSize),
   })
+  const indexOf = (i: number) => allSites.findIndex(({ name }) => name === sites[i]?.name)
+  const formatLatency = (from: number, to: number) =>
+    formatSiteLatency(latencies[indexOf(from)]?.[indexOf(to)] ?? 0)
   const center = centroidOf(slots)
   const sizes = sites.map(({ servers }) => Math.max(1, servers.length))
   const firstSlots = sizes.map((_, i) => sum(sizes.slice(0, i)))
@@ -151,8 +223,7 @@ function layOutSites(
     const outline = insetPolygon(corners, SITE_GAP_PX)
     const own = slots.slice(firstSlots[i], (firstSlots[i] ?? 0) + (sizes[i] ?? 0))
     const title = translateStoredName(name)
-    const text =
-      hasRoom && servers.length > 1 ? `${title} · ${formatSiteLatency(latencies[i]?.[i] ?? 0)}` : title
+    const text = hasRoom && servers.length > 1 ? `${title} · ${formatLatency(i, i)}` : title
     // Prefer the outer corners, where a label covers no links.
     const cost = (at: Point) =>
       distanceBetween(at, centroidOf(own)) - OUTWARD_WEIGHT.siteLabel * distanceBetween(at, center)
@@ -163,7 +234,7 @@ function layOutSites(
   const labeled = sites.length > 2 ? borders.map((border) => [border]) : sites.length === 2 ? [borders] : []
   const latencyLabels = labeled.map((shared, i): LayoutLabel & { description: string } => {
     const before = (i + sites.length - 1) % sites.length
-    const text = formatSiteLatency(latencies[i]?.[before] ?? 0)
+    const text = formatLatency(i, before)
     const spots = shared.flatMap(({ inner, outer }) => [
       ...listPointsAlong(center, inner),
       ...listPointsAlong(inner, outer),

@@ -32,6 +32,8 @@ const FADE_IN_SPEED = 2
 interface Focus {
   readonly subject: Subject
   readonly isAtRest: boolean
+  /** The room that there would be without the statuses. The subject's first card takes it if it fits nowhere else. */
+  readonly spaceOverStatuses: LabelSpace
 }
 
 /** A decision that deserves a card. */
@@ -60,7 +62,10 @@ export function placeDecisions(
     // The subject gets its longest form, even if that lies across links.
     if (focus.subject.isExclusive)
       offers.sort((a, b) => variants.indexOf(a.label) - variants.indexOf(b.label))
-    const card = offers.find(({ box }) => space.isFree(box))
+    const isNeeded = placed.length === 0 && (focus.subject.isExclusive || focus.subject.caption !== null)
+    const card =
+      offers.find(({ box }) => space.isFree(box)) ??
+      (isNeeded ? focus.spaceOverStatuses.find([server], variants, 'note')[0] : undefined)
     if (card === undefined) continue
     space.take(card.box)
     hasGrant ||= isGrant(fact)

@@ -3,7 +3,7 @@
 import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
 import { type Box, boxAround, boxesOverlap, inflate, lerpPoint, smoothstep } from '../../scene/geometry.ts'
 import { findOwnLatency, formatLatencyRange, type LinkSource } from '../../selectors/link-latencies.ts'
-import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
+import { areSeparated, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { countCrossings } from '../layout/spots.ts'
 import { type Label, layOutLabel, words } from './label.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
@@ -40,7 +40,7 @@ export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): Sc
     })),
   )
   const cutMarks = links
-    .filter(({ cutCount }) => cutCount > 0)
+    .filter(({ cutCount, ends }) => cutCount > 0 && !areSeparated(layout, ...ends))
     .map(({ a, b, cutCount }) =>
       inflate({ ...lerpPoint(a, b, 0.5), width: 0, height: 0 }, CUT_MARK_REACH_PX / cutCount),
     )

@@ -13,7 +13,7 @@ import {
   slicePath,
 } from '../layout/message-paths.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
-import { findWallCrossing, type Wall } from '../layout/wall.ts'
+
 import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
 
 /** A cross where a message was lost. */
@@ -30,11 +30,11 @@ const MAX_SEARCHED_MESSAGES = 400
 const MAX_LOSSES = 12
 
 /** Marks the latest lost message of each link, the last one sent first. */
-export function listLosses(moment: PlaybackMoment, layout: RingLayout, wall: Wall | null): SceneLoss[] {
+export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLoss[] {
   const lost = listLostMessages(moment).filter(
     (record) => deservesMark(record, moment.frame) && !isUnsent(record, moment),
   )
-  return chooseLatestPerLink(lost, moment).map((loss) => placeLoss(loss, layout, wall))
+  return chooseLatestPerLink(lost, moment).map((loss) => placeLoss(loss, layout))
 }
 
 /** Lists the recent messages that have been lost by now, the last one sent first. */
@@ -105,13 +105,13 @@ function getLossAgeMs({ event: sentIn, endsAt }: MessageRecord, moment: Playback
   return moment.ageOf({ event, at: endsAt })
 }
 
-function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout, wall: Wall | null): SceneLoss {
+function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLoss {
   const em = layout.fontSize
   const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
   const { path } = track
   const reached = fractionOnTrack(track, record.place / MESSAGE_PROGRESS_AT_ARRIVAL)
   // The cross stays on the sender's side of the wall or bar that marks a cut.
   const setback = em / distanceBetween(path.start, path.end)
-  const fraction = record.lost === 'Cut' ? (findWallCrossing(wall, path) ?? reached) - setback : reached
+  const fraction = record.lost === 'Cut' ? (track.crossings[0] ?? reached) - setback : reached
   return { record, at: pointOnPath(path, fraction), trail: slicePath(path, track.first, fraction), opacity }
 }

@@ -1,6 +1,7 @@
 // Where the messages in flight are drawn, and how much of its label each has room for.
 
 import { least } from 'd3-array'
+import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -31,7 +32,8 @@ import {
   type Track,
 } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
-import { findWallCrossing, type Wall } from '../layout/wall.ts'
+import { countCrossings } from '../layout/spots.ts'
+
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
 import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
@@ -59,7 +61,7 @@ export interface SceneMessage {
 
 interface Options {
   readonly space: LabelSpace
-  readonly wall: Wall | null
+
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
   readonly subject: Subject
@@ -256,7 +258,9 @@ class Traffic {
     const isInTheWay = (other: Mover) =>
       (time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)) &&
       boxesOverlap(padded, this.boxAt(other, time))
-    return this.options.space.isFree(box) && !this.labeled.some(isInTheWay)
+    const { space } = this.options
+    const coversWall = this.isOnCutLink(mover.flight) && countCrossings(space.layout.walls, box) > 0
+    return space.isFree(box) && !coversWall && !this.labeled.some(isInTheWay)
   }
 
   private createMover(flight: InFlightMessage, label: Label | null): Mover {
@@ -279,12 +283,20 @@ class Traffic {
     const shown = this.options.reducedMotion
       ? STILL_PROGRESS
       : progress + headStart * (1 - progress) * (1 - 2 * progress)
-    if (flight.lost !== 'Cut') return fractionOnTrack(track, shown)
-    // A cut stops a message halfway in time. It must not cover the wall or the bar, or it would seem to get through.
-    const { start, end } = track.path
-    const reach = Math.hypot(size.width, size.height) / 2 / distanceBetween(start, end)
-    const stop = Math.max(track.first, (findWallCrossing(this.options.wall, track.path) ?? 0.5) - reach)
-    return lerp(track.first, stop, Math.min(1, 2 * shown))
+    if (!this.isOnCutLink(flight)) return fractionOnTrack(track, shown)
+    // A cut stops a message halfway in time. One that was past halfway when its link was cut still arrives, so it is
+    // drawn beyond the cut. Neither may cover the wall or the bar, or it would seem to get through.
+    const { path, first, last, crossings } = track
+    const reach = Math.hypot(size.width, size.height) / 2 / distanceBetween(path.start, path.end)
+    if (flight.lost === 'Cut' || messageProgressFraction(flight, time) < 0.5)
+      return lerp(first, Math.max(first, (crossings[0] ?? 0.5) - reach), Math.min(1, 2 * shown))
+    return lerp(Math.min(last, (crossings.at(-1) ?? 0.5) + reach), last, Math.max(0, 2 * shown - 1))
+  }
+
+  /** The frame lists only the cut links between servers, so a client's link is judged by the message's fate. */
+  private isOnCutLink({ message: { from, to }, lost }: InFlightMessage): boolean {
+    if (!isServer(from) || !isServer(to)) return lost === 'Cut'
+    return this.moment.frame.cuts.some(([a, b]) => a === from && b === to)
   }
 
   private boxAt(mover: Mover, time: number): Box {
@@ -292,13 +304,12 @@ class Traffic {
   }
 
   private getTrail(mover: Mover): SceneMessage['trail'] {
-    const { path, first, last } = this.createMover(mover.flight, null).track
+    const { path, first, last, crossings } = this.createMover(mover.flight, null).track
     const fraction = this.fractionAt(mover, this.moment.now)
-    const end =
-      mover.flight.lost === 'Cut'
-        ? Math.max(fraction, (findWallCrossing(this.options.wall, path) ?? 0.5) - CUT_SETBACK)
-        : last
-    return { behind: slicePath(path, first, fraction), ahead: slicePath(path, fraction, end) }
+    const end = mover.flight.lost === 'Cut' ? Math.max(fraction, (crossings[0] ?? 0.5) - CUT_SETBACK) : last
+    // A trail through a wall would make it look open.
+    const passedWall = this.isOnCutLink(mover.flight) ? crossings.findLast((at) => at < fraction) : undefined
+    return { behind: slicePath(path, passedWall ?? first, fraction), ahead: slicePath(path, fraction, end) }
   }
 }
 

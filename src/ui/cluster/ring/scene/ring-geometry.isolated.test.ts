@@ -17,7 +17,7 @@ import {
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'
-import { findWallCrossing } from '../layout/wall.ts'
+
 import { createRandomScenario, getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { findMessageAtPoint, listFrontMessages } from './messages.ts'
 import { buildRingScene, type RingOptions, type RingScene } from './ring-scene.ts'
@@ -47,6 +47,8 @@ function measureChips(count: 1 | 2, { width, minFontSize = width < 400 ? 11 : 12
 
 /** Lists what is cut off, covers a server, or overlaps something else, and the tallies that found no room. */
 function findDefects(scene: RingScene): string[] {
+  // While the network splits or heals, servers pass each other with their fading labels.
+  if (scene.regionOpacity < 1) return []
   const { layout, servers, clients, sides, decisions, messages, linkLabels } = scene
   const placed = [
     ...[...servers, ...clients].map(({ status }) => status),
@@ -170,9 +172,12 @@ test.for([3, 5, 9])(
   },
 )
 
-test('nothing that happens in a run moves a server', () => {
+test('nothing that happens in a run moves a server, except a partition', () => {
   const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 900, until: millis(1200) })
-  expect(new Set(Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).layout)).size).toBe(1)
+  const layouts = new Set(
+    Array.from(moments, (moment) => buildRingScene(moment, { ...LAPTOP, reducedMotion: true }).layout),
+  )
+  expect(Array.from(layouts, ({ sides }) => sides.length)).toEqual([0, 2])
 })
 
 test('a message changes its label only a few times on its way', () => {
@@ -215,11 +220,10 @@ test('under heavy load, messages are dots', () => {
 test('the way ahead of a message ends at the cut that will stop it', () => {
   const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 400, until: millis(700) })
   const shares = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP)).flatMap(
-    ({ layout, messages, wall }) =>
+    ({ layout, messages }) =>
       messages.flatMap(({ flight: { lost, name }, trail }) => {
-        const [start, end] = [getNodePosition(layout, name.from), getNodePosition(layout, name.to)]
-        const toWall = (findWallCrossing(wall, { start, end }) ?? 0.5) * distanceBetween(start, end)
-        return lost === 'Cut' && trail ? distanceBetween(start, trail.ahead.end) / toWall : []
+        const [start, [wall]] = [getNodePosition(layout, name.from), layout.walls]
+        return lost === 'Cut' && trail && wall ? (trail.ahead.end.x - start.x) / (wall.a.x - start.x) : []
       }),
   )
   expect(shares.length).toBeGreaterThan(0)

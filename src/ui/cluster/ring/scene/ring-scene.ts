@@ -1,33 +1,35 @@
 // The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
 
+import { cross } from 'd3-array'
 import { dequal } from 'dequal'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import { findSides } from '#core/simulation/cluster/partition.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Size } from '../../scene/geometry.ts'
-import { smoothstep } from '../../scene/geometry.ts'
+import { boxesOverlap, smoothstep } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
+  areSeparated,
   getNodePosition,
   interpolateRingLayout,
   type PaneSize,
   type RingLayout,
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
-import type { Wall } from '../layout/wall.ts'
 import { getClientOpacity, listClients, type SceneClient } from './clients.ts'
 import { countTowardMajority, type ServerCount } from './counts.ts'
 import { findEvidence, placeDecisions, type SceneDecision } from './decisions.ts'
+import { interpolateRingScenes } from './interpolate-scenes.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
 import { fadeCoveredLinkLabels, placeLinkLabels, type SceneLinkLabel } from './link-labels.ts'
 import { listLosses, type SceneLoss } from './losses.ts'
 import { placeMessages, type SceneMessage } from './messages.ts'
-import { findWall, orderServers, placePartitionSides, type SceneSide } from './partition-sides.ts'
+import { placePartitionSides, type SceneSide } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
 import {
   describeDisc,
@@ -74,16 +76,14 @@ export interface SceneServer {
   readonly opacity: number
 }
 
-/** Everything on the ring at one moment. No label overlaps a server, another label or the edge of the pane. */
+/** Everything on the ring at one moment. Unless a partition is moving the servers, no label overlaps anything or is cut off. */
 export interface RingScene {
   readonly layout: RingLayout
   readonly cuts: Frame['cuts']
   readonly linkLabels: readonly SceneLinkLabel[]
   readonly sides: readonly SceneSide[]
-  /** The line between the two sides of a partition, if one line can separate them. */
-  readonly wall: Wall | null
-  /** How much of the wall has been drawn, from 0 to 1. */
-  readonly wallProgress: number
+  /** The opacity of the sides, walls and sites. They fade out and in while a partition moves the servers. */
+  readonly regionOpacity: number
   readonly servers: readonly SceneServer[]
   /** `status` is drawn beside a client whose box is too small for it. */
   readonly clients: readonly (SceneClient & { readonly status: PlacedLabel | null })[]
@@ -95,17 +95,38 @@ export interface RingScene {
   readonly hasArrows: boolean
 }
 
-/** Builds the ring for a moment. Labels get room in this order: tallies, statuses, sides, decisions, messages. */
+/** Builds the ring for a moment. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
-  const { width, height, minFontSize = MIN_FONT_SIZE_PX } = options
+  const { width, height, minFontSize = MIN_FONT_SIZE_PX, chips = null } = options
+  const pane = { width, height, minFontSize, chips }
+  const moment = options.reducedMotion || options.isAtRest ? { ...playing, transition: 1 } : playing
+  const { frame, transition } = moment
+  const contents = getContents(frame)
+  const layout = getLayout(contents, pane)
+  const earlier = transition < 1 ? getContentsBefore(moment) : contents
+  if (dequal(earlier, contents)) return buildInLayout(moment, layout, options)
+
+  const earlierLayout = getLayout(earlier, pane)
+  if (earlier.servers < contents.servers) {
+    const makingRoom = interpolateRingLayout(earlierLayout, layout, smoothstep(transition / MAKE_ROOM_SHARE))
+    return buildInLayout(moment, transition < MAKE_ROOM_SHARE ? makingRoom : layout, options)
+  }
+  const earlierFrame = { ...frame, cuts: listCutsBetweenSides(earlierLayout) }
+  return interpolateRingScenes(
+    buildInLayout({ ...moment, frame: earlierFrame }, earlierLayout, options),
+    buildInLayout(moment, layout, options),
+    smoothstep(transition),
+  )
+}
+
+/** Fills a layout. Labels get room in this order: sides, tallies, statuses, decisions, messages. */
+function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
   const { subject: given = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
   const { showsLogs = false, showsClient = false, chips = null } = options
-  const hasEvidence = findEvidence(playing, given).length > 0
+  const hasEvidence = findEvidence(moment, given).length > 0
   const subject = hasEvidence ? { ...given, isExclusive: true } : given
   const isAboutMessage = given.isExclusive && given.messages.length > 0
-  const moment = reducedMotion || isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, now } = moment
-  const { layout, isMoving } = getLayoutAt(moment, { width, height, minFontSize, chips })
   const recent = listMarkedFacts(moment, options.isScriptedTimeout, given.caption?.start)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
@@ -126,25 +147,30 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     factCount: moment.factCount,
   })
   const space = still.space.copy()
-  const decisions = placeDecisions(moment, recent, space, { subject, isAtRest })
+  const decisions = placeDecisions(moment, recent, space, {
+    subject,
+    isAtRest,
+    spaceOverStatuses: still.spaceOverStatuses,
+  })
+  const unlessCovered = (status: PlacedLabel | null) =>
+    status && decisions.some(({ box }) => boxesOverlap(box, status.box)) ? null : status
   const messages = placeMessages(moment, {
     space,
-    wall: still.wall,
     crowned,
     subject,
     isAtRest,
     selected,
     reducedMotion,
   })
-  const losses = hasEvidence || isAboutMessage ? [] : listLosses(moment, layout, still.wall)
+  const losses = hasEvidence || isAboutMessage ? [] : listLosses(moment, layout)
   const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
   const scene: RingScene = {
     layout,
-    cuts: isMoving ? [] : frame.cuts,
+    cuts: frame.cuts,
     linkLabels: fadeCoveredLinkLabels(still.linkLabels, labeled),
     servers: still.servers.map(({ disc, status }, i) => ({
       disc,
-      status,
+      status: unlessCovered(status),
       statusOpacity: (counts[i]?.opacity ?? 1) * getServerOpacity(disc.id, moment),
       opacity: getServerOpacity(disc.id, moment),
       timers: timers[i] ?? [],
@@ -154,9 +180,8 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
       const opacity = showsClient ? 1 : getClientOpacity(client.id, moment)
       return opacity === 1 ? client : { ...client, opacity }
     }),
-    sides: isMoving ? [] : still.sides,
-    wall: isMoving ? null : still.wall,
-    wallProgress: frame.lastEvent?.facts.some(splitsNetwork) ? smoothstep(moment.transition) : 1,
+    sides: still.sides,
+    regionOpacity: 1,
     decisions,
     messages,
     losses,
@@ -181,9 +206,6 @@ function removeFades(scene: RingScene): RingScene {
   }
 }
 
-const splitsNetwork = ({ kind }: Fact): boolean =>
-  kind === 'Partitioned' || kind === 'Isolated' || kind === 'SiteDisconnected'
-
 interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
   readonly layout: RingLayout
   readonly chips: Size | null
@@ -204,6 +226,8 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
     ...clients.map(({ box }) => box),
     ...(chips === null ? [] : [getChipsBox(layout, chips)]),
   ])
+  const sides = placePartitionSides(frame, space)
+  const spaceOverStatuses = space.copy()
   const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > 5 }
   const servers = listServerStandings(frame)
     .map((standing, i) => ({
@@ -227,9 +251,11 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
     ...client,
     status: space.place([client.id], client.overflow, 'note'),
   }))
-  const sides = placePartitionSides(frame, layout, space)
+
+  for (const { status } of [...placedClients, ...servers.filter((_, i) => counts[i])])
+    if (status) spaceOverStatuses.take(status.box)
   const linkLabels = placeLinkLabels(frame, layout).filter(({ box }) => space.isFree(box))
-  return { servers, clients: placedClients, sides, linkLabels, wall: findWall(sides, layout), space }
+  return { servers, clients: placedClients, sides, linkLabels, space, spaceOverStatuses }
 })
 
 /** The part of a transition in which the servers move. New ones appear in the rest. */
@@ -240,27 +266,36 @@ function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): nu
   return isNew ? smoothstep((transition - MAKE_ROOM_SHARE) / (1 - MAKE_ROOM_SHARE)) : 1
 }
 
-/**
- * Returns the layout for a moment. The servers move aside for one that is being added, and change places when a
- * partition gathers its sides or ends. `isMoving` is true while they change places.
- */
-function getLayoutAt(moment: PlaybackMoment, pane: PaneSize): { layout: RingLayout; isMoving: boolean } {
-  const { frame, facts, factCount, transition } = moment
-  const { servers, topology, lastEvent, cuts } = frame
-  const order = orderServers(frame, facts, cuts.length === 0 ? 0 : factCount)
-  const layout = getLayout({ servers: servers.length, topology, order }, pane)
-  if (transition >= MAKE_ROOM_SHARE || topology.sites.length > 0) return { layout, isMoving: false }
-  const { facts: changes = [] } = lastEvent ?? {}
-  const count = servers.length - changes.filter(({ kind }) => kind === 'ServerAdded').length
-  const isMoving = changes.some(({ kind }) => kind === 'Partitioned' || kind === 'Healed')
-  const factsBefore = countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1)
-  const orderBefore = isMoving ? orderServers(frame, facts, factsBefore) : order.filter((id) => id <= count)
-  if (dequal(orderBefore, order)) return { layout, isMoving: false }
-  const before = getLayout({ servers: count, topology, order: orderBefore }, pane)
-  return {
-    layout: interpolateRingLayout(before, layout, smoothstep(transition / MAKE_ROOM_SHARE)),
-    isMoving,
-  }
+const getContents = memoizeByObject(
+  ({ servers, topology, cuts }: Frame): Required<RingContents> => ({
+    servers: servers.length,
+    topology,
+    sides:
+      cuts.length === 0
+        ? []
+        : findSides(
+            servers.map(({ id }) => id),
+            (from, to) => cuts.some(([a, b]) => a === from && b === to),
+          ),
+  }),
+)
+
+/** Returns what the ring held before the last event, if that added a server or changed a partition. Sites do not make room gradually. */
+function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
+  const contents = getContents(frame)
+  const records = facts.slice(
+    countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1),
+    factCount,
+  )
+  const added = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
+  if (added > 0 && frame.topology.sites.length > 0) return contents
+  const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore ?? contents.sides
+  return { ...contents, servers: contents.servers - added, sides }
+}
+
+function listCutsBetweenSides(layout: RingLayout): Frame['cuts'] {
+  const ids = layout.sides.flatMap(({ servers }) => servers)
+  return cross(ids, ids).filter(([from, to]) => areSeparated(layout, from, to))
 }
 
 const MAX_CACHED_LAYOUTS = 8

@@ -1,0 +1,353 @@
+// Lays out a partitioned cluster. Each side gets a rectangle with a small ring of its own, and a wall runs between
+// neighboring sides. All sizes are in CSS pixels unless their name says ems.
+//
+//              C1              A client that reaches both sides stands at the end of the wall.
+//   ┌──────┐   ┃   ┌────────┐
+//   │  S1  │   ┃   │   S3   │
+//   │  S2  │   ┃   │ S5  S4 │
+//   └──────┘   ┃   └────────┘
+
+import { cumsum, greatest, least, mean, pairs, range, sort, sum } from 'd3-array'
+import type { ServerId } from '#core/base/ids.ts'
+import {
+  type Box,
+  boxesOverlap,
+  centerOf,
+  clamp,
+  distanceBetween,
+  distanceToBox,
+  enclose,
+  type Point,
+  rightOf,
+  type Size,
+} from '../../scene/geometry.ts'
+import { getChipsBox } from './chips.ts'
+import {
+  type CenteredBox,
+  CROWN_RADII,
+  getCrownBox,
+  getOuterRadius,
+  SERVER_DISC_RADIUS,
+} from './glyph-metrics.ts'
+import { cornerAt } from './polygon.ts'
+import {
+  CLIENT_EM,
+  getSmallClientSize,
+  RADIUS_EM,
+  type RingLayout,
+  SHRINK_FACTOR,
+  type SideRegion,
+  type Wall,
+} from './ring-layout.ts'
+
+/** What one side of a partition has to hold. */
+export interface SideContents {
+  readonly servers: readonly ServerId[]
+  /** Its part of `RingLayout.ring`. */
+  readonly ring: readonly number[]
+}
+
+type PlacedSide = SideContents & SideRegion
+
+/**
+ * Moves the servers of a ring into the sides of a partition.
+ * @param whole The layout without the partition. Servers stay as near to their places in it as their sides allow.
+ * @param chips The size of the status chips, which must cover no server.
+ * @returns The layout, and for each of its `sides` the centers of that side's ring, clockwise.
+ */
+export function layOutPartition(
+  whole: RingLayout,
+  contents: readonly SideContents[],
+  chips: Size | null,
+): { layout: RingLayout; slots: Point[][] } {
+  const chipsBox = chips && getChipsBox(whole, chips)
+  const area = chooseArea(whole, contents.length > MAX_SIDES_BESIDE_CHIPS ? chipsBox : null)
+  const { sides, walls } = divideArea(area, orderFromLeft(contents, whole), whole)
+  const { radius, rings } = fitRings(sides, whole, chipsBox)
+  const slots = sides.map((side, i) => rotateTowardOrigins(rings[i] ?? [], side, whole))
+  const ring = sides.flatMap((side) => side.ring)
+  const layout = {
+    ...whole,
+    servers: whole.servers.map((_, i) => cornerAt(slots.flat(), ring.indexOf(i + 1))),
+    clients: placeClients(walls[0] as Wall, area, whole, chipsBox),
+    scale: radius / SERVER_DISC_RADIUS,
+    radius,
+    ring,
+    sides,
+    walls,
+  }
+  return { layout, slots }
+}
+
+/** The margins around all the sides. Their labels hang into the bottom one, and a high pane has C1 in the top one. */
+const MARGIN_EM = { edge: 0.4, bottom: 1.1, maxTop: 4.3 } as const
+/** The sides get this much height before the top margin gets any. */
+const WANTED_HEIGHT_EM = 16.5
+/** The greatest width of all sides together, and their greatest height as a share of their width. */
+const MAX_AREA = { widthEm: 60, heightRatio: 0.8 } as const
+
+/** With more sides than this, each may be too small to keep its servers out from under the status chips. */
+const MAX_SIDES_BESIDE_CHIPS = 4
+
+/** Returns the part of the pane that the sides share. It lies below `chips`, if they are given. */
+function chooseArea(
+  { width: paneWidth, height: paneHeight, fontSize: em }: RingLayout,
+  chips: Box | null,
+): Box {
+  const bottom = paneHeight - MARGIN_EM.bottom * em
+  const top = clamp(
+    bottom - WANTED_HEIGHT_EM * em,
+    chips?.height ?? MARGIN_EM.edge * em,
+    MARGIN_EM.maxTop * em,
+  )
+  const width = Math.min(paneWidth - 2 * MARGIN_EM.edge * em, MAX_AREA.widthEm * em)
+  const height = Math.min(bottom - top, MAX_AREA.heightRatio * width)
+  return { x: (paneWidth - width) / 2, y: (top + bottom - height) / 2, width, height }
+}
+
+/** Returns the point at a fraction of a clockwise turn from the top of the unit circle. */
+const pointOnCircle = (turn: number): Point => ({
+  x: Math.sin(2 * Math.PI * turn),
+  y: -Math.cos(2 * Math.PI * turn),
+})
+
+/** Returns a server's place on the whole ring, as a point on the unit circle. It is the same in every pane. */
+const getOrigin = (id: number, { ring }: RingLayout): Point => pointOnCircle(ring.indexOf(id) / ring.length)
+
+/** Keeps a rounding error from deciding between two symmetric choices. */
+const roundOff = (value = 0): number => Math.round(1000 * value)
+
+/** Sorts the sides by how far left their servers were on the whole ring. */
+const orderFromLeft = (sides: readonly SideContents[], whole: RingLayout): SideContents[] =>
+  sort(sides, ({ servers }) => roundOff(mean(servers, (id) => getOrigin(id, whole).x)))
+
+/** The gap that a wall runs in: between two sides, and between more. */
+const GAP_EM = { two: 3, more: 1.6, betweenRows: 2.6 } as const
+/** A side needs the width of its label, and more for each further server. */
+const SIDE_WIDTH_EM = { label: 6, perServer: 1.7 } as const
+
+const measureSideEm = ({ ring }: SideContents): number =>
+  SIDE_WIDTH_EM.label + SIDE_WIDTH_EM.perServer * (ring.length - 1)
+
+const MIN_ROW_HEIGHT_EM = 4.5
+
+/** Deals the sides into as many rows as their widths need and the height allows. Two sides always share a row. */
+function wrapIntoRows(sides: readonly SideContents[], area: Size, em: number): SideContents[][] {
+  const neededEm = sum(sides, measureSideEm) + GAP_EM.more * (sides.length - 1)
+  const maxRows = Math.floor(area.height / (MIN_ROW_HEIGHT_EM * em))
+  const rowCount = clamp(Math.ceil((neededEm * em) / area.width), 1, maxRows)
+  const perRow = Math.max(2, Math.ceil(sides.length / rowCount))
+  return range(0, sides.length, perRow).map((first) => sides.slice(first, first + perRow))
+}
+
+/** An interval along one axis. */
+interface Span {
+  readonly from: number
+  readonly to: number
+}
+
+/**
+ * Divides an interval in proportion to `weights`, with a gap between the parts.
+ * @returns Each part, and its `outer` span, which reaches to the middle of a gap or to the edge of the pane.
+ */
+function divideSpan({ from, to }: Span, weights: readonly number[], gap: number, paneLength: number) {
+  const unit = Math.max(0, to - from - gap * (weights.length - 1)) / sum(weights)
+  return pairs(cumsum([0, ...weights])).map(([before, after], i) => {
+    const inner = { from: from + before * unit + i * gap, to: from + after * unit + i * gap }
+    const outer = {
+      from: i === 0 ? 0 : inner.from - gap / 2,
+      to: i === weights.length - 1 ? paneLength : inner.to + gap / 2,
+    }
+    return { inner, outer }
+  })
+}
+
+const toBox = (across: Span, down: Span): Box => ({
+  x: across.from,
+  y: down.from,
+  width: across.to - across.from,
+  height: down.to - down.from,
+})
+
+/** Gives each side its rectangle, and puts a wall in each gap. */
+function divideArea(
+  area: Box,
+  contents: readonly SideContents[],
+  { width, height, fontSize: em }: RingLayout,
+) {
+  const rows = wrapIntoRows(contents, area, em)
+  const gap = (contents.length === 2 ? GAP_EM.two : GAP_EM.more) * em
+  const [left, right, top, bottom] = [area.x, rightOf(area), area.y, area.y + area.height]
+  const sides: PlacedSide[] = []
+  const walls: Wall[] = []
+  const rowWeights = rows.map((row) => Math.max(...row.map(measureSideEm)))
+  for (const [i, down] of divideSpan(
+    { from: top, to: bottom },
+    rowWeights,
+    GAP_EM.betweenRows * em,
+    height,
+  ).entries()) {
+    const row = rows[i] ?? []
+    const [wallTop, wallBottom] = [Math.max(top, down.outer.from), Math.min(bottom, down.outer.to)]
+    if (i > 0) walls.push({ a: { x: left, y: wallTop }, b: { x: right, y: wallTop } })
+    for (const [k, across] of divideSpan(
+      { from: left, to: right },
+      row.map(measureSideEm),
+      gap,
+      width,
+    ).entries()) {
+      const x = across.outer.from
+      if (k > 0) walls.push({ a: { x, y: wallTop }, b: { x, y: wallBottom } })
+      sides.push({
+        ...(row[k] as SideContents),
+        box: toBox(across.inner, down.inner),
+        bounds: toBox(across.outer, down.outer),
+      })
+    }
+  }
+  return { sides, walls }
+}
+
+/** The distance between the centers of two servers, in radii: with room for a message, for a link, for a crown, and for nothing. */
+const SPACING_RADII = { message: 3.9, link: 3, crown: 2.6, least: 2.25 } as const
+/** The radius of a disc that just holds its server's name. */
+const NAME_RADIUS_EM = 1.1
+/** Discs get no smaller than this, even in a pane that has no room for them. */
+const SMALLEST_RADIUS_PX = 4
+
+/** Shrinks the servers until every side has room for its own. Returns their radius, and their centers side by side. */
+function fitRings(sides: readonly PlacedSide[], whole: RingLayout, chips: Box | null) {
+  for (let radius = whole.radius; ; radius *= SHRINK_FACTOR) {
+    const rings = sides.map((side) => placeRing(side, radius, whole.fontSize, chips))
+    const spacing = chooseSpacingRadii((SHRINK_FACTOR * radius) / whole.minFontSize) * radius
+    const isSpaced = rings.every((ring) => measureSpacing(ring) >= spacing)
+    const isInside = sides.every(({ box }) => hasArea(getRoomForCenters(box, radius, whole.fontSize)))
+    if ((isSpaced && isInside) || radius < SMALLEST_RADIUS_PX) return { radius, rings }
+  }
+}
+
+/** Servers stand closer together before they shrink to a radius at which their text would suffer. */
+function chooseSpacingRadii(nextRadiusEm: number): number {
+  if (nextRadiusEm >= RADIUS_EM.withWord) return SPACING_RADII.message
+  if (nextRadiusEm >= RADIUS_EM.min) return SPACING_RADII.link
+  return nextRadiusEm >= NAME_RADIUS_EM ? SPACING_RADII.crown : SPACING_RADII.least
+}
+
+/** Returns the least distance between any two points. */
+const measureSpacing = (points: readonly Point[]): number =>
+  Math.min(...points.flatMap((a, i) => points.slice(i + 1).map((b) => distanceBetween(a, b))))
+
+const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
+
+/** The room between the servers and the edge of their side: at least, and at most in addition for their statuses. */
+const PADDING_EM = {
+  edge: 0.3,
+  aboveLabel: 0.9,
+  statusBelow: 2.3,
+  statusAbove: 1.6,
+  statusBeside: 1,
+} as const
+/** The heights of a side, in ems, between which the room for statuses grows from none to all: first below the servers, then around them. */
+const STATUS_ROOM_EM = { below: { from: 10, to: 15 }, around: { from: 17, to: 24 } } as const
+
+/** Returns the box that the centers of a side's servers must lie in. Its size is negative if a server does not fit. */
+function getRoomForCenters(box: Box, radius: number, em: number): Box {
+  const measureShare = ({ from, to }: Span) => clamp((box.height / em - from) / (to - from), 0, 1)
+  const [belowShare, aroundShare] = [measureShare(STATUS_ROOM_EM.below), measureShare(STATUS_ROOM_EM.around)]
+  const beside = getOuterRadius(radius) + (PADDING_EM.edge + aroundShare * PADDING_EM.statusBeside) * em
+  const above = CROWN_RADII.top * radius + (PADDING_EM.edge + aroundShare * PADDING_EM.statusAbove) * em
+  const below = getOuterRadius(radius) + (PADDING_EM.aboveLabel + belowShare * PADDING_EM.statusBelow) * em
+  return {
+    x: box.x + beside,
+    y: box.y + above,
+    width: box.width - 2 * beside,
+    height: box.height - above - below,
+  }
+}
+
+/** Places a side's ring in its rectangle. If the chips would cover a server, the ring stays below or left of them. */
+function placeRing({ box, ring }: PlacedSide, radius: number, em: number, chips: Box | null): Point[] {
+  const room = getRoomForCenters(box, radius, em)
+  const centers = spreadOut(ring.length, room, radius)
+  if (chips === null) return centers
+  const isCovered = (at: Point) =>
+    distanceToBox(at, chips) < getOuterRadius(radius) || boxesOverlap(getCrownBox(at, radius), chips)
+  if (!centers.some(isCovered)) return centers
+  const top = chips.height + CROWN_RADII.top * radius
+  const below = { ...room, y: top, height: room.y + room.height - top }
+  const beside = { ...room, width: chips.x - getOuterRadius(radius) - room.x }
+  const choices = [below, beside].filter(hasArea).map((smaller) => spreadOut(ring.length, smaller, radius))
+  return greatest(choices, measureSpacing) ?? centers
+}
+
+/** A ring spreads no further than this many radii, and more for each of its servers. */
+const MAX_SPREAD_RADII = { base: 3, perServer: 1.5 } as const
+
+/** Returns `count` points that fill a box as the corners of a convex polygon, clockwise. */
+function spreadOut(count: number, room: Box, radius: number): Point[] {
+  const center = centerOf(room)
+  if (count === 1) return [center]
+  const maxSpread = (MAX_SPREAD_RADII.base + MAX_SPREAD_RADII.perServer * count) * radius
+  const [width, height] = [clamp(room.width, 0, maxSpread), clamp(room.height, 0, maxSpread)]
+  const offsets =
+    count === 2 ? placePair({ width, height }, radius) : placeAroundEllipse(count, { width, height })
+  return offsets.map(({ x, y }) => ({ x: center.x + x, y: center.y + y }))
+}
+
+/** Two servers stand one above the other. In a low pane, their link tilts until it is long enough for a message. */
+function placePair({ width, height }: Size, radius: number): Point[] {
+  const length = Math.max(width, height, Math.ceil(SPACING_RADII.message * radius))
+  const across = Math.min(width, Math.sqrt(length ** 2 - height ** 2))
+  return [-0.5, 0.5].map((end) => ({ x: end * across, y: end * height }))
+}
+
+/** Returns the fraction of a turn at which a corner of a regular polygon lies. The polygon stands on an edge. */
+const getTurn = (corner: number, count: number): number => (corner + (count % 2 === 0 ? 0.5 : 0)) / count
+
+/** How far the corners move from the pointed ends of a flat ellipse, where they would crowd, in turns. */
+const MAX_CORNER_SHIFT = 0.04
+
+/** Returns about evenly spaced points on an ellipse, stretched so that they fill a box around the origin. */
+function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
+  const flatness = (width - height) / (width + height || 1)
+  const corners = range(count)
+    .map((corner) => getTurn(corner, count))
+    .map((turn) => pointOnCircle(turn - MAX_CORNER_SHIFT * flatness * Math.sin(4 * Math.PI * turn)))
+  const extent = enclose(corners.map((corner) => ({ ...corner, width: 0, height: 0 })))
+  const middle = centerOf(extent)
+  return corners.map(({ x, y }) => ({
+    x: ((x - middle.x) * width) / extent.width,
+    y: ((y - middle.y) * height) / extent.height,
+  }))
+}
+
+/** Chooses which server takes which place on a side's ring, so that they need not swap places on their way there. */
+function rotateTowardOrigins(
+  centers: readonly Point[],
+  { servers, ring }: SideContents,
+  whole: RingLayout,
+): Point[] {
+  const count = ring.length
+  const getPlace = (corner: number) => pointOnCircle(count === 2 ? corner / 2 : getTurn(corner, count))
+  const measureTravel = (shift: number) =>
+    roundOff(
+      sum(servers, (id) => distanceBetween(getOrigin(id, whole), getPlace(ring.indexOf(id) + shift)) ** 2),
+    )
+  const shift = least(range(count), measureTravel) ?? 0
+  return centers.map((_, i) => cornerAt(centers, i + shift))
+}
+
+/** Puts C1 at the top of a wall and C2 at its foot, on neither side. C1 keeps its status if it fits above the sides. */
+function placeClients({ a, b }: Wall, area: Box, whole: RingLayout, chips: Box | null): CenteredBox[] {
+  const margin = MARGIN_EM.edge * whole.fontSize
+  const small = getSmallClientSize(whole.fontSize)
+  const large = { width: CLIENT_EM.wide * whole.fontSize, height: CLIENT_EM.height * whole.fontSize }
+  const { width, height } = large.height + 2 * margin <= area.y ? large : small
+  const right = chips?.x ?? whole.width
+  const x = clamp(a.x, margin + width / 2, right - margin - width / 2)
+  const y = Math.max(1 + height / 2, area.y - margin - height / 2)
+  return [
+    { x, y, width, height },
+    { ...small, ...b },
+  ]
+}
