@@ -79,10 +79,10 @@ export function layOutPartition(
   return { layout, slots }
 }
 
-/** The margins around all the sides. Their labels hang into the bottom one, and a high pane has C1 in the top one. */
-const MARGIN_EM = { edge: 0.4, bottom: 1.1, maxTop: 4.3 } as const
-/** The sides get this much height before the top margin gets any. */
-const WANTED_HEIGHT_EM = 16.5
+/** The margins around all the sides. Their labels hang into the bottom one. The top one holds C1, in one line or two. */
+const MARGIN_EM = { edge: 0.4, bottom: 1.1, oneLine: 2.3, twoLines: 4.3 } as const
+/** The height that the sides get before C1 gets one line, which depends on the number of servers, and before it gets two. */
+const SIDE_HEIGHT_EM = { base: 5.8, perServer: 0.5, wanted: 16.5 } as const
 /** The greatest width of all sides together, and their greatest height as a share of their width. */
 const MAX_AREA = { widthEm: 60, heightRatio: 0.8 } as const
 
@@ -91,15 +91,14 @@ const MAX_SIDES_BESIDE_CHIPS = 4
 
 /** Returns the part of the pane that the sides share. It lies below `chips`, if they are given. */
 function chooseArea(
-  { width: paneWidth, height: paneHeight, fontSize: em }: RingLayout,
+  { width: paneWidth, height: paneHeight, fontSize: em, servers }: RingLayout,
   chips: Box | null,
 ): Box {
   const bottom = paneHeight - MARGIN_EM.bottom * em
-  const top = clamp(
-    bottom - WANTED_HEIGHT_EM * em,
-    chips?.height ?? MARGIN_EM.edge * em,
-    MARGIN_EM.maxTop * em,
-  )
+  const leastHeight = (SIDE_HEIGHT_EM.base + SIDE_HEIGHT_EM.perServer * servers.length) * em
+  const topForOneLine = Math.min(MARGIN_EM.oneLine * em, bottom - leastHeight)
+  const topForTwoLines = Math.min(MARGIN_EM.twoLines * em, bottom - SIDE_HEIGHT_EM.wanted * em)
+  const top = Math.max(chips?.height ?? MARGIN_EM.edge * em, topForOneLine, topForTwoLines)
   const width = Math.min(paneWidth - 2 * MARGIN_EM.edge * em, MAX_AREA.widthEm * em)
   const height = Math.min(bottom - top, MAX_AREA.heightRatio * width)
   return { x: (paneWidth - width) / 2, y: (top + bottom - height) / 2, width, height }
@@ -243,7 +242,7 @@ const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
 const PADDING_EM = {
   edge: 0.3,
   aboveLabel: 0.9,
-  statusBelow: 2.3,
+  statusBelow: 2.6,
   statusAbove: 1.6,
   statusBeside: 1,
 } as const
@@ -337,13 +336,20 @@ function rotateTowardOrigins(
   return centers.map((_, i) => cornerAt(centers, i + shift))
 }
 
-/** Puts C1 at the top of a wall and C2 at its foot, on neither side. C1 keeps its status if it fits above the sides. */
+const ONE_LINE_CLIENT_WIDTH_EM = 17
+
+/**
+ * Puts C1 at the top of a wall and C2 at its foot, on neither side. If there is room above the sides, C1's box is large
+ * enough for its status, which beside the box would seem to belong to one side.
+ */
 function placeClients({ a, b }: Wall, area: Box, whole: RingLayout, chips: Box | null): CenteredBox[] {
-  const margin = MARGIN_EM.edge * whole.fontSize
-  const small = getSmallClientSize(whole.fontSize)
-  const large = { width: CLIENT_EM.wide * whole.fontSize, height: CLIENT_EM.height * whole.fontSize }
-  const { width, height } = large.height + 2 * margin <= area.y ? large : small
+  const em = whole.fontSize
+  const margin = MARGIN_EM.edge * em
   const right = chips?.x ?? whole.width
+  const small = getSmallClientSize(em)
+  const twoLines = { width: CLIENT_EM.wide * em, height: CLIENT_EM.height * em }
+  const oneLine = { ...small, width: Math.min(ONE_LINE_CLIENT_WIDTH_EM * em, right - 2 * margin) }
+  const { width, height } = [twoLines, oneLine].find((size) => size.height + margin / 2 < area.y) ?? small
   const x = clamp(a.x, margin + width / 2, right - margin - width / 2)
   const y = Math.max(1 + height / 2, area.y - margin - height / 2)
   return [

@@ -63,9 +63,8 @@ const RANKING_COST = { covering: 6, fromHome: 3, fromNode: 5 } as const
 function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPurpose): Spot[] {
   const homes = getStatusHomes(layout)
   const home = purpose === 'note' ? undefined : homes[node - 1]
-  // A client's label would be misread as belonging to the side of a partition that it lies on.
-  const sides = getClientBox(layout, node) ? layout.sides.map(({ box }) => box) : []
-  const others = [...homes.filter((other) => other !== home), getChipCorner(layout), ...sides]
+
+  const others = [...homes.filter((other) => other !== home), getChipCorner(layout)]
   const center = getNodePosition(layout, node)
   const ownLinks =
     purpose === 'tally'
@@ -149,8 +148,7 @@ const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map(
   x: Math.sin(angle),
   y: Math.cos(angle),
 }))
-/** The distances from its node at which a label is tried. A partition's sides are tighter than the ring, and need more tries. */
-const GAPS_EM = { whole: [0.3, 1.7], partitioned: [0.3, 1, 1.7, 3] } as const
+const GAPS_EM = [0.3, 1.7]
 const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
 /** How far a message reaches to each side of its link. */
 const MESSAGE_REACH_EM = 1.2
@@ -164,7 +162,7 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   if (size.width > bounds.width || size.height > bounds.height) return []
   const others = servers.filter((_, i) => i + 1 !== node)
   const spots: Spot[] = []
-  for (const gapEm of layout.sides.length > 0 ? GAPS_EM.partitioned : GAPS_EM.whole)
+  for (const gapEm of GAPS_EM)
     for (const direction of DIRECTIONS) {
       const box = moveInto(bounds, moveOut(layout, node, size, direction, gapEm * fontSize))
       const gap = distanceToNode(layout, node, box)

@@ -120,7 +120,10 @@ function describeActivity(activity: ClientActivity, frame: Frame): ClientWording
   const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
   return {
     name,
-    inside: listBoxLabels(name, status, others, frame),
+    inside: [
+      ...listBoxLabels(name, status, others, frame),
+      ...listOneLineLabels(name, status, others, frame),
+    ],
     beside: isTalking ? [] : listOverflowLabels(status, others, frame),
   }
 }
@@ -149,6 +152,18 @@ function listBoxLabels(
     ...pair(earlier, latest.slice(0, 1)),
     ...pair(latest.slice(0, 2), toParts(countOthers(others, frame))),
   ]
+}
+
+/** Returns what a box that is only one line high could say, from the longest form to the shortest. */
+function listOneLineLabels(
+  name: string,
+  status: StatusLine,
+  others: readonly ClientOperation[],
+  frame: Frame,
+): Label[] {
+  const gap = words(' ')
+  const more = others.length === 0 ? [] : [gap, ...toParts(countOthers(others, frame)).slice(-1)]
+  return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...more]] }))
 }
 
 /** Returns the status as a pill, above the shortest count of `others`. */

@@ -153,6 +153,13 @@ test.for<[string, Act[], string[]]>([
   expect(listSideTexts(buildRingScene(getMomentAfter(5, split([1]), ...acts), PANES.desktop))).toEqual(texts)
 })
 
+test('in a low pane, a client keeps its status in its box, on neither side', () => {
+  const { clients, layout } = buildRingScene(getMomentAfter(5, split([1]), put()), PANES['lesson on a phone'])
+  const { box, label } = clients[0] ?? expect.unreachable()
+  expect(label.rows).toMatchObject([[{ text: 'C1' }, { text: ' ' }, { text: 'waits for x←1' }]])
+  expect(layout.sides.filter((side) => boxesOverlap(side.box, box))).toEqual([])
+})
+
 test('a single cut link moves no server', () => {
   const [whole, withCut] = [getMomentAfter(3, timeOut(1)), getMomentAfter(3, cut(1, 2), cut(2, 1))]
   expect(buildRingScene(withCut, PANES.phone).layout).toEqual(buildRingScene(whole, PANES.phone).layout)
