@@ -21,7 +21,7 @@ import {
 } from './columns.ts'
 import { type Erasure, listErasures } from './erasures.ts'
 import { type Gutters, measureGutters } from './gutters.ts'
-import { isSlide, type LogsSceneOptions, omits } from './options.ts'
+import { hasNumbers, isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { listRepairs, type Repair } from './repairs.ts'
 import type { SceneTiming } from './timing.ts'
 
@@ -111,7 +111,7 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
   const rowHeights = {
     min: ROW_EM.oneLine * fontSize,
-    readable: columns.hasLabels ? twoLineHeight : 2 * fontSize,
+    readable: columns.hasLabels && hasNumbers(options) ? twoLineHeight : 2 * fontSize,
   }
   return {
     frame,

@@ -7,5 +7,5 @@ test.for([110, 150, 440])('the trays of five logs stay apart in a pane that is %
   const { marks } = buildRunScene(run, playToEnd(run), { width: 390, height, omitted: ['terms'] })
   const trays = marks.flatMap((shape) => (shape.kind === 'rect' && shape.style === 'card' ? shape.box : []))
   expect(trays).toHaveLength(5)
-  for (const [upper, lower] of pairs(trays)) expect(upper.y + upper.height).toBeLessThan(lower.y + 0.01)
+  for (const [upper, lower] of pairs(trays)) expect(lower.y - upper.y - upper.height).toBeGreaterThan(1.99)
 })

@@ -6,7 +6,7 @@ import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { centerOf, clamp, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
+import { centerOf, clamp, inflate, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, columnX, isInView } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
 import { findCommittedEntry } from './copy-counts.ts'
@@ -31,6 +31,8 @@ import { nameEntry } from './tallies.ts'
 const MARKER_EM = { min: 0.45, max: 0.8 } as const
 /** The width of a triangle relative to its height. */
 const TRIANGLE_ASPECT = 1.5
+/** The space that the trays of two logs leave between them, if their entries do. */
+const TRAY_GAP_PX = 4
 
 /** Builds the shading that ties a row to the request and the erased entries beside it, or marks it as a stage's. */
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
@@ -51,10 +53,9 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
   const row = rowOf(layout, server)
   const box = hasNumbers(layout.options) ? null : prefixBox(layout, row, layout.columns.last)
   if (box === null) return []
-  const outline = outlineOf(layout, box)
-  // In a low pane, the usual margin would overlap the next tray.
-  const margin = Math.min(box.y - outline.y, row.above.height, row.below.height)
-  return [rectShape('card', { ...outline, y: box.y - margin, height: box.height + 2 * margin })]
+  // In a low pane, the margin around the entries shrinks, so that the trays stay apart.
+  const room = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
+  return [rectShape('card', inflate(box, clamp(room, 0, box.y - outlineOf(layout, box).y)))]
 }
 
 /** Outlines the empty places at the end of a log that entries are on their way to. The ring shows the messages. */
