@@ -33,6 +33,9 @@ const SHOW_REFUSAL_AT_MS = FAILED_ELECTION_AT_MS + LATENCY_MS
 const WINNING_ELECTION_AT_MS = 100
 const SHOW_WINNER_AT_MS = WINNING_ELECTION_AT_MS + 2 * LATENCY_MS
 
+/** The entry that the first majority stores. */
+export const SHARED_ENTRY = { term: term(2), command: buildPutCommand('x', '2') } as const
+
 /** Where the client's command is appended. Every log starts with one entry. */
 const NEW_ENTRY_INDEX = 2
 
@@ -124,7 +127,7 @@ function buildScriptedCluster(
     servers: serverCount,
     settings: { latencyMin: millis(LATENCY_MS), latencyMax: millis(LATENCY_MS) },
     initial: ids.map((id) => ({
-      currentTerm: term(2),
+      currentTerm: SHARED_ENTRY.term,
       votedFor: serverId(leader),
       log: [{ term: term(1), command: buildPutCommand('x', '1') }],
       commitIndex: logIndex(1),
@@ -132,7 +135,7 @@ function buildScriptedCluster(
     })),
     script: [
       scriptItemAtMs(0, connectOnly(holders)),
-      scriptItemAtMs(CLIENT_REQUEST_AT_MS, clientRequest(leader, buildPutCommand('x', '2'))),
+      scriptItemAtMs(CLIENT_REQUEST_AT_MS, clientRequest(leader, SHARED_ENTRY.command)),
       ...failedElectionActions.map((action) => scriptItemAtMs(FAILED_ELECTION_AT_MS, action)),
       scriptItemAtMs(WINNING_ELECTION_AT_MS, expireElectionTimer(sharedVoter)),
     ],

@@ -1,9 +1,19 @@
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'
+import { SHARED_ENTRY } from '#content/decisions/shared-voter.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../../hooks/use-lesson-state.ts'
+import { formatEntryLabel } from '../../logs/scene/shapes.ts'
+import { EntryGlyph } from '../../scene/EntryGlyph.tsx'
 import type { Point } from '../../scene/geometry.ts'
-import { directionTo, estimateLabelWidth, moveBy } from '../../scene/geometry.ts'
+import {
+  boxAround,
+  centerOf,
+  directionTo,
+  enclose,
+  estimateLabelWidth,
+  moveBy,
+} from '../../scene/geometry.ts'
 import { cornerAt } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { DECORATIVE } from './button-props.ts'
@@ -22,11 +32,39 @@ export function StepMarks({ layout }: { readonly layout: RingLayout }) {
     <>
       <path className="majority-group first" d={outlineServers(layout, first, 1.24)} />
       <path className="majority-group second" d={outlineServers(layout, second, 1.46)} />
+      {question?.kind === 'majorities' && question.subject === 'entry' && (
+        <EntryCopies layout={layout} holders={first} />
+      )}
       {shared.map((server) => (
         <ServerTag key={server} layout={layout} server={server} text={t('In both')} />
       ))}
     </>
   )
+}
+
+/** The size of a copy of the entry, in ems. */
+const ENTRY_EM = { width: 3.4, height: 1.9 } as const
+
+/** Draws the entry on the lower edge of each server that stores it. Until one is picked, the entry lies amid the servers. */
+function EntryCopies({ layout, holders }: { layout: RingLayout; holders: readonly number[] }) {
+  const { fontSize, radius, servers } = layout
+  const size = { width: ENTRY_EM.width * fontSize, height: ENTRY_EM.height * fontSize }
+  const middle = centerOf(enclose(servers.map((at) => boxAround(at, size))))
+  const onServers = holders.map((id) =>
+    moveBy(getNodePosition(layout, id), { x: 0, y: 1 }, 0.4 * radius + size.height / 2),
+  )
+  return (holders.length === 0 ? [middle] : onServers).map((at, i) => (
+    <g key={i} className="majority-entry" transform={formatSvgTransform(boxAround(at, size))} {...DECORATIVE}>
+      <EntryGlyph
+        {...size}
+        look="stored"
+        term={SHARED_ENTRY.term}
+        label={formatEntryLabel(SHARED_ENTRY.command)}
+        hasTerm={false}
+        minFontSize={fontSize}
+      />
+    </g>
+  ))
 }
 
 /** Returns the path of a band stretched around some servers, at `margin` times their radius from their centers. */
