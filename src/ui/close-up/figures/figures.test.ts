@@ -108,9 +108,9 @@ describe('Figure 1', () => {
     ])
   })
 
-  test('what is omitted cannot be told from the picture', () => {
+  test('omitted terms and roles cannot be told from the picture, and omitted commitment is not mentioned', () => {
     const scene = at(1050, { omitted: ['terms', 'crown', 'commitment'] })
-    const entries = listShapes(scene, 'entry').map(({ look, term, hasTerm }) => [look, term, hasTerm].join())
+    const entries = listShapes(scene, 'entry').map(({ term, hasTerm }) => [term, hasTerm].join())
     const discs = listShapes(scene, 'server').map(({ disc, crown }) => [disc.role, disc.term, crown].join())
     expect([new Set(entries).size, new Set(discs).size]).toEqual([1, 1])
     expect([...listTexts(scene), ...scene.description].join()).not.toMatch(/term|commit|leader/)

@@ -202,15 +202,14 @@ function cellBox(layout: Layout, server: number, index: number): Box {
   return boxAround(centerOf(box), { width: box.width, height })
 }
 
-/** Builds an entry, which fades as it scrolls away. Where commitment is omitted, all entries look alike. */
+/** Builds an entry, which fades as it scrolls away. */
 function buildEntry(
   { options, scrolled }: Layout,
   entry: LogEntry,
   box: Box,
   look: EntryLook,
 ): FigureShape[] {
-  const hasLook = look === 'erased' || !options.omitted.includes('commitment')
-  const shape = entryShape(entry, { box, look: hasLook ? look : 'committed' })
+  const shape = entryShape(entry, { box, look })
   const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLines(options)
   return fade(
     [{ ...shape, term: colorTermOf(options, entry.term), hasTerm }],
@@ -222,7 +221,7 @@ function buildHeader({ options, rows, log, machine, fontSize }: Layout): FigureS
   const { minFontSize, omitted } = options
   const y = (rows[0] as Box).y - (HEADER_EM * fontSize) / 2
   const style = { fontSize: smallFontSize(options, fontSize), style: 'note' } as const
-  const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: committed)'), t('Log')]
+  const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: known committed)'), t('Log')]
   return [
     ...fitText(
       titles,

@@ -225,7 +225,10 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   }
 }
 
-/** Builds a server's statuses over time: a line while it follows, a box while it campaigns or leads, and dashes while it is down. */
+/**
+ * Builds a server's statuses over time: a line while it follows, a box while it campaigns or leads, and dashes while it
+ * is down. A step that omits the crown shows no roles, so there a running server is always a line.
+ */
 function buildLane(
   options: FigureOptions,
   phases: readonly PlacedPhase[],
@@ -233,7 +236,7 @@ function buildLane(
   lane: Box,
   fontSize: number,
 ): FigureShape[] {
-  const { moment, minFontSize } = options
+  const { moment, minFontSize, omitted } = options
   const last = phases.at(-1)
   if (last === undefined) return []
   const xOf = ({ event, at }: EventTime) => {
@@ -253,7 +256,7 @@ function buildLane(
     const [x, end] = [xOf(change), next === undefined ? last.x + last.width : xOf(next)]
     if (end - x < 1) return []
     const isDown = state === 'down'
-    if (isDown || role === 'follower' || role === 'pre-candidate') {
+    if (isDown || omitted.includes('crown') || role === 'follower' || role === 'pre-candidate') {
       const look = { hasHead: false, isDashed: isDown, term: isDown ? undefined : term }
       const ends = [x, end].map((x) => ({ x, y }))
       return [lineShape(ends, (isDown ? 0.1 : 0.22) * fontSize, look)]

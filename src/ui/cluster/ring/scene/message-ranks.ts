@@ -89,9 +89,14 @@ function isNamedBy({ messages, exchange }: Subject, flight: InFlightMessage, fra
   return isReply || messages.some((id) => isSameMessageId(id, name))
 }
 
-/** Whether a message starts what comes after a goal's outcome, or has nothing to do with an exclusive subject. */
+/** Whether a message answers the AppendEntries of a server that no longer leads. */
+const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame): boolean =>
+  message.kind === 'AppendEntriesReply' && servers[message.to - 1]?.role !== 'leader'
+
+/** Whether a message comes too late to be part of a goal's outcome, or has nothing to do with an exclusive subject. */
 const distractsFrom = (subject: Subject, flight: InFlightMessage, frame: Frame): boolean =>
-  (subject.isOutcome && wasJustSent(flight, frame)) || (subject.isExclusive && !isPartOf(subject, flight))
+  (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) ||
+  (subject.isExclusive && !isPartOf(subject, flight))
 
 /** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
 function isPartOf(subject: Subject, flight: InFlightMessage): boolean {
