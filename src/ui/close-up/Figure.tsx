@@ -60,7 +60,18 @@ function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureP
   if (moment === null) return null
   const isStill = reducedMotion || (isPaused && moment.transition === 1)
   const scene = buildFigure(ids, { ...options, moment, isStill })
-  return <FigureDrawing scene={scene} {...options} interaction={interaction} />
+  const scrollIf = (isLarger: boolean) => (isLarger ? 'auto' : 'hidden')
+  return (
+    <div
+      className="figure-scroller"
+      style={{
+        overflowX: scrollIf(scene.width > options.width),
+        overflowY: scrollIf(scene.height > options.height),
+      }}
+    >
+      <FigureDrawing scene={scene} minFontSize={options.minFontSize} interaction={interaction} />
+    </div>
+  )
 }
 
 /** Figure 4 as a panel of the debugger. */

@@ -59,7 +59,7 @@ function drawCloseUp(id: CloseUpId, { step, moment, subject }: RestingPicture, s
     const scene = buildFigure([id], { ...pane, moment, subject, omitted: step.omits ?? [], isStill: true })
     return (
       <svg className="close-up" {...PANE} role="presentation">
-        <FigureDrawing scene={scene} {...pane} />
+        <FigureDrawing scene={scene} minFontSize={pane.minFontSize} />
       </svg>
     )
   }

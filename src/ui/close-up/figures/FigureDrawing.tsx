@@ -13,16 +13,16 @@ import '../../cluster/logs/logs-drawing.css'
 import '../../cluster/ring/drawing/ring.css'
 import './figure.css'
 
-interface Props extends Size {
-  readonly scene: FigureScene
+interface Props {
+  readonly scene: FigureScene & Size
   readonly minFontSize: number
   /** Without it, the figure is only a picture. */
   readonly interaction?: RingInteraction | undefined
 }
 
 /** Draws a figure. Its servers lie on top, and are buttons as on the ring. */
-export function FigureDrawing({ scene, width, height, minFontSize, interaction }: Props) {
-  const { shapes, description } = scene
+export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
+  const { shapes, description, width, height } = scene
   return (
     <svg className="logs-drawing figure" width={width} height={height} role="presentation">
       {/* biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive */}
@@ -40,11 +40,7 @@ export function FigureDrawing({ scene, width, height, minFontSize, interaction }
   )
 }
 
-function Server({
-  shape,
-  minFontSize,
-  interaction,
-}: Omit<Props, 'scene' | keyof Size> & { shape: ServerShape }) {
+function Server({ shape, minFontSize, interaction }: Omit<Props, 'scene'> & { shape: ServerShape }) {
   const { box, disc, timers, crown, opacity, isCutOff } = shape
   const [center, radius] = [centerOf(box), box.width / 2]
   return (

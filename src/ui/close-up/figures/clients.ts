@@ -44,12 +44,21 @@ interface ClientsLayout extends Point {
   readonly ports: readonly Point[]
 }
 
-/** Builds the first client and any other that has sent a command. */
+/** Lists the clients that have sent a command, or else the first. */
+function listShownClients({ moment }: FigureOptions): ClientViewModel[] {
+  const all = moment.frame.clients
+  const active = all.filter(({ open, done }) => open.length + done.length > 0)
+  return active.length > 0 ? active : all.slice(0, 1)
+}
+
+/** Returns the height that the clients need, in ems. */
+export const measureClients = (options: FigureOptions): number =>
+  (listShownClients(options).length - 1) * BOX_EM.pitch + BOX_EM.height
+
+/** Builds the clients, one above the other. */
 export function buildClients(options: FigureOptions, layout: ClientsLayout): FigureScene {
   const { x, y, width, fontSize } = layout
-  const all = options.moment.frame.clients
-  const active = all.filter(({ open, done }) => open.length + done.length > 0)
-  const clients = active.length > 0 ? active : all.slice(0, 1)
+  const clients = listShownClients(options)
   const parts = clients.map((client, i) => {
     const center = { x: x + width / 2, y: y + (i - (clients.length - 1) / 2) * BOX_EM.pitch * fontSize }
     const box = boxAround(center, { width, height: BOX_EM.height * fontSize })

@@ -94,7 +94,13 @@ function findCrown(options: FigureOptions, { id }: ServerViewModel): SceneCrown 
   return { kind: 'fallen', term: colorTermOf(options, before.term), progress, opacity: 1 - progress }
 }
 
-/** Arranges discs in centered rows within an area, as large as they fit. If even the smallest do not, they overlap. */
+/** Returns the height that the smallest discs need in an area of some width. Both are in ems. */
+export function measureDiscRows(count: number, widthEm: number): number {
+  const diameter = 2 * MIN_RADIUS_EM
+  return Math.ceil(count / Math.floor(widthEm / diameter)) * diameter
+}
+
+/** Arranges discs in centered rows within an area, as large as they fit. The area needs the height of `measureDiscRows`. */
 export function packDiscs(
   count: number,
   area: Box,
@@ -109,6 +115,9 @@ export function packDiscs(
     )
   let rows = 1
   for (let more = 2; more <= count; more++) if (radiusFor(more) > radiusFor(rows)) rows = more
+  // Discs that cannot shrink any further fill each row, even if they then touch.
+  if (radiusFor(rows) < limits.minRadius)
+    rows = Math.ceil(count / Math.max(1, Math.floor(area.width / (2 * limits.minRadius))))
   const columns = Math.ceil(count / rows)
   const radius = Math.max(limits.minRadius, radiusFor(rows))
   const pitchX = Math.min(PITCH * radius, (area.width - 2 * radius) / Math.max(1, columns - 1))

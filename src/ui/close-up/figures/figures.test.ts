@@ -1,3 +1,4 @@
+import { cross, range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -355,46 +356,72 @@ test('every figure can draw random and edited runs in motion, also in a tiny box
           expect(draw(ids, moment, { ...size, isStill: false }).shapes.filter(isBroken)).toEqual([])
 })
 
-describe.each(Object.entries(SIZES))('on a %s', (_, size) => {
-  const moments = [
-    ...[3, 5, 9].flatMap((servers) =>
-      [0, 14, 290, 440, 470, 710, 1250, 1500].map((ms) => momentAt(buildEventfulRun(servers), ms)),
-    ),
-    ...[215, 255, 275, 400, 900].map((ms) => momentAt(JOINT_CHANGE, ms)),
-  ]
+const RESTING_MOMENTS = [
+  ...[3, 5, 9].flatMap((servers) =>
+    [0, 14, 290, 440, 470, 710, 1250, 1500].map((ms) => momentAt(buildEventfulRun(servers), ms)),
+  ),
+  ...[215, 255, 275, 400, 900].map((ms) => momentAt(JOINT_CHANGE, ms)),
+]
 
-  test.each(FIGURES.map((ids) => [ids.join(), ids] as const))(
-    '%s rests on a finished picture that fits, with legible text',
-    (_, ids) => {
-      const problems = moments.flatMap((moment) => {
-        const scene = draw(ids, moment, size)
-        const words = listShapes(scene, 'text')
-        const parts = [
-          ...words.map(({ text, box }) => ({ name: text, box })),
-          ...listShapes(scene, 'server').map(({ disc, box }) => ({ name: `disc ${disc.id}`, box })),
-        ]
-        const isOutside = ({ box }: { box: Box }) =>
-          box.x < 0 || box.y < 0 || rightOf(box) > size.width || box.y + box.height > size.height
-        return [
-          ...scene.shapes.flatMap((shape) =>
-            'box' in shape && isOutside(shape) ? `a ${shape.kind} is outside` : [],
-          ),
-          ...scene.shapes.flatMap(({ kind, opacity }) =>
-            opacity > 0 && opacity < 1 && kind !== 'line' ? `a ${kind} is faded` : [],
-          ),
-          ...words.flatMap(({ text, fontSize }) =>
-            fontSize < size.minFontSize ? `“${text}” is too small` : [],
-          ),
-          ...parts.flatMap((a, i) =>
-            parts
-              .slice(0, i)
-              .flatMap((b) =>
-                boxesOverlap(inflate(a.box, -0.5), b.box) ? `${a.name} overlaps ${b.name}` : [],
-              ),
-          ),
-        ].map((problem) => `${moment.frame.servers.length} servers at ${moment.now / 1000} ms: ${problem}`)
-      })
-      expect(problems).toEqual([])
+/** Lists what is outside a figure, faded, too small or overlapping. */
+function findProblems(ids: FigureId[], moment: PlaybackMoment, size: typeof SIZES.slide): string[] {
+  const scene = draw(ids, moment, size)
+  const words = listShapes(scene, 'text')
+  const parts = [
+    ...words.map(({ text, box }) => ({ name: text, box })),
+    ...listShapes(scene, 'server').map(({ disc, box }) => ({ name: `disc ${disc.id}`, box })),
+  ]
+  const rows = ids.includes('state-machines')
+    ? listShapes(scene, 'panel').filter(({ style }) => style === 'band')
+    : []
+  const isOutside = ({ box }: { box: Box }) =>
+    box.x < 0 || box.y < 0 || rightOf(box) > scene.width || box.y + box.height > scene.height
+  return [
+    ...scene.shapes.flatMap((shape) =>
+      'box' in shape && isOutside(shape) ? `a ${shape.kind} is outside` : [],
+    ),
+    ...scene.shapes.flatMap(({ kind, opacity }) =>
+      opacity > 0 && opacity < 1 && kind !== 'line' ? `a ${kind} is faded` : [],
+    ),
+    ...words.flatMap(({ text, fontSize }) => (fontSize < size.minFontSize ? `“${text}” is too small` : [])),
+    ...rows.flatMap((a, i) =>
+      rows.slice(0, i).some((b) => boxesOverlap(a.box, b.box)) ? 'two rows overlap' : [],
+    ),
+    ...parts.flatMap((a, i) =>
+      parts
+        .slice(0, i)
+        .flatMap((b) => (boxesOverlap(inflate(a.box, -0.5), b.box) ? `${a.name} overlaps ${b.name}` : [])),
+    ),
+  ].map(
+    (problem) =>
+      `${moment.frame.servers.length} servers at ${moment.now / 1000} ms in ${Object.values(size)}: ${problem}`,
+  )
+}
+
+describe.each(FIGURES.map((ids) => [ids.join(), ids] as const))('%s', (_, ids) => {
+  test.each(Object.entries(SIZES))(
+    'rests on a finished picture that fits a %s, with legible text',
+    (_, size) => {
+      expect(RESTING_MOMENTS.flatMap((moment) => findProblems(ids, moment, size))).toEqual([])
+      for (const moment of RESTING_MOMENTS)
+        expect(draw(ids, moment, size)).toMatchObject({ width: size.width, height: size.height })
     },
   )
+
+  test('does not overlap itself in any pane, with any number of servers', { tags: 'slow' }, () => {
+    const crashes = range(1, 10).flatMap((count) => {
+      const run = buildRun(
+        count,
+        range(1, count + 1).map((id) => [10 * id, crashServer(id)]),
+      )
+      return [5, 35, 95].map((ms) => momentAt(run, ms))
+    })
+    const panes = cross([200, 320, 390, 520, 680, 1200], [60, 130, 170, 220, 300, 480], (width, height) =>
+      [11, 20].map((minFontSize) => ({ width, height, minFontSize })),
+    ).flat()
+    const problems = cross([...RESTING_MOMENTS, ...crashes], panes, (moment, pane) =>
+      findProblems(ids, moment, pane),
+    )
+    expect(problems.flat()).toEqual([])
+  })
 })

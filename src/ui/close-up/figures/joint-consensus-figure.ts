@@ -12,11 +12,11 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { fitText, tallyShape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
-import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, clamp, lerp, rightOf, type Size } from '../../cluster/scene/geometry.ts'
 import { measureTally } from '../../cluster/scene/TallyGlyph.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { combineScenes, fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
-import { MIN_RADIUS_EM, packDiscs, type Spot, serverShape } from './discs.ts'
+import { MIN_RADIUS_EM, measureDiscRows, packDiscs, type Spot, serverShape } from './discs.ts'
 import { colorTermOf, type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
 import {
   buildTimeAxis,
@@ -31,6 +31,9 @@ import {
 const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
 
 const WIDTH_EM = 38
+const MIN_WIDTH_EM = 28
+/** A set of servers: the height of its title and of its tally, its padding, and the gap to the other set. */
+const SET_EM = { line: 1.5, padding: 0.2, gap: 1 } as const
 /** The heights of the figure's bands. The rows of the chart and the sets of servers grow if there is room. */
 const BAND_EM = { title: 1.5, row: 1.45, axis: 1.5, set: 5.9 } as const
 const MAX_STRETCH = 1.5
@@ -94,6 +97,17 @@ function findChange(moment: PlaybackMoment): Change | null {
   )
   const removedLeader = stepDown && { ...stepDown, server: stepDown.fact.server }
   return { source, old: was.voters, next: members.voters, stages, removedLeader }
+}
+
+/** Returns the least size of Figure 11 in ems, at which either set has room for all the servers. */
+export function measureJointConsensusFigure({ moment, width, minFontSize }: FigureOptions): Size {
+  const setWidth = (Math.max(MIN_WIDTH_EM, width / minFontSize) - 2 * MARGIN_EM - SET_EM.gap) / 2
+  const discs = measureDiscRows(moment.frame.servers.length, setWidth - 2 * SET_EM.padding)
+  const stretch = (discs + 2 * (SET_EM.line + SET_EM.padding)) / BAND_EM.set
+  return {
+    width: MIN_WIDTH_EM,
+    height: MARGIN_EM + BAND_EM.title + BAND_EM.axis + stretch * (3 * BAND_EM.row + BAND_EM.set),
+  }
 }
 
 /** Builds Figure 11 for the latest membership change. A single-server change has no joint configuration. */
@@ -255,7 +269,7 @@ function buildStepDown(
 /** Builds the old and the new set of servers side by side. */
 function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureScene {
   const { old, next, stages } = change
-  const gap = fontSize
+  const gap = SET_EM.gap * fontSize
   const half = { ...area, width: (area.width - gap) / 2 }
   const [isJoint, isNew] = [stages.has('jointCreated'), stages.has('newCreated')]
   const catchUp = listFacts(options.moment, ['CatchUpStarted']).at(-1)
@@ -293,7 +307,7 @@ function buildSet(
   const { servers, settings } = options.moment.frame
   const members = servers.filter(({ id }) => ids.includes(id))
   const small = smallFontSize(options, fontSize)
-  const line = 1.5 * fontSize
+  const line = SET_EM.line * fontSize
   const needed = quorumSize(ids, settings)
   const idleTitle =
     name === NAMES.old
@@ -304,9 +318,9 @@ function buildSet(
     : idleTitle
   const { x } = centerOf(box)
   const area = {
-    x: box.x + 0.2 * fontSize,
+    x: box.x + SET_EM.padding * fontSize,
     y: box.y + line,
-    width: box.width - 0.4 * fontSize,
+    width: box.width - 2 * SET_EM.padding * fontSize,
     height: box.height - 2 * line,
   }
   const spots = packDiscs(members.length, area, {

@@ -4,7 +4,7 @@ import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Anchor, fitText, textShape } from '../../cluster/logs/scene/shapes.ts'
-import type { Point } from '../../cluster/scene/geometry.ts'
+import type { Point, Size } from '../../cluster/scene/geometry.ts'
 import {
   type Box,
   centerOf,
@@ -18,7 +18,7 @@ import { formatServerIdRanges } from '../../cluster/selectors/members.ts'
 import { ROLE_TITLES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { combineScenes, fitFontSize, MARGIN_EM } from '../scene/scene.ts'
-import { isCutOff, MIN_RADIUS_EM, packDiscs, type Spot, serverShape } from './discs.ts'
+import { isCutOff, MIN_RADIUS_EM, measureDiscRows, packDiscs, type Spot, serverShape } from './discs.ts'
 import { colorTermOf, type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import {
   type FigureShape,
@@ -46,8 +46,20 @@ const ROLES = ['follower', 'candidate', 'leader'] as const
 type Role = (typeof ROLES)[number]
 
 const WIDTH_EM = 40
+const MIN_WIDTH_EM = 29
+/** The part of the figure's left half that the labels on either side of the crashed servers take. */
+const BESIDE_TRAY_EM = 12
+const BOX_PADDING_EM = 0.2
 /** The heights of the figure's bands. The boxes take what the others leave, up to `maxBox`. */
-const BAND_EM = { top: 2.9, fittedBox: 5.4, maxBox: 12, title: 1.7, bottom: 2.4, resets: 1.7 } as const
+const BAND_EM = {
+  top: 2.9,
+  fittedBox: 5.4,
+  maxBox: 12,
+  title: 1.7,
+  bottom: 2.4,
+  resets: 1.7,
+  aboveBar: 0.4,
+} as const
 /** The width of a box, as a share of the figure's. */
 const BOX_SHARE = 0.215
 const MAX_RADIUS_EM = 1.7
@@ -61,9 +73,9 @@ interface Layout {
   /** Where the crashed servers wait. */
   readonly tray: Box
   readonly arrows: Readonly<Record<Arrow, ArrowLayout>>
-  /** Where the resets go, or `null` if they are omitted. */
+  /** Where the resets go, or `null` if they are omitted or have no room. */
   readonly resets: Box | null
-  readonly termsBar: Box
+  readonly termsBar: Box | null
 }
 
 /** An arrow and its label, which grows up or down from `anchor`. */
@@ -74,9 +86,30 @@ interface ArrowLayout {
   readonly maxWidth: number
 }
 
+/** Returns the least size of Figure 4 in ems, without the resets and the terms. Any box has room for all the servers. */
+export function measureRolesFigure(options: FigureOptions): Size {
+  const { servers } = options.moment.frame
+  const trayWidth = servers.filter(({ state }) => state === 'down').length * 2 * MIN_RADIUS_EM
+  const width = Math.max(MIN_WIDTH_EM, 2 * (BESIDE_TRAY_EM + trayWidth))
+  const inner = clamp(options.width / options.minFontSize, width, 1.5 * WIDTH_EM) - 2 * MARGIN_EM
+  const discs = measureDiscRows(servers.length, BOX_SHARE * inner - 2 * BOX_PADDING_EM)
+  // The longest label of an arrow hangs from the middle of the gap between two boxes.
+  const label = wrapText(
+    labelArrow(options, 'yields'),
+    1,
+    ((1 - 3 * BOX_SHARE) * inner) / 2 - 2 * BOX_PADDING_EM,
+  )
+  const box = Math.max(
+    BAND_EM.fittedBox,
+    BAND_EM.title + discs + BOX_PADDING_EM,
+    (2 * label.length - 1) * LINE_HEIGHT_EM,
+  )
+  return { width, height: MARGIN_EM + BAND_EM.top + box + BAND_EM.bottom }
+}
+
 /**
  * Builds Figure 4. The latest transition of the subject's servers, or else of any server, stands out.
- * @param hasTermsBar Whether Figure 5 goes under it.
+ * @param hasTermsBar Whether Figure 5 goes under it, if there is room.
  */
 export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): FigureScene {
   const { moment, subject } = options
@@ -111,25 +144,29 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
       ...(latest === undefined ? [] : [describeTransition(options, latest)]),
     ],
   }
-  return combineScenes(diagram, hasTermsBar ? buildTermsBar(options, layout.termsBar, layout.small) : {})
+  return combineScenes(diagram, layout.termsBar ? buildTermsBar(options, layout.termsBar, layout.small) : {})
 }
 
 const hasResets = ({ omitted }: FigureOptions) => !omitted.includes('names') && !omitted.includes('terms')
 
-function layOut(options: FigureOptions, hasTermsBar: boolean): Layout {
-  const barEm = hasTermsBar ? TERMS_BAR_EM + 0.4 : 0
+function layOut(options: FigureOptions, wantsTermsBar: boolean): Layout {
+  // In a low pane, the resets go first, and then the terms.
+  const spareEm = options.height / options.minFontSize - measureRolesFigure(options).height
+  const hasTermsBar = wantsTermsBar && spareEm >= TERMS_BAR_EM + BAND_EM.aboveBar
+  const barEm = hasTermsBar ? TERMS_BAR_EM + BAND_EM.aboveBar : 0
+  const showsResets = hasResets(options) && spareEm >= barEm + BAND_EM.resets + LINE_HEIGHT_EM
   const othersEm = BAND_EM.top + BAND_EM.bottom + barEm
   const fontSize = fitFontSize(
     options,
     WIDTH_EM,
-    othersEm + BAND_EM.fittedBox + (hasResets(options) ? BAND_EM.resets : 0),
+    othersEm + BAND_EM.fittedBox + (showsResets ? BAND_EM.resets : 0),
   )
   const small = Math.max(options.minFontSize, 0.8 * fontSize)
   const margin = MARGIN_EM * fontSize
   const width = Math.min(options.width - 2 * margin, 1.5 * WIDTH_EM * fontSize)
   const left = (options.width - width) / 2
   // On a phone, the resets take two lines.
-  const resetsHeight = hasResets(options)
+  const resetsHeight = showsResets
     ? BAND_EM.resets * fontSize + (width < 40 * small ? LINE_HEIGHT_EM * small : 0)
     : 0
   const others = othersEm * fontSize + resetsHeight
@@ -155,8 +192,15 @@ function layOut(options: FigureOptions, hasTermsBar: boolean): Layout {
       width: trayEnd - trayX,
       height: (BAND_EM.top - 0.3) * fontSize,
     },
-    resets: hasResets(options) ? { x: left, y: below, width, height: resetsHeight } : null,
-    termsBar: { x: left, y: below + resetsHeight + 0.4 * fontSize, width, height: TERMS_BAR_EM * fontSize },
+    resets: showsResets ? { x: left, y: below, width, height: resetsHeight } : null,
+    termsBar: hasTermsBar
+      ? {
+          x: left,
+          y: below + resetsHeight + BAND_EM.aboveBar * fontSize,
+          width,
+          height: TERMS_BAR_EM * fontSize,
+        }
+      : null,
   }
 }
 
@@ -269,7 +313,7 @@ function arrange({ options, boxes, tray, fontSize }: Layout, places: readonly Pl
   const pack = (place: Place, count: number): Spot[] => {
     if (place === 'crashed')
       return packDiscs(count, { ...tray, width: Math.min(tray.width, count * tray.height) }, limits)
-    const inside = inflate(boxes[place], -0.2 * fontSize)
+    const inside = inflate(boxes[place], -BOX_PADDING_EM * fontSize)
     const top = boxes[place].y + BAND_EM.title * fontSize
     const area = { ...inside, y: top, height: inside.y + inside.height - top }
     return packDiscs(count, area, { ...limits, hasCrowns: place === 'leader' })

@@ -28,13 +28,14 @@ import {
   inflate,
   lerpBox,
   rightOf,
+  type Size,
   smoothstep,
 } from '../../cluster/scene/geometry.ts'
 import { messageProgressFraction } from '../../cluster/selectors/messages.ts'
 import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
-import { buildClients } from './clients.ts'
+import { buildClients, measureClients } from './clients.ts'
 import { CROWN_HEIGHT, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import {
   colorTermOf,
@@ -63,11 +64,13 @@ const COLUMN_EM = {
 } as const
 /** The width that the wide columns need. */
 const WIDTH_EM = 41
+/** The width that the narrow columns need, with one entry. */
+const MIN_WIDTH_EM = 26
 /** The part of the disc's column that stays free for padding and for the ellipsis of a log that has scrolled. */
 const ELLIPSIS_EM = 1.4
 const HEADER_EM = 1.5
-/** The distance between two rows: what sets the font size, and the most that they get. */
-const ROW_EM = { fitted: 2.6, max: 4.6 } as const
+/** The distance between two rows: the least, what sets the font size, and the most that they get. */
+const ROW_EM = { min: 1.8, fitted: 2.6, max: 4.6 } as const
 /** The distance between two entries. They shrink as the logs grow, and then the oldest scroll away. */
 const CELL_EM = { min: 2.9, max: 3.8 } as const
 const MAX_DESCRIBED_ENTRIES = 6
@@ -91,6 +94,12 @@ interface Layout {
   readonly scrolled: number
   /** The changes to the logs and state machines that are still under way. */
   readonly changes: readonly Change[]
+}
+
+/** Returns the least size of Figure 1, in ems. */
+export function measureStateMachinesFigure(options: FigureOptions): Size {
+  const rows = options.moment.frame.servers.length * ROW_EM.min
+  return { width: MIN_WIDTH_EM, height: HEADER_EM + MARGIN_EM + Math.max(rows, measureClients(options)) }
 }
 
 /** Builds Figure 1: the clients, and for each server a row with its log and its state machine. */
@@ -125,7 +134,11 @@ const MACHINE_SHARE = 0.36
 function layOut(options: FigureOptions): Layout {
   const { moment, width, height, minFontSize } = options
   const { servers } = moment.frame
-  const fontSize = fitFontSize(options, WIDTH_EM, HEADER_EM + servers.length * ROW_EM.fitted)
+  const fontSize = fitFontSize(
+    options,
+    WIDTH_EM,
+    HEADER_EM + Math.max(servers.length * ROW_EM.fitted, measureClients(options)),
+  )
   const columns = width < WIDTH_EM * fontSize ? COLUMN_EM.narrow : COLUMN_EM.wide
   const [margin, header] = [MARGIN_EM * fontSize, HEADER_EM * fontSize]
   const rowPitch = Math.min(ROW_EM.max * fontSize, (height - header - margin) / servers.length)
@@ -221,14 +234,15 @@ function buildHeader({ options, rows, log, machine, fontSize }: Layout): FigureS
   const { minFontSize, omitted } = options
   const y = (rows[0] as Box).y - (HEADER_EM * fontSize) / 2
   const style = { fontSize: smallFontSize(options, fontSize), style: 'note' } as const
-  const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: known committed)'), t('Log')]
+  const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: committed)'), t('Log')]
+  const machineTitle = textShape(t('State machine'), { x: machine.x + machine.width / 2, y }, style)
   return [
     ...fitText(
       titles,
       { x: log.x, y, align: 'left' },
-      { ...style, minFontSize, maxWidth: machine.x - log.x },
+      { ...style, minFontSize, maxWidth: machineTitle.box.x - log.x },
     ),
-    textShape(t('State machine'), { x: machine.x + machine.width / 2, y }, style),
+    machineTitle,
   ]
 }
 

@@ -8,7 +8,7 @@ import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import { listTermStarts } from '../../cluster/playback/seek-bar-layout.ts'
-import type { Band } from '../../cluster/scene/geometry.ts'
+import type { Band, Size } from '../../cluster/scene/geometry.ts'
 import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
 import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
@@ -170,6 +170,12 @@ export function buildTermsBar(options: FigureOptions, area: Box, fontSize: numbe
 
 /** The fraction of a server's row that its lane fills. */
 const LANE_FILL = 0.72
+
+/** Returns the least size of Figure 5 in ems: that of a bar with two terms, and no lanes. */
+export const measureTermsFigure = (): Size => ({
+  width: 2 * (MIN_TERM_EM + MARGIN_EM),
+  height: BAND_EM.names + BAND_EM.bar + BAND_EM.axis + MARGIN_EM,
+})
 
 /** Builds Figure 5. Where there is room, a lane for each server shows when it was in which term and role. */
 export function buildTermsFigure(options: FigureOptions): FigureScene {
