@@ -359,3 +359,14 @@ describe('a saved lesson', () => {
     await expect.poll(() => readTexts('.slide-words').join()).toContain('S1 is in charge.')
   })
 })
+
+test('the sides of a partition do not say which is the majority until the question is answered', async () => {
+  await renderApp('#/learn/raft-in-45-minutes/minority')
+  await press('p')
+  expect(readTexts('.partition-side').sort()).toEqual(['2 servers', '3 servers'])
+  expect(readSlide().join()).not.toMatch(/m(aj|in)ority/i)
+  await press('{PageDown}')
+  expect(readSlide()).toEqual(
+    expect.arrayContaining(['S1, S2. Minority: 2 of 5', 'S3, S4, S5. Majority: 3 of 5']),
+  )
+})

@@ -4,6 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, LogWindow } from '#engine/protocol/protocol.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { isAnswerWithheld } from '#services/lesson-player/questions.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
@@ -102,10 +104,11 @@ interface DrawingsProps extends Pick<ImageLayout, 'boxes'> {
 /** Draws the ring and the logs as the page does, with one SVG element for each of their boxes. */
 function Drawings({ boxes, moment, focus, run }: DrawingsProps) {
   const showsLogs = !boxes.some(({ section }) => section === 'logs')
+  const hidesMajority = isAnswerWithheld(getLessonStore(run).getState())
   return boxes.map(({ section, width, height }) => {
     const options = { width, height, minFontSize: MIN_FONT_SIZE_PX, ...focus }
     return section === 'ring' ? (
-      <RingDrawing key={section} scene={buildRingScene(moment, { ...options, showsLogs })} />
+      <RingDrawing key={section} scene={buildRingScene(moment, { ...options, showsLogs, hidesMajority })} />
     ) : (
       <LogsDrawing key={section} scene={buildLogsScene(moment, { ...options, ...getRunLogsOptions(run) })} />
     )

@@ -138,6 +138,10 @@ export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonS
   return question !== null && !isAnswerRevealed
 }
 
+/** Whether the current step has an answer that the picture must not spell out yet. A goal is reached, not answered. */
+export const isAnswerWithheld = (state: LessonState): boolean =>
+  hasUnrevealedAnswer(state) && getCurrentStep(state)?.question?.kind !== 'goal'
+
 /** Returns the goal toward which the user can act on the cluster now, or `null` if there is none. */
 export function getOpenGoal({ lesson, index, attempt, isAnswerRevealed }: LessonState): GoalQuestion | null {
   const question = lesson.steps[index]?.question

@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { FigureId } from '#core/scenario/step.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import { isAnswerWithheld } from '#services/lesson-player/questions.ts'
 import { findSelectedServer } from '#services/selection/selection.ts'
 import type { RingInteraction } from '../cluster/ring/drawing/RingDrawing.tsx'
 import { useRingInteraction } from '../cluster/ring/LiveRing.tsx'
@@ -39,6 +40,7 @@ export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
     minFontSize: Math.max(MIN_FONT_SIZE_PX, minFontSize),
     subject: selected === null ? highlighted : { ...highlighted, servers: [selected] },
     omitted: useLessonState(getOmittedDetails),
+    hidesMajority: useLessonState(isAnswerWithheld),
   }
   return (
     <div className="close-up" data-close-up={ids.join(' ')} ref={box}>

@@ -18,6 +18,8 @@ export interface FigureOptions extends Size {
   readonly minFontSize: number
   readonly subject: Pick<Subject, 'servers' | 'entries'>
   readonly omitted: readonly OmittableDetail[]
+  /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
+  readonly hidesMajority?: boolean
   /** Whether every change is complete at once, as it is at rest and with reduced motion. */
   readonly isStill: boolean
 }

@@ -7,6 +7,7 @@ import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
   getOpenGoal,
+  isAnswerWithheld,
   isAwaitingServerClick,
   isServerChoiceQuestion,
   pickServerAsAnswer,
@@ -74,6 +75,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
     isAtRest,
     isScriptedTimeout: (record) => isScriptedTimeout(lessonState, record),
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
+    hidesMajority: isAnswerWithheld(lessonState),
     reducedMotion,
     selected: selectedServers[0] ?? (question?.kind === 'decide' ? question.server : null),
   }

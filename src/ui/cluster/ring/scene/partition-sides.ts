@@ -1,4 +1,5 @@
 import { listPartitionSides, type PartitionSide } from '#analysis/queries/partition.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -19,22 +20,27 @@ export interface SceneSide {
 const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
 
 /** Labels the sides of a partition, in the order of `RingLayout.sides`, and takes the room for those labels. */
-export function placePartitionSides(frame: Frame, space: LabelSpace): SceneSide[] {
-  const counted = listPartitionSides(frame)
+export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajority: boolean): SceneSide[] {
   return space.layout.sides.map((region) => {
-    const { servers } = region
-    // A side with cuts inside it is not counted, since it may have no quorum whatever its size.
-    const side = counted.find((other) => other.servers[0] === servers[0]) ?? {
-      servers,
-      share: 'disputed',
-      voters: null,
-    }
-    const { accessibleName, texts } = describeSide(side, frame)
-    const style =
-      side.share === 'disputed' ? {} : ({ color: side.share === 'majority' ? 'granted' : 'warning' } as const)
-    const variants = texts.map((text): Label => ({ ...style, rows: [[pill(text)]] }))
-    return { share: side.share, accessibleName, placed: placeSideLabel(region, variants, space) }
+    const { variants, ...side } = labelSide(frame, region.servers, hidesMajority)
+    return { ...side, placed: placeSideLabel(region, variants, space) }
   })
+}
+
+/** Returns the labels that one side can have, the longest first. With `hidesMajority`, they only give its size. */
+export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajority: boolean) {
+  const counted = hidesMajority ? [] : listPartitionSides(frame)
+  // A side with cuts inside it is not counted, since it may have no quorum whatever its size.
+  const side: PartitionSide = counted.find((other) => other.servers[0] === servers[0]) ?? {
+    servers,
+    share: 'disputed',
+    voters: null,
+  }
+  const { accessibleName, texts } = describeSide(side, frame)
+  const style =
+    side.share === 'disputed' ? {} : ({ color: side.share === 'majority' ? 'granted' : 'warning' } as const)
+  const variants = texts.map((text): Label => ({ ...style, rows: [[pill(text)]] }))
+  return { share: side.share, accessibleName, variants }
 }
 
 /** Returns what a screen reader says about a side, and the text of its label from the longest form to the shortest. */

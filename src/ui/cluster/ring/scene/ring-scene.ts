@@ -58,6 +58,8 @@ export interface RingOptions extends Size {
   readonly isScriptedTimeout?: (record: FactRecord) => boolean
   /** Draws the first client before it has sent anything. */
   readonly showsClient?: boolean
+  /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
+  readonly hidesMajority?: boolean
   /** The selected server. If its log is being repaired, that exchange is followed. */
   readonly selected?: number | null
   /** The size of the status chips, which lie over the top right corner. Servers and labels keep out from under them. */
@@ -122,7 +124,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
 /** Fills a layout. Labels get room in this order: sides, tallies, statuses, decisions, messages. */
 function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
   const { subject: given = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
-  const { showsLogs = false, showsClient = false, chips = null } = options
+  const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
   const hasEvidence = findEvidence(moment, given).length > 0
   const subject = hasEvidence ? { ...given, isExclusive: true } : given
   const isAboutMessage = given.isExclusive && given.messages.length > 0
@@ -141,6 +143,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     crowned,
     showsLogs,
     showsClient,
+    hidesMajority,
     counts: counts.map(({ count }) => count),
     leases: timers.map((running) => running.some(({ kind }) => kind === 'lease')),
     facts: moment.facts,
@@ -212,6 +215,7 @@ interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
   readonly crowned: readonly number[]
   readonly showsLogs: boolean
   readonly showsClient: boolean
+  readonly hidesMajority: boolean
   /** Each server's tallies and whether it holds a lease, indexed by ID − 1. */
   readonly counts: readonly (ServerCount | null)[]
   readonly leases: readonly boolean[]
@@ -226,7 +230,7 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
     ...clients.map(({ box }) => box),
     ...(chips === null ? [] : [getChipsBox(layout, chips)]),
   ])
-  const sides = placePartitionSides(frame, space)
+  const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const spaceOverStatuses = space.copy()
   const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > 5 }
   const servers = listServerStandings(frame)
