@@ -2,6 +2,7 @@ import { dequal } from 'dequal'
 import { memo } from 'react'
 import { opacityAttribute, ShapeList } from '../../cluster/logs/ShapeDrawing.tsx'
 import type { RingInteraction } from '../../cluster/ring/drawing/RingDrawing.tsx'
+import { RingLabelGlyph } from '../../cluster/ring/drawing/RingLabelGlyph.tsx'
 import { ServerGlyph } from '../../cluster/ring/drawing/ServerGlyph.tsx'
 import { SERVER_DISC_RADIUS } from '../../cluster/ring/layout/glyph-metrics.ts'
 import type { Size } from '../../cluster/scene/geometry.ts'
@@ -70,7 +71,12 @@ const Shape = memo(function Shape({ shape, minFontSize }: ShapeProps) {
       const rx = Math.min(style === 'tinted' || style === 'solid' ? 5 : 12, box.height / 5, box.width / 2)
       return rx > 0 && <rect className={`figure-panel ${style}`} {...box} rx={rx} {...paint(shape)} />
     }
-
+    case 'side-label':
+      return (
+        <g transform={`translate(${formatPoint(shape.box)})`} {...paint(shape)}>
+          <RingLabelGlyph label={shape.label} fontSize={minFontSize} minFontSize={minFontSize} />
+        </g>
+      )
     case 'line':
       return <Line {...shape} />
     default:

@@ -4,6 +4,7 @@ import { sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { TextShape, TextStyle } from '../../cluster/logs/scene/shapes.ts'
 import { type Anchor, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
+import type { Label } from '../../cluster/ring/scene/label.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../../cluster/ring/scene/servers.ts'
 import type { Point } from '../../cluster/scene/geometry.ts'
 import { type Box, distanceBetween, estimateLabelWidth, lerpPoint } from '../../cluster/scene/geometry.ts'
@@ -28,7 +29,7 @@ export interface ServerShape extends Painted {
 export interface PanelShape extends Painted {
   readonly kind: 'panel'
   readonly box: Box
-  readonly style: 'group' | 'band' | 'box' | 'absent' | 'wall' | 'changed' | 'tinted' | 'solid'
+  readonly style: 'group' | 'band' | 'box' | 'absent' | 'side' | 'changed' | 'tinted' | 'solid'
 }
 
 /** A line through some points, which may end in an arrowhead. */
@@ -36,13 +37,20 @@ export interface LineShape extends Painted {
   readonly kind: 'line'
   readonly points: readonly Point[]
   readonly width: number
-  readonly style: 'plain' | 'strong'
+  readonly style: 'plain' | 'strong' | 'wall'
   readonly hasHead: boolean
   readonly isDashed: boolean
 }
 
+/** The label of one side of a partition, as the ring draws it. */
+interface SideLabelShape extends Painted {
+  readonly kind: 'side-label'
+  readonly box: Box
+  readonly label: Label
+}
+
 /** Any shape of a figure. */
-export type FigureShape = Shape | ServerShape | PanelShape | LineShape
+export type FigureShape = Shape | ServerShape | PanelShape | LineShape | SideLabelShape
 
 /** The distance between two lines of text. */
 export const LINE_HEIGHT_EM = 1.2

@@ -9,6 +9,7 @@ import {
   crashServer,
   expireElectionTimer,
   membershipChange,
+  partitionNetwork,
 } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
@@ -91,6 +92,36 @@ describe('Figure 1', () => {
     expect(readRow(at(440), 3)).toEqual(['x←1', 'y←2', 'crashed'])
     expect(readRow(at(690), 2)).toEqual(['x←1', 'y←2', 'x←3', 'z←4', 'cut off', 'x = 3, y = 2'])
     expect(readRow(at(690), 1)).not.toContain('cut off')
+  })
+
+  test.for([
+    [[1], [2]],
+    [[1, 3], [2]],
+    [
+      [1, 4],
+      [2, 3, 5],
+    ],
+    [
+      [1, 3, 5, 7, 9],
+      [2, 4, 6, 8],
+    ],
+  ] as const)('the sides %j and %j each have a labeled card, with one wall between them', (sides) => {
+    const moment = momentAt(buildRun(sides.flat().length, [[10, partitionNetwork(...sides)]]), 20)
+    for (const size of [SIZES.slide, SIZES.laptop, SIZES.phone]) {
+      const scene = draw(['state-machines'], moment, size)
+      const cards = listShapes(scene, 'panel').flatMap(({ style, box }) => (style === 'side' ? box : []))
+      const listOn = (card: Box) =>
+        listShapes(scene, 'server').flatMap(({ disc, box }) => (boxesOverlap(card, box) ? disc.id : []))
+      expect(cards.map(listOn)).toEqual(sides)
+      expect(
+        listShapes(scene, 'side-label').map(({ box }) => cards.filter((card) => boxesOverlap(card, box))),
+      ).toEqual(cards.map((card) => [card]))
+      const [upper, lower] = cards as [Box, Box]
+      const walls = listShapes(scene, 'line').filter(({ style }) => style === 'wall')
+      expect(
+        walls.map(({ points }) => points.every(({ y }) => y > upper.y + upper.height && y < lower.y)),
+      ).toEqual([true])
+    }
   })
 
   test('a redirect stays visible until the next command', () => {
@@ -369,6 +400,7 @@ function findProblems(ids: FigureId[], moment: PlaybackMoment, size: typeof SIZE
   const words = listShapes(scene, 'text')
   const parts = [
     ...words.map(({ text, box }) => ({ name: text, box })),
+    ...listShapes(scene, 'side-label').map(({ kind, box }) => ({ name: kind, box })),
     ...listShapes(scene, 'server').map(({ disc, box }) => ({ name: `disc ${disc.id}`, box })),
   ]
   const rows = ids.includes('state-machines')

@@ -56,6 +56,7 @@ import {
   sampleCurve,
   stackText,
 } from './figure-shapes.ts'
+import { layOutServerRows, measureServerRows, ROW_EM } from './server-rows.ts'
 
 /** The widths of the figure's columns. The log takes what the others leave. */
 const COLUMN_EM = {
@@ -69,8 +70,6 @@ const MIN_WIDTH_EM = 26
 /** The part of the disc's column that stays free for padding and for the ellipsis of a log that has scrolled. */
 const ELLIPSIS_EM = 1.4
 const HEADER_EM = 1.5
-/** The distance between two rows: the least, what sets the font size, and the most that they get. */
-const ROW_EM = { min: 1.8, fitted: 2.6, max: 4.6 } as const
 /** The distance between two entries. They shrink as the logs grow, and then the oldest scroll away. */
 const CELL_EM = { min: 2.9, max: 3.8 } as const
 const MAX_DESCRIBED_ENTRIES = 6
@@ -87,6 +86,8 @@ interface Layout {
   readonly columns: (typeof COLUMN_EM)[keyof typeof COLUMN_EM]
   /** The box of each server's row, by ID − 1. */
   readonly rows: readonly Box[]
+  readonly rowPitch: number
+  readonly partition: FigureScene
   readonly log: Pick<Box, 'x' | 'width'>
   readonly machine: Pick<Box, 'x' | 'width'>
   readonly pitch: number
@@ -98,33 +99,37 @@ interface Layout {
 
 /** Returns the least size of Figure 1, in ems. */
 export function measureStateMachinesFigure(options: FigureOptions): Size {
-  const rows = options.moment.frame.servers.length * ROW_EM.min
+  const rows = measureServerRows(options.moment.frame)
   return { width: MIN_WIDTH_EM, height: HEADER_EM + MARGIN_EM + Math.max(rows, measureClients(options)) }
 }
 
 /** Builds Figure 1: the clients, and for each server a row with its log and its state machine. */
 export function buildStateMachinesFigure(options: FigureOptions): FigureScene {
   const layout = layOut(options)
-  const { fontSize, rows } = layout
+  const { fontSize, rows, partition } = layout
   const { servers } = options.moment.frame
   const margin = MARGIN_EM * fontSize
-  const [top, bottom] = [rows[0] as Box, rows.at(-1) as Box]
   const clients = buildClients(options, {
     fontSize,
     x: margin,
-    y: (top.y + bottom.y + bottom.height) / 2,
+    y: (options.height + HEADER_EM * fontSize) / 2,
     width: layout.columns.client * fontSize,
     ports: rows.map((row) => ({ x: row.x, y: centerOf(row).y })),
   })
   return {
     shapes: [
+      ...partition.shapes,
       ...buildHeader(layout),
       ...servers.flatMap((server) => buildRow(layout, server)),
       ...servers.flatMap((server) => buildLog(layout, server)),
       ...buildReplication(layout),
       ...clients.shapes,
     ],
-    description: [...clients.description, ...servers.map((server) => describeRow(options, server))],
+    description: [
+      ...clients.description,
+      ...partition.description,
+      ...servers.map((server) => describeRow(options, server)),
+    ],
   }
 }
 
@@ -141,16 +146,9 @@ function layOut(options: FigureOptions): Layout {
   )
   const columns = width < WIDTH_EM * fontSize ? COLUMN_EM.narrow : COLUMN_EM.wide
   const [margin, header] = [MARGIN_EM * fontSize, HEADER_EM * fontSize]
-  const rowPitch = Math.min(ROW_EM.max * fontSize, (height - header - margin) / servers.length)
-  const top = (height + header - servers.length * rowPitch) / 2
-  const rowHeight = Math.max(0.8 * rowPitch, Math.min(rowPitch - 3, 2.4 * minFontSize))
   const x = margin + (columns.client + columns.lane) * fontSize
-  const rows = servers.map((_, i) => ({
-    x,
-    y: top + (i + 0.5) * rowPitch - rowHeight / 2,
-    width: width - margin - x,
-    height: rowHeight,
-  }))
+  const area = { x, y: header + margin / 2, width: width - margin - x, height: height - header - margin }
+  const { rows, rowPitch, ...partition } = layOutServerRows(options, area, fontSize)
   const logX = x + columns.disc * fontSize
   const room = width - 1.5 * margin - logX - columns.arrow * fontSize
   const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * room)
@@ -165,6 +163,8 @@ function layOut(options: FigureOptions): Layout {
     fontSize,
     columns,
     rows,
+    rowPitch,
+    partition,
     log,
     machine,
     pitch,
@@ -232,7 +232,7 @@ function buildEntry(
 
 function buildHeader({ options, rows, log, machine, fontSize }: Layout): FigureShape[] {
   const { minFontSize, omitted } = options
-  const y = (rows[0] as Box).y - (HEADER_EM * fontSize) / 2
+  const y = Math.min(...rows.map((row) => row.y)) - (HEADER_EM * fontSize) / 2
   const style = { fontSize: smallFontSize(options, fontSize), style: 'note' } as const
   const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: committed)'), t('Log')]
   const machineTitle = textShape(t('State machine'), { x: machine.x + machine.width / 2, y }, style)
@@ -254,7 +254,7 @@ function describeFault({ moment }: FigureOptions, server: ServerViewModel): stri
 /** Builds a server's row, apart from its log. */
 function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   const { options, fontSize, rows, log } = layout
-  const { minFontSize, moment } = options
+  const { minFontSize } = options
   const row = rows[server.id - 1] as Box
   const { y } = centerOf(row)
   const machine = boxInRow(layout, server.id, layout.machine)
@@ -267,7 +267,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   ]
   const gap = layout.columns.arrow * fontSize
   const note = { fontSize, minFontSize, maxWidth: gap - 0.4 * fontSize, style: 'loss' } as const
-  const crownRoom = ((rows[1]?.y ?? Infinity) - (rows[0] as Box).y) / (2.1 + CROWN_HEIGHT)
+  const crownRoom = (rows.length > 1 ? layout.rowPitch : Infinity) / (2.1 + CROWN_HEIGHT)
   const radius = Math.max(
     MIN_RADIUS_EM * minFontSize,
     Math.min(0.4 * row.height, ((layout.columns.disc - ELLIPSIS_EM) * fontSize) / 2, crownRoom),
@@ -275,7 +275,6 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   const disc = serverShape(options, server, { x: (row.x + log.x - 0.6 * fontSize) / 2, y, radius })
   return [
     panelShape(isDown ? 'absent' : 'band', row),
-    ...(isCutOff(moment.frame, server) ? [panelShape('wall', row)] : []),
     ...(fault === null
       ? [lineShape(arrow, 0.1 * fontSize)]
       : fitText([fault], { x: machine.x - gap / 2, y }, note)),

@@ -1,0 +1,108 @@
+// Where the rows of Figure 1 are. As on the ring, a partition gathers each side on a card, with a wall between the cards.
+
+import { cross } from 'd3-array'
+import { findSides, type Sides } from '#core/simulation/cluster/partition.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { type Label, layOutLabel } from '../../cluster/ring/scene/label.ts'
+import { labelSide } from '../../cluster/ring/scene/partition-sides.ts'
+import {
+  type Box,
+  boxAround,
+  centerOf,
+  inflate,
+  lerp,
+  lerpBox,
+  rightOf,
+} from '../../cluster/scene/geometry.ts'
+import { type FigureOptions, type FigureScene, progressOf } from './figure.ts'
+import { type FigureShape, fadeOutThenIn, lineShape, panelShape } from './figure-shapes.ts'
+
+/** The distance between two rows: the least, what sets the font size, and the most that they get. */
+export const ROW_EM = { min: 1.8, fitted: 2.6, max: 4.6 } as const
+/** The height of a side's label, the gap that holds a wall, and how far a card reaches beyond its rows. */
+const SIDE_EM = { label: 1.8, gap: 0.9, padding: 0.3 } as const
+/** The same as that of the ring's wall. */
+const WALL_WIDTH_PX = 4.5
+
+/** The rows, with the cards, labels and walls of any partition. */
+export interface ServerRows extends FigureScene {
+  /** The box of each server's row, by ID − 1. */
+  readonly rows: readonly Box[]
+  /** The distance between two rows of one side. */
+  readonly rowPitch: number
+}
+
+const getSides = ({ servers, cuts }: Frame): Sides =>
+  findSides(
+    servers.map(({ id }) => id),
+    (from, to) => cuts.some(([a, b]) => a === from && b === to),
+  )
+
+const measureGapsEm = (sides: Sides): number => Math.max(0, sides.length - 1) * SIDE_EM.gap
+
+/** Returns the least height of the rows and the walls between them, in ems. */
+export const measureServerRows = (frame: Frame): number =>
+  frame.servers.length * ROW_EM.min + measureGapsEm(getSides(frame))
+
+/** Centers the rows in an area. They glide to their new places when the network splits or heals. */
+export function layOutServerRows(options: FigureOptions, area: Box, fontSize: number): ServerRows {
+  const { frame, facts, factCount } = options.moment
+  const after = stackRows(options, frame, area, fontSize)
+  const change = facts.findLast(({ sidesBefore }, i) => i < factCount && sidesBefore !== undefined)
+  const progress = progressOf(options, change)
+  if (change?.sidesBefore === undefined || progress === 1) return after
+  const cuts = cross(change.sidesBefore, change.sidesBefore).flatMap(([a, b]) => (a === b ? [] : cross(a, b)))
+  const before = stackRows(options, { ...frame, cuts }, area, fontSize)
+  return {
+    rows: after.rows.map((row, i) => lerpBox(before.rows[i] ?? row, row, progress)),
+    rowPitch: lerp(before.rowPitch, after.rowPitch, progress),
+    shapes: fadeOutThenIn(before.shapes, after.shapes, progress),
+    description: after.description,
+  }
+}
+
+/** Stacks the rows of a frame, one side below the other. The labels are left out if the rows need their room. */
+function stackRows(options: FigureOptions, frame: Frame, area: Box, fontSize: number): ServerRows {
+  const { minFontSize: em, hidesMajority = false } = options
+  const sides = getSides(frame)
+  const count = frame.servers.length
+  const hasLabels = (measureServerRows(frame) + sides.length * SIDE_EM.label) * em <= area.height
+  const labelHeight = hasLabels ? SIDE_EM.label * em : 0
+  const between = measureGapsEm(sides) * em + sides.length * labelHeight
+  const pitch = Math.min(ROW_EM.max * fontSize, (area.height - between) / count)
+  const height = Math.max(0.8 * pitch, Math.min(pitch - 3, 2.4 * em))
+  const top = centerOf(area).y - (count * pitch + between) / 2
+  const topOfSide = (i: number) =>
+    top + sides.slice(0, i).flat().length * pitch + i * (labelHeight + SIDE_EM.gap * em)
+  const rows = frame.servers.map(({ id }) => {
+    const side = sides.find((servers) => servers.includes(id))
+    const y =
+      side === undefined ? top + (id - 1) * pitch : topOfSide(sides.indexOf(side)) + side.indexOf(id) * pitch
+    return { ...area, y: y + (pitch - height) / 2, height }
+  })
+  const labeled = sides.map((servers) => ({ servers, ...labelSide(frame, servers, hidesMajority) }))
+  const shapes = labeled.flatMap(({ servers, variants: [label] }, i): FigureShape[] => {
+    const card = {
+      ...inflate(area, SIDE_EM.padding * em),
+      y: topOfSide(i),
+      height: servers.length * pitch + labelHeight / 2,
+    }
+    return [
+      panelShape('side', card),
+      ...(i > 0 ? [buildWallAbove(card, em)] : []),
+      ...(hasLabels && label !== undefined ? [buildLabelBelow(card, label, em)] : []),
+    ]
+  })
+  return { rows, rowPitch: pitch, shapes, description: labeled.map(({ accessibleName }) => accessibleName) }
+}
+
+function buildWallAbove(card: Box, em: number): FigureShape {
+  const ends = [card.x, rightOf(card)].map((x) => ({ x, y: card.y - (SIDE_EM.gap * em) / 2 }))
+  return lineShape(ends, WALL_WIDTH_PX, { style: 'wall', hasHead: false })
+}
+
+function buildLabelBelow(card: Box, label: Label, em: number): FigureShape {
+  const { width, height } = layOutLabel(label, em)
+  const box = boxAround({ x: centerOf(card).x, y: card.y + card.height }, { width, height })
+  return { kind: 'side-label', label, box, opacity: 1 }
+}
