@@ -370,3 +370,11 @@ test('the sides of a partition do not say which is the majority until the questi
     expect.arrayContaining(['S1, S2. Minority: 2 of 5', 'S3, S4, S5. Majority: 3 of 5']),
   )
 })
+
+test('each server of the majority that stores the entry gets a copy of it', async () => {
+  await renderApp('#/learn/raft-in-45-minutes/figure-9')
+  await press('p')
+  expect(readTexts('.majority-entry')).toEqual(['x←2'])
+  await press('{PageDown}')
+  expect(readTexts('.majority-entry')).toEqual(['x←2', 'x←2', 'x←2'])
+})

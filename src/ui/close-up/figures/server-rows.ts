@@ -101,8 +101,9 @@ function buildWallAbove(card: Box, em: number): FigureShape {
   return lineShape(ends, WALL_WIDTH_PX, { style: 'wall', hasHead: false })
 }
 
+/** Puts a label at the right end of a card's lower edge, clear of the entries that travel between the logs. */
 function buildLabelBelow(card: Box, label: Label, em: number): FigureShape {
   const { width, height } = layOutLabel(label, em)
-  const box = boxAround({ x: centerOf(card).x, y: card.y + card.height }, { width, height })
+  const box = boxAround({ x: rightOf(card) - (width + em) / 2, y: card.y + card.height }, { width, height })
   return { kind: 'side-label', label, box, opacity: 1 }
 }

@@ -230,9 +230,9 @@ function buildEntry(
   )
 }
 
-function buildHeader({ options, rows, log, machine, fontSize }: Layout): FigureShape[] {
+function buildHeader({ options, rows, rowPitch, log, machine, fontSize }: Layout): FigureShape[] {
   const { minFontSize, omitted } = options
-  const y = Math.min(...rows.map((row) => row.y)) - (HEADER_EM * fontSize) / 2
+  const y = Math.min(...rows.map((row) => centerOf(row).y)) - (rowPitch + HEADER_EM * fontSize) / 2
   const style = { fontSize: smallFontSize(options, fontSize), style: 'note' } as const
   const titles = omitted.includes('commitment') ? [t('Log')] : [t('Log (solid: committed)'), t('Log')]
   const machineTitle = textShape(t('State machine'), { x: machine.x + machine.width / 2, y }, style)

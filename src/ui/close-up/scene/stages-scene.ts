@@ -20,6 +20,9 @@ export interface Stage {
 /** Widths in ems. A panel begins with a gutter for the crown. */
 const WIDTH_EM = { names: 1.9, gutter: 1.7, gap: 0.5, earlierCell: 1.9, cell: 3.2, maxCell: 4.4 } as const
 const HEIGHT_EM = { indexes: 1.5, row: 2.2, maxRow: 3, caption: 1.6 } as const
+/** The gap between two rows that keeps their outlines apart. It shrinks if the cells need the height for their two lines of text. */
+const OUTLINED_GAP_PX = 13
+const TWO_LINE_CELL_EM = 2.6
 
 /** Builds the current stage with its commands, after smaller panels of the earlier ones with only their terms. */
 export function buildStagesScene(
@@ -81,7 +84,9 @@ function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: P
   const { fontSize } = grid
   const x = grid.x - WIDTH_EM.gutter * fontSize
   const box = { x, y: top, width: grid.x + grid.last * grid.pitch + 0.15 * fontSize - x, height }
-  const cellHeight = Math.min(rowPitch - 0.3 * fontSize, isCurrent ? Infinity : 2 * fontSize)
+  const spare = rowPitch - TWO_LINE_CELL_EM * options.minFontSize
+  const gap = Math.max(0.3 * fontSize, Math.min(OUTLINED_GAP_PX, spare))
+  const cellHeight = Math.min(rowPitch - gap, isCurrent ? Infinity : 2 * fontSize)
   const rows = servers.map((server, i) => {
     const y = top + HEIGHT_EM.indexes * fontSize + (i + 0.5) * rowPitch
     const band = { y: y - cellHeight / 2, height: cellHeight }
