@@ -32,3 +32,12 @@ test('every marker is visible in forced-colors mode', async ({ page }) => {
   for (const selector of ['.scene-entry.committed .entry-face', '.logs-path.matched'])
     await expect(logGrid(page).locator(selector).first()).not.toHaveCSS('fill', logsBackground)
 })
+
+test('the marked words of a search result have an opaque background in a dark theme', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await openApp(page, '#/learn')
+  await page.locator('.learn-search input').fill('split vote')
+  const mark = page.locator('.learn-answers b mark').first()
+  await expect(mark).toHaveCSS('color', 'rgb(0, 0, 0)')
+  await expect(mark).toHaveCSS('background-color', 'rgb(255, 255, 0)')
+})
