@@ -437,3 +437,22 @@ test.describe('on a phone', () => {
     expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThanOrEqual(56)
   })
 })
+
+test('the menu key acts on the selection or the focused server, whichever was chosen last', async ({
+  page,
+}) => {
+  const expectMenuOf = async (name: string) => {
+    await press(page, 'ContextMenu')
+    await expect(page.getByRole('menu', { name })).toBeVisible()
+    await press(page, 'Escape')
+    await expect(page.getByRole('menu')).toHaveCount(0)
+  }
+  await openPaused(page)
+  await press(page, '2')
+  await expectMenuOf('S2')
+  await serverButton(page, 1).press('3')
+  await expectMenuOf('S3')
+  await press(page, '4')
+  await serverButton(page, 5).focus()
+  await expectMenuOf('S5')
+})

@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
 import { type RefObject, useId, useState } from 'react'
-import { serverId } from '#core/base/ids.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import {
@@ -20,6 +19,7 @@ import { centerOf, lerpPoint, type Point } from '../../scene/geometry.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import type { RingScene } from '../scene/ring-scene.ts'
 import { type Press, useContextMenuGesture } from './use-context-menu-gesture.ts'
+import { useMenuKeyTarget } from './use-menu-key-target.ts'
 
 interface OpenMenu {
   readonly target: PictureTarget
@@ -43,7 +43,7 @@ export function useRingMenu(
   const [openCount, setOpenCount] = useState(0)
 
   const findKeyboardMenu = (): OpenMenu | null => {
-    const target = findServerTarget(document.activeElement) ?? findSelectedTarget(run.state.getState())
+    const target = findKeyboardTarget()
     const center = target && scene.current && locateTarget(scene.current, target)
     if (target === null || center === null || pane.current === null) return null
     const { left, top } = pane.current.getBoundingClientRect()
@@ -62,6 +62,8 @@ export function useRingMenu(
     return true
   })
 
+  const findKeyboardTarget = useMenuKeyTarget(pane, gesture.onKeyDown)
+
   // A selection hides the bar's usual buttons, so it ends with the menu, unless a tool or an inspector now shows it.
   const close = () => {
     const state = run.state.getState()
@@ -76,12 +78,6 @@ export function useRingMenu(
 
 const findPointerMenu = ({ target, x, y }: Press<PictureTarget>): OpenMenu | null =>
   target && { target, at: { x, y }, initialFocus: 'menu' }
-
-/** Returns the server whose drawing contains an element, or `null`. */
-export function findServerTarget(element: EventTarget | null): PictureTarget | null {
-  const id = element instanceof Element && element.closest('[data-server-id]')?.getAttribute('data-server-id')
-  return id ? { kind: 'server', server: serverId(Number(id)) } : null
-}
 
 /** Returns a target's center on the ring, or `null` for a message that is not drawn. */
 function locateTarget({ layout, messages }: RingScene, target: PictureTarget): Point | null {

@@ -30,7 +30,7 @@ import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'
 import type { RingScene } from '../scene/ring-scene.ts'
-import { findServerTarget } from './use-ring-menu.tsx'
+import { findServerTarget } from './use-menu-key-target.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
 const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
