@@ -7,12 +7,16 @@ import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import { SelectionAnnouncer } from './SelectionAnnouncer.tsx'
 import { getCaptionStore } from './use-caption.ts'
 
 /** Roughly the time that a screen reader needs for one sentence. Auto speed leaves more between its captions. */
 const MIN_INTERVAL_MS = 1500
 
-/** An ARIA live region that announces each manual step and, during playback, each group of key events and what they leave unsettled, once. */
+/**
+ * ARIA live regions that announce the selection, each manual step and, during playback, each group of key events and what
+ * they leave unsettled, once.
+ */
 export function ScreenReaderAnnouncer() {
   const run = useRun()
   const [text, setText] = useState('')
@@ -21,9 +25,12 @@ export function ScreenReaderAnnouncer() {
   useEffect(() => announceEvents(run, setText), [run])
   useEffect(() => announceRests(run, setText), [run])
   return (
-    <p className="visually-hidden" aria-live="polite" aria-atomic="true">
-      {text}
-    </p>
+    <>
+      <p className="visually-hidden" aria-live="polite" aria-atomic="true">
+        {text}
+      </p>
+      <SelectionAnnouncer />
+    </>
   )
 }
 

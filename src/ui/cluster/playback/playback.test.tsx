@@ -19,6 +19,8 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention, undoEdit } from '#services/actions/edit.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { selectNextMessage } from '#services/selection/message-keys.ts'
+import { applyRingToolToServer, toggleRingTool } from '#services/selection/selection.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { DebuggerOpenContext } from '../../hooks/debugger-context.ts'
 import { RunContext } from '../../hooks/run-context.ts'
@@ -156,6 +158,21 @@ test('at Auto speed, a screen reader hears each group of key events once', async
     expect.stringContaining(sourceText('votesOnce')),
     expect.stringMatching(sourcePattern('isNowLeader', { server: 'S4' })),
   ])
+})
+
+test('a screen reader hears what a shortcut selects, and the sides of a partition as they are chosen', async () => {
+  const regions = await open('first-election', 1000, <ScreenReaderAnnouncer />)
+  const listenTo = (action: () => void) => {
+    act(action)
+    return regions.lastElementChild?.textContent
+  }
+  expect(listenTo(() => applyRingToolToServer(run, 2))).toBe('Selected: S2.')
+  expect(listenTo(() => applyRingToolToServer(run, 2))).toBe('Nothing is selected.')
+  expect(listenTo(() => toggleRingTool(run, 'partition'))).toMatch(/split off/)
+  expect(listenTo(() => applyRingToolToServer(run, 3))).toMatch(/S1, S2, S4 and S5.*S3/)
+  act(() => void addIntervention(run, { kind: 'TimeOut', server: serverId(1) }))
+  await wait(100)
+  expect(listenTo(() => selectNextMessage(run))).toMatch(/S\d → S\d/)
 })
 
 test('faster playback does not flood a screen reader', async () => {
