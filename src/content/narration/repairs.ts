@@ -1,5 +1,5 @@
 import type { ServerId } from '#core/base/ids.ts'
-import { formatList } from '#core/i18n/join.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatNodeList } from './sentence.ts'
 
@@ -10,7 +10,14 @@ export type Repair =
   | { readonly kind: 'raiseTimeouts'; readonly timeout: number; readonly longestTimeout: number }
 
 /** Returns a noun phrase such as `restarting S3 and turning on PreVote`. */
-export const formatRepairs = (repairs: readonly Repair[]): string => formatList(repairs.map(formatRepair))
+export function formatRepairs(repairs: readonly Repair[]): string {
+  // `formatList` is for nouns. Chinese joins actions with other words, which also keeps them apart from a list of servers.
+  const others = repairs.map(formatRepair)
+  const lastAction = others.pop() ?? ''
+  return others.length === 0
+    ? lastAction
+    : t('{actions} and {lastAction}', { actions: joinPhrases(...others), lastAction })
+}
 
 function formatRepair(repair: Repair): string {
   switch (repair.kind) {

@@ -3,6 +3,7 @@ import { activeCatalog, t } from './translate.ts'
 const listFormats = new Map<string, Intl.ListFormat>()
 /** A boundary between a Chinese character and a Latin letter or digit. */
 const SCRIPT_BOUNDARY = /(?<=\p{Script=Han})(?=[A-Za-z\d])|(?<=[A-Za-z\d])(?=\p{Script=Han})/gu
+const SPACE_WITHIN_CHINESE = /(?<=\p{Script=Han}”?) (?=“?\p{Script=Han})/gu
 /** Full-width punctuation includes its own space. Closing `**` markup may follow it. */
 const FULL_WIDTH_ENDING = /[。！？；：）](?:\*\*)?$/
 
@@ -19,6 +20,12 @@ export function formatList(items: readonly string[], type: Intl.ListFormatType =
   const list = format.format(items)
   return locale.startsWith('zh') ? list.replace(SCRIPT_BOUNDARY, ' ') : list
 }
+
+/**
+ * Removes the spaces between Chinese characters. A translation puts spaces around a placeholder for a value such as `x←1`,
+ * but the same placeholder can also hold Chinese words.
+ */
+export const removeSpacesWithinChinese = (text: string): string => text.replace(SPACE_WITHIN_CHINESE, '')
 
 /** Joins whole sentences into a paragraph, with the spacing that their punctuation needs. Skips empty ones. */
 export const joinSentences = (...sentences: readonly string[]): string =>

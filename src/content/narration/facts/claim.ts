@@ -4,7 +4,7 @@
 import type { QuorumCount } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
-import { formatList } from '#core/i18n/join.ts'
+import { formatList, removeSpacesWithinChinese } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientCommand, CommandResult } from '#core/raft/model/commands.ts'
 import { formatCommandResult } from '#core/raft/model/format-command.ts'
@@ -87,7 +87,10 @@ export function formatClaimParts({ message, values }: Claim): SentencePart[] {
     name,
     formats[name]?.(value as never) ?? value,
   ])
-  return tSentence(message, Object.fromEntries(printed))
+  return tSentence(message, Object.fromEntries(printed)).map((part) => ({
+    ...part,
+    text: removeSpacesWithinChinese(part.text),
+  }))
 }
 
 /** Translates a claim to text without emphasis. */
