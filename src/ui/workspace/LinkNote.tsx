@@ -7,6 +7,7 @@ import {
   showLinkIntroduction,
 } from '#services/sharing/link-introduction.ts'
 import { Button } from '../components/Button.tsx'
+import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './link-note.css'
 
@@ -15,6 +16,7 @@ export function LinkNote({ hasButtons = true }: { readonly hasButtons?: boolean 
   const run = useRun()
   const introduction = useStore(getLinkIntroductionStore(run), (state) => state.introduction)
   const isEdited = useRunState(({ undoable }) => undoable.length > 0)
+  const canScroll = useIsSmallScreen()
   if (introduction === null) return null
   const { title, note, leadIn } = introduction
   return (
@@ -22,7 +24,7 @@ export function LinkNote({ hasButtons = true }: { readonly hasButtons?: boolean 
       <span className="link-note-icon" title={t('Note from the sender')}>
         <MessageSquareText aria-hidden="true" />
       </span>
-      <p dir="auto">
+      <p dir="auto" tabIndex={canScroll ? 0 : undefined}>
         <b>{title}</b> <span>{note}</span>
       </p>
       {hasButtons && leadIn !== null && (

@@ -23,6 +23,7 @@ import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from '../cluster/playback/step-commands.ts'
+import { useSubjectPane } from '../cluster/scene/use-subject-pane.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -32,6 +33,7 @@ import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
 import type { SidePanelTabs } from './SidePanel.tsx'
 import { SIDE_PANE_SIZE, type WorkbenchParts } from './workbench-parts.ts'
 import '../cluster/panels/panels.css'
+import './stacked-panes.css'
 import './workbench.css'
 
 interface Props {
@@ -188,7 +190,7 @@ function PictureLayout({ parts }: { parts: WorkbenchParts }) {
 /** What a small screen shows without scrolling. */
 function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
   return (
-    <div className="workbench-first-screen">
+    <div className="workbench-first-screen" data-subject-pane={useSubjectPane() ?? 'ring'}>
       {parts.ring}
       {parts.logs}
       {parts.actions}

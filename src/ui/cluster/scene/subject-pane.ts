@@ -1,0 +1,78 @@
+// A small screen cannot show both the ring and the logs at full size. This file decides which of them gets the room.
+
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
+import {
+  ELECTION_TOPICS,
+  isUserCommandMilestone,
+  type KeyEventTopic,
+} from '#engine/client/schedule/key-event-topics.ts'
+import type { PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
+import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
+import { isRepairStage } from '#engine/client/schedule/stages.ts'
+
+/** One of the two pictures of a cluster. */
+export type PicturePane = 'ring' | 'logs'
+
+/** How many routine captions in a row must be about a pane before it gets the room. */
+const ROUTINE_STREAK = 3
+
+const REPAIR_TOPICS: readonly KeyEventTopic[] = ['appendRefused', 'catchUp', 'snapshotInstalled']
+const COMMAND_TOPICS: readonly KeyEventTopic[] = ['append', 'commit', 'commitHeld']
+const LOG_CHANGES: readonly FactKind[] = ['EntriesErased', 'LogEdited', 'LogTailLost', 'StorageLost']
+const NETWORK_CHANGES: readonly FactKind[] = [
+  'Partitioned',
+  'Isolated',
+  'Healed',
+  'LinkCut',
+  'LinkRestored',
+  'SiteDisconnected',
+  'SiteReconnected',
+]
+
+/**
+ * Returns the pane that a run is about at a position: the logs from a command or a repair on, and the ring from
+ * an election or a change of the network on. Background load and repeated elections can alternate with anything, so they
+ * count only once they have had several captions in a row.
+ * @param since Ignores what happened before this simulated time, in µs.
+ * @returns `null` if nothing has called for either pane yet.
+ */
+export function findSubjectPane(
+  schedule: PlaybackSchedule,
+  position: PlaybackPosition,
+  since = 0,
+): PicturePane | null {
+  let streakPane: PicturePane | null = null
+  let streak = 0
+  for (let i = schedule.countGroupsUpTo(position) - 1; i >= 0; i--) {
+    const group = schedule.keyEventGroups[i] as KeyEventGroup
+    if (group.at < since) break
+    const need = findNeededPane(group)
+    if (need === null) continue
+    streak = need.pane === streakPane ? streak + 1 : 1
+    streakPane = need.pane
+    if (!need.isRoutine || streak === ROUTINE_STREAK) return need.pane
+  }
+  return null
+}
+
+/** Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply. */
+function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: boolean } | null {
+  const { topic, kind, stage } = group
+  // Only the group's first event counts, because the others depend on how far the run has been simulated.
+  const startsWith = (matches: (fact: Fact) => boolean) =>
+    group.facts.some(({ event, fact }) => event === group.event && matches(fact))
+  if (NETWORK_CHANGES.includes(kind) || startsWith(changesLeadership)) return { pane: 'ring' }
+  if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
+  const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
+  if (isRepair || startsWith((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
+  if (stage !== undefined || COMMAND_TOPICS.includes(topic))
+    return { pane: 'logs', isRoutine: !startsWith(isUserCommandMilestone) }
+  return null
+}
+
+/** Whether a leader crashes, a server starts its first election, or one wins. */
+const changesLeadership = (fact: Fact): boolean =>
+  (fact.kind === 'ServerCrashed' && fact.wasLeader) ||
+  (fact.kind === 'BecameCandidate' && !fact.again) ||
+  fact.kind === 'BecameLeader'
