@@ -1,10 +1,13 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
 import {
   actionBar,
   chooseAction,
   dialogByTitle,
+  expectPaused,
   HEADER_DIALOGS,
   jumpTo,
   libraryScenarioWithoutSteps,
@@ -17,6 +20,7 @@ import {
   playbackControls,
   playheadSlider,
   press,
+  ringPane,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -128,6 +132,43 @@ test.describe('on a small phone', () => {
       await expect(dialogByTitle(page, title)).toBeHidden()
     }
   })
+})
+
+test('on a phone, a repair takes room from the ring, and the controls stay in view below a long note', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const note = 'Watch the logs. '.repeat(17)
+  await openApp(page, await encodeScenarioLink(createDeposedLeaderRun(), null, { title: 'A repair', note }))
+  const measure = () =>
+    Promise.all([ringPane(page), logGrid(page), actionBar(page)].map((part) => part.boundingBox()))
+  const [ring, logs, actions] = await measure()
+  expect(ring?.height).toBeGreaterThan(logs?.height ?? Infinity)
+  while (!(await page.locator('.live-caption').textContent())?.includes('nextIndex')) {
+    await press(page, 'ArrowRight')
+    await expectPaused(page)
+  }
+  const [ringInRepair, logsInRepair, actionsInRepair] = await measure()
+  expect(logsInRepair?.height).toBeGreaterThan(ringInRepair?.height ?? Infinity)
+  expect(actionsInRepair?.y).toBeCloseTo(actions?.y ?? 0, 0)
+  await expect(playbackControls(page)).toBeInViewport({ ratio: 0.95 })
+  await openDebugger(page)
+  await expect(page.locator('.transport-clock small')).toBeInViewport({ ratio: 1 })
+})
+
+test('at 400% zoom, a lesson’s picture keeps its height, and the page scrolls to the text', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 256 })
+  for (const fragment of ['#/learn/two-leaders/3', '#/scenario/leader-crash']) {
+    await openApp(page, fragment)
+    expect((await page.locator('.step-picture').boundingBox())?.height).toBeGreaterThan(240)
+    for (const part of [page.locator('.step-text'), page.locator('.step-nav .primary')]) {
+      await part.scrollIntoViewIfNeeded()
+      await expect(part).toBeInViewport({ ratio: 0.95 })
+    }
+  }
 })
 
 /** Describes every ring element that is clipped or overlaps a server's disc or label. */

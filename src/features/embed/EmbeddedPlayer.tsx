@@ -28,11 +28,13 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { GoalBar } from '#ui/lesson/goal/GoalBar.tsx'
 import { listGoalMenuItems } from '#ui/lesson/goal/goal-actions.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
+import { useStepPane } from '#ui/lesson/layout/use-step-pane.ts'
 import { StepNavigation } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { StepContent } from '#ui/lesson/step/StepContent.tsx'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
+import '#ui/workspace/stacked-panes.css'
 
 interface Props {
   readonly content: EmbedContent
@@ -50,6 +52,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const step = useCurrentStep()
   const hasCluster = step?.scene !== null
   const layout = useLayout(hasCluster, options)
+  const subjectPane = useStepPane()
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null)
     return (
@@ -62,7 +65,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   return (
     <div className="embed-page">
       <LinkNote hasButtons={options.hasControls} />
-      <main className={`embed ${layout}`}>
+      <main className={`embed ${layout}`} data-subject-pane={subjectPane}>
         {step?.scene === null ? (
           <SlideWithoutCluster step={step} />
         ) : layout === 'with-decision' ? (

@@ -1,7 +1,10 @@
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { isTextStep } from '#content/lessons/lesson.ts'
+import { useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep } from '../../hooks/use-lesson-state.ts'
 import { StepPicture, usePictureSubject } from './StepPicture.tsx'
+import { useStepPane } from './use-step-pane.ts'
+import '../../workspace/stacked-panes.css'
 import './lesson-layout.css'
 
 interface Props {
@@ -19,10 +22,13 @@ interface Props {
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {
   const step = useCurrentStep()
+  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   return (
     <div
       className="lesson-layout"
       data-subject={usePictureSubject()}
+      data-subject-pane={useStepPane()}
+      style={{ '--servers': servers } as CSSProperties}
       data-question={step?.question != null || undefined}
       data-text={(step !== undefined && isTextStep(step)) || undefined}
     >
