@@ -13,8 +13,9 @@ import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { showSelectionDetails } from '../panels/show-panel.ts'
+import { formatFlight, formatLinkName } from '../selectors/target-names.ts'
 import { MessageActions } from './MessageActions.tsx'
-import { formatFlight, formatLinkName, listFeatureMessageActions, listLinkActions } from './target-actions.ts'
+import { listFeatureMessageActions, listLinkActions } from './target-actions.ts'
 
 interface Props {
   /** The toolbar's accessible name. */

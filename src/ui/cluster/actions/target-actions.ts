@@ -1,10 +1,9 @@
 // What the user can do to the things in the picture. The action bar and the context menu both read these tables.
 
-import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
+import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -13,6 +12,7 @@ import { addIntervention, addInterventions } from '#services/actions/edit.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
+import { findFlight } from '../selectors/messages.ts'
 import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 
@@ -111,9 +111,6 @@ export function listFeatureMessageActions(run: Run, frame: Frame, flight: InFlig
     .map((action) => ({ ...action, disabledReason: whyCannotActOnMessage(frame, flight.name) }))
 }
 
-const findFlight = (frame: Frame, message: MessageId): InFlightMessage | undefined =>
-  frame.inFlightMessages.find(({ name }) => isSameMessageId(name, message))
-
 const whyCannotActOnMessage = (frame: Frame, message: MessageId): string | null =>
   findFlight(frame, message) === undefined ? t('The message is not in flight.') : whyCannotAct(frame)
 
@@ -145,19 +142,3 @@ export const toActionItem = ({ label, disabledReason, onSelect }: Action): MenuI
   disabled: disabledReason !== null,
   onSelect,
 })
-
-/** Names a target, such as "S1". A message that is not in flight in `frame` is just "Message". */
-export function formatTarget(frame: Frame, target: PictureTarget): string {
-  if (target.kind === 'server') return formatNodeName(target.server)
-  if (target.kind === 'link') return formatLinkName(target.link)
-  const flight = findFlight(frame, target.message)
-  return flight === undefined ? t('Message') : formatFlight(flight)
-}
-
-/** Names a link, such as "Link between S1 and S2". */
-export const formatLinkName = ([a, b]: ServerPair): string =>
-  t('Link between {a} and {b}', { a: formatNodeName(a), b: formatNodeName(b) })
-
-/** Names a message, such as "S1 → S2 RequestVote". */
-export const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
-  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`

@@ -5,7 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool, RunState } from '#engine/client/run/state.ts'
 import { findSelectedTarget, toPartitionGroups } from '#services/selection/selection.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { formatTarget } from '../actions/target-actions.ts'
+import { formatTarget } from '../selectors/target-names.ts'
 
 /**
  * An ARIA live region that announces the selection and the active tool, which shortcuts change without moving the focus.

@@ -45,3 +45,7 @@ export const listUndelivered = ({ inFlightMessages, servers }: Frame): InFlightM
   ...inFlightMessages,
   ...servers.flatMap(({ waiting }) => waiting),
 ]
+
+/** Returns a message if it is in flight in a frame. */
+export const findFlight = (frame: Frame, message: MessageId): InFlightMessage | undefined =>
+  frame.inFlightMessages.find(({ name }) => isSameMessageId(name, message))

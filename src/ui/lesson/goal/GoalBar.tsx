@@ -14,13 +14,9 @@ import { setSelection, toggleRingTool } from '#services/selection/selection.ts'
 import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
 import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
 import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
-import {
-  type Action,
-  formatFlight,
-  formatLinkName,
-  toActionItem,
-} from '../../cluster/actions/target-actions.ts'
+import { type Action, toActionItem } from '../../cluster/actions/target-actions.ts'
 import { isMessageSelected } from '../../cluster/selectors/messages.ts'
+import { formatFlight, formatLinkName } from '../../cluster/selectors/target-names.ts'
 import { Button } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '../../components/menu/menu-item.ts'

@@ -24,8 +24,8 @@ import {
   setSelection,
 } from '#services/selection/selection.ts'
 import { useRun } from '../../../hooks/run-context.ts'
-import { formatLinkName } from '../../actions/target-actions.ts'
 import type { Point } from '../../scene/geometry.ts'
+import { formatLinkName } from '../../selectors/target-names.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'

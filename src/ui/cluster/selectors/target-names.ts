@@ -1,0 +1,24 @@
+import { formatMessageTitle } from '#content/narration/messages.ts'
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { ServerPair } from '#engine/client/run/state.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { PictureTarget } from '#services/selection/selection.ts'
+import { findFlight } from './messages.ts'
+
+/** Names a target, such as "S1". A message that is not in flight in `frame` is just "Message". */
+export function formatTarget(frame: Frame, target: PictureTarget): string {
+  if (target.kind === 'server') return formatNodeName(target.server)
+  if (target.kind === 'link') return formatLinkName(target.link)
+  const flight = findFlight(frame, target.message)
+  return flight === undefined ? t('Message') : formatFlight(flight)
+}
+
+/** Names a link, such as "Link between S1 and S2". */
+export const formatLinkName = ([a, b]: ServerPair): string =>
+  t('Link between {a} and {b}', { a: formatNodeName(a), b: formatNodeName(b) })
+
+/** Names a message, such as "S1 → S2 RequestVote". */
+export const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
+  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
