@@ -222,3 +222,13 @@ function listCrampedLabels(buttons: Element[]): (string | null)[] {
     return fits ? [] : [button.textContent]
   })
 }
+
+test('a resting pointer leaves no mark on an entry', async ({ page }) => {
+  await presentLesson(page, 'raft-in-45-minutes', 28)
+  const entry = page.locator('.slide .logs-cell').first()
+  await entry.hover()
+  await expect(entry.locator('.entry-face')).toHaveCSS('stroke-width', '3px')
+  // Any key makes the pointer idle at once.
+  await page.keyboard.press('Shift')
+  await expect(entry.locator('.entry-face')).toHaveCSS('stroke-width', '1.5px')
+})
