@@ -35,6 +35,15 @@ test('logs that show only their terms narrow further before they scroll', () => 
   expect(columns).toMatchObject({ first: 1, maxOffset: 0, hasLabels: false })
 })
 
+test('logs that are wanted whole give up their commands instead of scrolling', () => {
+  const pane = { width: 520, height: 640, plannedLength: 23 }
+  expect(buildLastScene(12, pane).columns.first).toBeGreaterThan(1)
+  expect(buildLastScene(12, { ...pane, prefersWholeLogs: true }).columns).toMatchObject({
+    first: 1,
+    last: 12,
+  })
+})
+
 test('a slide with eight entries keeps their commands on a phone', () => {
   const options = { width: 390, height: 340, initialLength: 8, plannedLength: 8, omitted: ['ring'] } as const
   expect(buildLastScene(8, options).columns).toMatchObject({ first: 1, last: 8, hasLabels: true })

@@ -13,7 +13,7 @@ import { EASE_MS, type SceneTiming } from './timing.ts'
 /** The distance between columns, in ems: at most, and at least for commands and for terms alone. */
 const PITCH_EM = { max: 6, maxOnSlide: 4.6, commands: 3.8, terms: 1.75, roomyTerms: 2.4 } as const
 /** The least distance between columns whose rows are so low that a command is beside its term, in ems of small text. */
-const ONE_LINE_PITCH_EM = 4.3
+export const ONE_LINE_PITCH_EM = 4.3
 /** Commands shrink to small text, as far as it takes to show this many columns. */
 const WANTED_CAPACITY = 12
 /** Cells that are narrower than this, in ems, show only their term. */
@@ -89,7 +89,10 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
   const panes = divideWidth(inputs, planned ?? Infinity)
   const width = panes.right - panes.left
-  const { capacity, labelSize } = chooseCapacity(inputs, width, planned)
+  const { capacity: usualCapacity, labelSize } = chooseCapacity(inputs, width, planned)
+  const capacity = options.prefersWholeLogs
+    ? clamp(longest, usualCapacity, countColumns(width, PITCH_EM.terms * fontSize))
+    : usualCapacity
   // Without a plan, empty columns at the end leave room for the next entries, until the entries need them.
   const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
   const visible = Math.min(

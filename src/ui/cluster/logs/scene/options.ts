@@ -34,6 +34,8 @@ export interface LogsSceneOptions {
   readonly initialLength?: number
   /** How long the logs will get, if that is known, as in a lesson. The picture is then sized for that many entries. */
   readonly plannedLength?: number | undefined
+  /** Whether logs that outgrow the pane give up their commands before they scroll. */
+  readonly prefersWholeLogs?: boolean
   /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
   readonly scrollOffset?: number | null
   /** What to say while all logs are empty and there is a leader, or the run has ended. */
@@ -65,9 +67,14 @@ export interface LogsComparison {
 }
 
 /** Returns the options that follow from a run itself, and so are the same wherever its logs are drawn. */
-export function getRunLogsOptions(run: Run): Pick<LogsSceneOptions, 'initialLength' | 'hasStateMachines'> {
+export function getRunLogsOptions(
+  run: Run,
+): Pick<LogsSceneOptions, 'initialLength' | 'hasStateMachines' | 'prefersWholeLogs'> {
+  const { scenario } = run.state.getState()
   return {
-    initialLength: measureInitialLength(run.state.getState().scenario),
+    initialLength: measureInitialLength(scenario),
+    // A scenario's own steps explain how its logs came about, and argue from their terms.
+    prefersWholeLogs: scenario.steps.length > 0,
     hasStateMachines: !run.isRecorded,
   }
 }
