@@ -2,8 +2,10 @@ import { cleanup, render, screen, within } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
+import { highlightEntry } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { toSubject } from '../scene/subject.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
 import type { LogsSceneOptions } from './scene/options.ts'
 import { buildRunScene, libraryRun } from './testing/logs-runs.ts'
@@ -41,6 +43,14 @@ test('a row names its server, its entries and its state machine', () => {
 test('only the entries that differ from the other run are marked', () => {
   const container = draw({ comparison: { differences: [{ server: 1, index: 2 }], longest: 2 } })
   expect([...container.querySelectorAll('.different')]).toEqual([cellsOf('S1')[1]])
+})
+
+test('highlighted neighbors share one outline', () => {
+  const subject = toSubject([...highlightEntry(1, 1), ...highlightEntry(2, 1)])
+  const outlines = draw({ subject }).querySelectorAll('.logs-outline')
+  const { pitch, cellWidth } = buildRunScene(run, moment).columns
+  expect(outlines).toHaveLength(1)
+  expect(Number(outlines[0]?.getAttribute('width'))).toBeGreaterThan(pitch + cellWidth)
 })
 
 test('selecting the leader marks its nextIndex and matchIndex for each follower', () => {

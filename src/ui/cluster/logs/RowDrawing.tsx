@@ -40,6 +40,7 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
       aria-rowindex={server.id + 1}
       aria-label={formatServerName(server.id)}
       className={`logs-row ${server.state}`}
+      data-textless={!row.hasText || undefined}
       opacity={opacityAttribute(opacity)}
     >
       <RowName {...props} />
@@ -51,12 +52,14 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
         />
       )}
       <g transform={shiftBack(scrollShift)}>
-        {cells.map((cell) => (
+        {cells.map((cell, i) => (
           <CellDrawing
             key={cell.entry.index}
             {...shared}
             cell={shiftRight(cell, scrollShift)}
             isActive={activeIndex === cell.entry.index}
+            outlineWidth={activeIndex === null ? measureOutline(cells, i) : cell.box.width}
+            maxOutlineGap={cell.outline === 'highlighted' ? row.maxOutlineGap : undefined}
           />
         ))}
       </g>
@@ -75,6 +78,20 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
     </g>
   )
 }, dequal)
+
+/**
+ * Returns the width that the outline of the cell at a position spans. Highlighted neighbors share one outline, which
+ * the first of them draws, so the others get `null`.
+ */
+function measureOutline(cells: readonly LogCell[], position: number): number | null {
+  const { box } = cells[position] as LogCell
+  const isJoined = (i: number) => cells[i]?.outline === 'highlighted' && cells[i].box.y === box.y
+  if (!isJoined(position)) return box.width
+  if (isJoined(position - 1)) return null
+  let last = position
+  while (isJoined(last + 1)) last++
+  return (cells[last] as LogCell).box.x - box.x + box.width
+}
 
 /** A word under a server's name that says why it may not count. */
 function findTag({ server, membership }: LogRow): string | null {
@@ -170,8 +187,13 @@ function cellAttributes(
   }
 }
 
-const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
-  const { server, cell, minFontSize, isActive } = props
+interface EntryCellProps extends CellProps<LogCell> {
+  readonly outlineWidth: number | null
+  readonly maxOutlineGap: number | undefined
+}
+
+const CellDrawing = memo(function CellDrawing(props: EntryCellProps) {
+  const { server, cell, minFontSize, isActive, outlineWidth, maxOutlineGap } = props
   const { entry, box, look, previous } = cell
   const description = describeCell(server, cell)
   const label = formatEntryLabel(entry.command, cell.hasLabel)
@@ -202,7 +224,14 @@ const CellDrawing = memo(function CellDrawing(props: CellProps<LogCell>) {
           rx={3}
         />
       )}
-      <Outline box={box} outline={cell.outline} isActive={isActive} />
+      {outlineWidth !== null && (
+        <Outline
+          box={{ ...box, width: outlineWidth }}
+          outline={cell.outline}
+          isActive={isActive}
+          maxGap={maxOutlineGap}
+        />
+      )}
     </g>
   )
 }, dequal)
@@ -228,11 +257,18 @@ function SnapshotDrawing(props: CellProps<SnapshotCell>) {
   )
 }
 
+interface OutlineProps {
+  readonly box: Box
+  readonly outline: CellOutline
+  readonly isActive: boolean
+  readonly maxGap?: number | undefined
+}
+
 /** Draws the frame around a cell whose top left corner is at the origin. The class of the cell colors it. */
-export function Outline({ box, outline, isActive }: { box: Box; outline: CellOutline; isActive: boolean }) {
+export function Outline({ box, outline, isActive, maxGap = Infinity }: OutlineProps) {
   if (outline === null && !isActive) return null
   // The gap sets it off from a solid cell, and leaves a dotted border visible.
-  const gap = clamp(0.09 * Math.min(box.width, box.height), 2.5, 4.5)
+  const gap = Math.min(maxGap, clamp(0.09 * Math.min(box.width, box.height), 2.5, 4.5))
   const rx = Math.min(7, 0.2 * box.height) + gap
   return <rect className="logs-outline" {...inflate({ ...box, x: 0, y: 0 }, gap)} rx={rx} />
 }

@@ -43,7 +43,8 @@ interface Props extends Size {
 const CORNER_RADIUS = { ofHeight: 0.2, maxPx: 7 } as const
 /** The size of a `possible` entry's solid corner, as a share of its shorter side. */
 const SOLID_CORNER_SHARE = 0.45
-const STRIKE_INSET_PX = 3
+/** The strike through a low entry is thin, so that the text under it can be read. */
+const STRIKE = { insetPx: 3, maxWidthPx: 2, widthOfHeight: 0.07 } as const
 
 /** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
@@ -55,16 +56,26 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
       {look !== 'committed' && <rect className="entry-base" width={width} height={height} rx={rx} />}
       <rect className="entry-face" width={width} height={height} rx={rx} />
       {look === 'possible' && (
-        <path className="entry-corner" d={cornerPath(SOLID_CORNER_SHARE * Math.min(width, height), rx)} />
+        <path
+          className="entry-corner"
+          d={cornerPath(width, SOLID_CORNER_SHARE * Math.min(width, height), rx)}
+        />
       )}
-      {look === 'erased' && <path className="entry-strike" d={strikePath(props, STRIKE_INSET_PX)} />}
+      {look === 'erased' && (
+        <path
+          className="entry-strike"
+          d={strikePath(props, STRIKE.insetPx)}
+          strokeWidth={Math.min(STRIKE.maxWidthPx, STRIKE.widthOfHeight * height)}
+        />
+      )}
       <EntryText {...props} />
     </g>
   )
 })
 
-const cornerPath = (size: number, radius: number) =>
-  `M0 ${size}V${radius}A${radius} ${radius} 0 0 1 ${radius} 0H${size}z`
+/** The solid corner is the top right one, because the term can be in the top left. */
+const cornerPath = (width: number, size: number, radius: number) =>
+  `M${width} ${size}V${radius}a${radius} ${radius} 0 0 0 ${-radius} ${-radius}H${width - size}z`
 
 const strikePath = ({ width, height }: Size, inset: number) =>
   `M${inset} ${height - inset}L${width - inset} ${inset}`

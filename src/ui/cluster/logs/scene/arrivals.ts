@@ -27,6 +27,10 @@ const ARRIVALS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
 export const findLastArrival = ({ steps }: Repair): FactRecord | undefined =>
   steps.findLast(({ fact }) => ARRIVALS.has(fact.kind))
 
+/** Whether an arrival made the follower erase entries. */
+export const hasErased = ({ steps }: Repair, arrival: FactRecord): boolean =>
+  steps.some(({ event, fact }) => event === arrival.event && fact.kind === 'EntriesErased')
+
 /** Returns the check that an arrival led to, or `null` if it compared no entries. */
 export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
   const termAt = (id: number, index: number) => {

@@ -5,7 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { rightOf } from '../../scene/geometry.ts'
-import { type Check, findLastArrival, readCheck } from './arrivals.ts'
+import { type Check, findLastArrival, hasErased, readCheck } from './arrivals.ts'
 import { isInView } from './columns.ts'
 import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import { measureLastStep, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
@@ -21,20 +21,25 @@ import { anchorsBeside, expectedShape, labelShape, rectShape, type Shape } from 
 import type { Phase } from './timing.ts'
 
 /**
- * The parts of the arrival's transition in which the outcome appears, the request's unused entries fade, and a verdict
- * appears that had to wait for their place.
+ * The parts of the arrival's transition in which the outcome appears, the request's unused entries fade, a verdict
+ * appears that had to wait for their place, and the probe gives way to an erasure.
  */
-const PHASES = { outcome: [0, 0.2], fade: [0.3, 0.75], lateVerdict: [0.75, 1] } as const satisfies Record<
-  string,
-  Phase
->
+const PHASES = {
+  outcome: [0, 0.2],
+  fade: [0.3, 0.75],
+  lateVerdict: [0.75, 1],
+  giveWay: [0.1, 0.5],
+} as const satisfies Record<string, Phase>
 
 /** A consistency check, and the shapes that show it. */
 export interface ConsistencyCheck extends Check {
   readonly shapes: readonly Shape[]
 }
 
-/** Builds the last consistency check of the followed repair. It stays until the next request leaves. */
+/**
+ * Builds the last consistency check of the followed repair. It stays until the next request leaves. If the request
+ * erased entries, those are the subject, so the check gets no verdict and its probe fades at once.
+ */
 export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | null {
   const { timing, repairs } = layout
   const [repair] = repairs
@@ -44,7 +49,9 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   if (check === null) return null
   const [next] = repair.requests
   const approach = next === undefined ? 0 : measureRequest(timing, next).length
-  const opacity = repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS)
+  const remaining = hasErased(repair, record) ? 1 - timing.transitionOf(record, PHASES.giveWay) : 1
+  const opacity =
+    remaining * repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS)
   if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [
     ...buildFadingEntries(layout, repair, record),
@@ -74,7 +81,7 @@ function buildCheck(
 ): Shape[] {
   const { index, leaderTerm, followerTerm, matches } = check
   const lane = laneOf(layout, repair)
-  const opacity = fade * layout.timing.transitionOf(record, PHASES.outcome)
+  const opacity = hasErased(repair, record) ? 0 : fade * layout.timing.transitionOf(record, PHASES.outcome)
   const probe = cellBox(layout, lane, index)
   const shapes = [
     buildGuide(layout, repair, { index, length: 1, opacity: matches ? fade - opacity : fade }),

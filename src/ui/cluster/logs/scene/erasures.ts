@@ -20,8 +20,11 @@ export interface Erasure {
   readonly opacity: number
 }
 
-/** Lists each server's latest erasure, if it is still visible. */
-export function listErasures(timing: SceneTiming): Erasure[] {
+/**
+ * Lists each server's latest erasure, if it is still visible, oldest first.
+ * @param room How many fit into the picture. Beyond that, each new one takes the place of the oldest.
+ */
+export function listErasures(timing: SceneTiming, room: number): Erasure[] {
   const latest = new Map<number, Erasure>()
   for (const record of timing.facts) {
     const { fact } = record
@@ -36,9 +39,16 @@ export function listErasures(timing: SceneTiming): Erasure[] {
     const { server, entries } = removal
     const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
     const opacity = measureOpacity(timing, record, removal) * timing.untilNextCaption(record)
+    latest.delete(server)
     latest.set(server, { server, leader, entries, record, opacity })
   }
-  return [...latest.values()].filter(({ opacity }) => opacity > 0)
+  return [...latest.values()]
+    .map((erasure, i, all) => {
+      const successor = all[i + room]
+      const replaced = successor === undefined ? 0 : timing.transitionOf(successor.record)
+      return { ...erasure, opacity: erasure.opacity * (1 - replaced) }
+    })
+    .filter(({ opacity }) => opacity > 0)
 }
 
 /** Returns the entries that a fact removes from the end of a log, with the index of the first, or `null` if it removes none. */
@@ -74,5 +84,5 @@ function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): 
 const needsRoom = ({ fact }: FactRecord): boolean =>
   fact.kind === 'EntriesErased' || (fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm')
 
-/** The part of a transition in which new entries push the old ones out. The match is shown before it. */
+/** The part of a transition in which new entries push the old ones out. */
 export const PUSH_PHASE: Phase = [0.3, 1]

@@ -1,29 +1,26 @@
 // A gutter is the space that opens beside a row, for a repair's request or for the entries that left the log.
 
+import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { findLastArrival, readCheck } from './arrivals.ts'
-import { type Erasure, leavesUpward } from './erasures.ts'
+import { findLastArrival, hasErased, readCheck } from './arrivals.ts'
+import { type Erasure, leavesUpward, PUSH_PHASE } from './erasures.ts'
 import { easeInRequest, listDroppedRepairs, type Repair } from './repairs.ts'
-import type { Phase, SceneTiming } from './timing.ts'
+import type { SceneTiming } from './timing.ts'
 
 /** The gutters that one row needs. */
 export interface Gutters {
-  /** Their heights, in row heights. */
-  readonly above: number
-  readonly below: number
+  readonly above: readonly Gutter[]
+  readonly below: readonly Gutter[]
   /** How much the row is set apart together with them, from 0 to 1. */
   readonly emphasis: number
+  /** How much the row has a part in any gutter, as the follower or as the leader, from 0 to 1. */
+  readonly involvement: number
 }
 
-/** The height of a fully open gutter, in row heights, by what it holds. */
-const HEIGHTS = { request: 1.1, erased: 0.7, marker: 0.45 } as const
-/** If no request in a lane announced that entries will go, their gutter opens in this part of the transition. */
-const LOSS_PHASE: Phase = [0, 0.5]
-
-interface Gutter {
-  readonly server: number
+/** One gutter of a server's row. */
+export interface Gutter extends Pick<Erasure, 'server' | 'leader'> {
   readonly isAbove: boolean
-  readonly holds: keyof typeof HEIGHTS
+  readonly holds: 'request' | 'erased' | 'marker'
   /** How far it has opened, from 0 to 1. */
   readonly open: number
 }
@@ -40,50 +37,42 @@ export function measureGutters(
     ...repair,
     focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
   }))
-  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)])
-    gutters.push(
-      { server, isAbove: leader < server, holds: 'request', open: focus },
-      { server, isAbove: leader > server, holds: 'marker', open: focus },
-    )
-  // The gutter for erased entries opens with the lane of the request that will erase them.
-  for (const repair of repairs) {
-    const { server, requests, focus } = repair
-    if (frame.servers[server - 1]?.pendingTruncationIndex == null) continue
-    for (const flight of requests)
-      gutters.push({
-        server,
-        isAbove: leavesUpward(repair),
-        holds: 'erased',
-        open: Math.min(focus, easeInRequest(timing, flight)),
-      })
+  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)]) {
+    gutters.push({ server, leader, isAbove: leader < server, holds: 'request', open: focus })
+    // Only a lesson's step labels the nextIndex of its repair.
+    if (timing.subject.isExclusive)
+      gutters.push({ server, leader, isAbove: leader > server, holds: 'marker', open: focus })
   }
   for (const erasure of erasures) {
-    const { server, record, opacity } = erasure
-    const lane = record.fact.kind === 'EntriesErased' ? lanes.find((one) => one.server === server) : undefined
-    const open = opacity * Math.max(lane?.focus ?? 0, timing.transitionOf(record, LOSS_PHASE))
-    gutters.push({ server, isAbove: leavesUpward(erasure), holds: 'erased', open })
+    // The gutter closes in the second half of the fade, once its entries are gone.
+    const open = Math.min(1, 2 * erasure.opacity) * timing.transitionOf(erasure.record, PUSH_PHASE)
+    gutters.push({ ...erasure, isAbove: leavesUpward(erasure), holds: 'erased', open })
   }
   return frame.servers.map(({ id }) => {
     const own = gutters.filter(({ server }) => server === id)
-    const measureSide = (side: boolean) =>
-      Math.max(
-        0,
-        ...own.filter(({ isAbove }) => isAbove === side).map(({ holds, open }) => HEIGHTS[holds] * open),
-      )
     return {
-      above: measureSide(true),
-      below: measureSide(false),
-      emphasis: Math.max(0, ...own.map(({ open }) => open)),
+      above: own.filter(({ isAbove }) => isAbove),
+      below: own.filter(({ isAbove }) => !isAbove),
+      emphasis: sumOpenings(own),
+      involvement: sumOpenings(gutters.filter(({ server, leader }) => server === id || leader === id)),
     }
   })
 }
 
+/** Adds up how far gutters with entries are open, to at most 1. It stays 1 while one closes as another opens. */
+const sumOpenings = (gutters: readonly Gutter[]): number =>
+  Math.min(
+    1,
+    sum(gutters, ({ holds, open }) => (holds === 'marker' ? 0 : open)),
+  )
+
 /** Returns 1 while a repair's lane holds a request, a check or chunks, and falls to 0 once it is empty. */
 function measureLaneUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
   const arrival = findLastArrival(repair)
-  if (frame.servers[repair.server - 1]?.incoming || (arrival && readCheck(frame, arrival))) return 1
-  return Math.max(
-    arrival === undefined ? 0 : timing.opacityOf(arrival, 0),
-    ...repair.requests.map((flight) => easeInRequest(timing, flight)),
-  )
+  if (frame.servers[repair.server - 1]?.incoming) return 1
+  const byRequests = Math.max(0, ...repair.requests.map((flight) => easeInRequest(timing, flight)))
+  if (arrival === undefined) return byRequests
+  // The lane hands its room to the entries that its request erases.
+  if (hasErased(repair, arrival)) return Math.max(byRequests, 1 - timing.transitionOf(arrival, PUSH_PHASE))
+  return readCheck(frame, arrival) ? 1 : Math.max(byRequests, timing.opacityOf(arrival, 0))
 }

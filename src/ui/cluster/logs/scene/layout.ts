@@ -11,28 +11,21 @@ import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band, Box } from '../../scene/geometry.ts'
-import { clamp } from '../../scene/geometry.ts'
+import { clamp, lerp } from '../../scene/geometry.ts'
 import {
   columnX,
   type LogColumns,
   layOutColumns,
   measurePlannedWidthEm,
   measureSlideWidthEm,
+  ONE_LINE_PITCH_EM,
 } from './columns.ts'
 import { type Erasure, listErasures } from './erasures.ts'
-import { type Gutters, measureGutters } from './gutters.ts'
+import { measureGutters } from './gutters.ts'
 import { hasNumbers, isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { listRepairs, type Repair } from './repairs.ts'
+import { countErasureRoom, MIN_GAP, type RowLayout, stackRows } from './row-heights.ts'
 import type { SceneTiming } from './timing.ts'
-
-/** Where one server's row is. */
-export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {
-  /** Grows from 0 to 1 while a new server's row appears. */
-  readonly scale: number
-  /** The space on each side of the row: its half of the gap to the next row, and any gutter. */
-  readonly above: Band
-  readonly below: Band
-}
 
 /** The layout of the logs and the state that it was derived from, which every part of the scene builds on. */
 export interface LogsLayout {
@@ -73,11 +66,9 @@ const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
 /** The title needs a pane with room for this many rows, so that it does not go when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
 /** On a slide: a row's least and greatest height in ems, the gap after it in row heights, and the greatest font size. */
-const SLIDE = { rowEm: 2.2, maxRowEm: 3.6, gap: 0.12, maxFontSize: { px: 28, ofMin: 1.6 } } as const
-/** The space between two cells of a column that are as close as they get: as a fraction of a row, and its limits. */
-const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
-/** What a cell needs besides its two lines of text, to write a command below its term. */
-const TWO_LINE_PADDING_PX = 11
+const SLIDE = { rowEm: 2.2, maxRowEm: 3.6, gap: MIN_GAP, maxFontSize: { px: 28, ofMin: 1.6 } } as const
+/** What a row needs besides its two lines of text, to write a command below its term: with ease, and at least. */
+const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
 /** The gaps between the rows, in row heights: each at most, and in total. Gutters take their space from them. */
 const GAPS = { each: 0.7, total: 2.2 } as const
 /** How much of the space beside a row a request fills. */
@@ -86,12 +77,7 @@ export const LANE_FILL = 0.72
 /** Lays out the logs. The result changes continuously with the moment. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
   const repairs = listRepairs(frame, timing, options.selected ?? null)
-  const erasures = listErasures(timing)
-  const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
-    ...gutters,
-    scale: measureRowScale(timing, i + 1),
-  }))
-  const rowCount = sum(rowNeeds, ({ scale }) => scale)
+  const rowCount = sum(frame.servers, ({ id }) => measureRowScale(timing, id))
   const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
   const [gapsInRows, maxRowEm] = isSlide(options)
     ? [SLIDE.gap * rowCount, SLIDE.maxRowEm]
@@ -106,13 +92,27 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const headingTop = top + lines.title * fontSize
   const rowsTop = headingTop + lines.heading * fontSize
   const tallyTop = top + height - lines.tally * fontSize
-  const twoLineHeight = 2 * minFontSize + TWO_LINE_PADDING_PX
-  const hasTwoLines = tallyTop - rowsTop >= rowCount * twoLineHeight
+  const area = { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }
+  const twoLineHeight = 2 * minFontSize + TWO_LINE_PADDING_PX.comfortable
+  const hasTwoLines = area.height >= rowCount * twoLineHeight
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
+  const hasTermAndCommand = columns.hasLabels && hasNumbers(options)
+  const oneLine = ROW_EM.oneLine * fontSize
+  const comfortable = clamp(area.height / rowCount, oneLine, hasTermAndCommand ? twoLineHeight : 2 * fontSize)
+  // As the columns narrow, a command no longer fits beside its term. The row's need grows over one em, so nothing jumps.
+  const narrowness =
+    hasTwoLines && hasTermAndCommand ? clamp(ONE_LINE_PITCH_EM + 1 - columns.pitch / minFontSize, 0, 1) : 0
   const rowHeights = {
-    min: ROW_EM.oneLine * fontSize,
-    readable: columns.hasLabels && hasNumbers(options) ? twoLineHeight : 2 * fontSize,
+    preferred: Math.max(comfortable, area.height / (rowCount + gapsInRows)),
+    comfortable,
+    withCommands: lerp(oneLine, 2 * minFontSize + TWO_LINE_PADDING_PX.min, narrowness),
+    oneLine,
   }
+  const erasures = listErasures(timing, countErasureRoom(area.height, rowCount, rowHeights))
+  const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
+    ...gutters,
+    scale: measureRowScale(timing, i + 1),
+  }))
   return {
     frame,
     timing,
@@ -123,12 +123,7 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     minFontSize,
     columns,
     markedLeader: findMarkedLeader(frame, options),
-    rows: stackRows(
-      rowNeeds,
-      { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) },
-      rowHeights,
-      gapsInRows,
-    ),
+    rows: stackRows(rowNeeds, area, rowHeights),
     titleY: lines.title > 0 ? (top + headingTop) / 2 : null,
     headingY: (headingTop + rowsTop) / 2,
     tallyY: lines.tally > 0 ? (tallyTop + top + height) / 2 : null,
@@ -206,38 +201,6 @@ const measureGaps = (rowCount: number): number => Math.min(GAPS.total, GAPS.each
 function measureRowScale(timing: SceneTiming, server: number): number {
   const added = timing.facts.findLast(({ fact }) => fact.kind === 'ServerAdded' && fact.server === server)
   return added === undefined ? 1 : timing.transitionOf(added)
-}
-
-/** Fills an area with rows. Gutters take their space from the gaps first, then from all rows alike, and at last shrink. */
-function stackRows(
-  rowNeeds: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
-  area: Band,
-  rowHeights: { readonly min: number; readonly readable: number },
-  gapsInRows: number,
-): RowLayout[] {
-  const rowCount = sum(rowNeeds, ({ scale }) => scale)
-  const guttersInRows = sum(rowNeeds, ({ scale, above, below }) => scale * (above + below))
-  const preferred = Math.max(rowHeights.readable, area.height / (rowCount + gapsInRows))
-  const smallest = Math.min(rowHeights.min, area.height / rowCount)
-  const rowHeight = clamp(area.height / (rowCount + guttersInRows), smallest, preferred)
-  const spareHeight = Math.max(0, area.height - rowCount * rowHeight)
-  const gutterUnit = guttersInRows === 0 ? 0 : Math.min(rowHeight, spareHeight / guttersInRows)
-  const padding = Math.min(
-    rowHeight,
-    clamp(ROW_PADDING.ratio * rowHeight, ROW_PADDING.minPx, ROW_PADDING.maxPx),
-  )
-  const gap = padding + (spareHeight - guttersInRows * gutterUnit) / rowCount
-  let y = area.y
-  const take = (height: number): Band => {
-    y += height
-    return { y: y - height, height }
-  }
-  return rowNeeds.map(({ emphasis, scale, ...sides }) => {
-    const above = take(scale * (gap / 2 + sides.above * gutterUnit))
-    const cells = take(scale * (rowHeight - padding))
-    const below = take(scale * (gap / 2 + sides.below * gutterUnit))
-    return { ...cells, emphasis, scale, above, below }
-  })
 }
 
 function findMarkedLeader({ servers }: Frame, { selected, hasIndexMarkers }: LogsSceneOptions) {

@@ -163,15 +163,13 @@ test('the two terms that conflict are compared before the entries go, and explai
   const read = ({ request, erasures }: LogsScene) => {
     const shapes = request?.shapes ?? erasures.find(({ server }) => server === 7)?.shapes ?? []
     const label = shapes.find((shape) => shape.kind === 'text' && ['warning', 'loss'].includes(shape.style))
-    const outline = shapes.find(
-      (shape) => shape.kind === 'rect' && ['conflict', 'mismatch'].includes(shape.style),
-    )
-    if (label?.kind !== 'text' || outline?.kind !== 'rect') return null
-    const inside = shapes.find((shape) => shape.kind === 'entry' && shape.index === 4)
-    return [label.text, inside?.kind === 'entry' && boxesOverlap(inside.box, outline.box)]
+    const outline = shapes.find((shape) => shape.kind === 'rect' && shape.style !== 'envelope')
+    const entry = shapes.find((shape) => shape.kind === 'entry' && shape.index === 4)
+    if (label?.kind !== 'text' || entry?.kind !== 'entry') return null
+    return { text: label.text, isOutlined: outline?.kind === 'rect' && boxesOverlap(entry.box, outline.box) }
   }
   expect(watchScenes(libraryRun('figure-7'), read, { width: 1400 }).slice(0, 2)).toEqual([
-    ['leader has term 4 here, not 2', true],
-    [expect.stringMatching(/term 4 (here, not|≠ term) 2\b.*erased/), true],
+    { text: 'leader has term 4 here, not 2', isOutlined: true },
+    { text: 'erased from S7: leader has term 4 at index 4, not 2', isOutlined: false },
   ])
 })

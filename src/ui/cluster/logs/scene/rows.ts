@@ -26,6 +26,11 @@ const PHASES = { appear: [0, 0.5], commit: [0, 0.5], lateCommit: [0.7, 1] } as c
 >
 /** The space between a name's button and the first entry, in CSS pixels. */
 const NAME_GAP_PX = 6
+/** In ems of small text: the least distance between rows whose names do not touch, and the width of an outline. */
+const MIN_TEXT_PITCH_EM = 0.95
+const OUTLINE_WIDTH_EM = 0.2
+/** Any closer, and the entries' own borders would cover the outline. */
+const MIN_OUTLINE_GAP_PX = 1
 
 /** Why an entry is outlined: the text points to it, the other run lacks it, or it is part of a violation. */
 export type CellOutline = 'highlighted' | 'different' | 'violation' | null
@@ -74,6 +79,10 @@ export interface LogRow {
   /** Set if the name stands in for a ring that is omitted: whether it tells the server's role, and its term. */
   readonly disc: { readonly hasRole: boolean; readonly hasTerm: boolean } | null
   readonly opacity: number
+  /** False if the row has given so much room to a repair that only the colors of its entries are drawn. */
+  readonly hasText: boolean
+  /** How far an outline can be from its entries without touching one in the next row, in CSS pixels. */
+  readonly maxOutlineGap: number
   readonly snapshot: SnapshotCell | null
   readonly cells: readonly LogCell[]
   /** The places of the entries that the log is too short to have, if they are highlighted or part of a violation. */
@@ -83,12 +92,12 @@ export interface LogRow {
 
 /** Builds the row of every server. */
 export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
-  const { frame, options, columns, timing } = layout
+  const { frame, options, columns, timing, minFontSize } = layout
   const leaders = listLeaders(frame.servers)
   const violators = frame.violation === null ? [] : serversInViolation(frame.violation)
   const lastFacts = timing.facts.filter(({ event }) => event === frame.eventCount - 1)
   return frame.servers.map((server) => {
-    const { y, height, scale } = rowOf(layout, server.id)
+    const { y, height, scale, pitch, above, below } = rowOf(layout, server.id)
     const changes = lastFacts.filter(({ fact }) => 'server' in fact && fact.server === server.id)
     return {
       server,
@@ -102,6 +111,11 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
         ? { hasRole: !omits(options, 'crown'), hasTerm: hasNumbers(options) }
         : null,
       opacity: scale,
+      hasText: pitch >= MIN_TEXT_PITCH_EM * minFontSize,
+      maxOutlineGap: Math.max(
+        MIN_OUTLINE_GAP_PX,
+        Math.min(above.height, below.height) - OUTLINE_WIDTH_EM * minFontSize,
+      ),
       snapshot: buildSnapshotCell(layout, server, changes),
       cells: server.entries
         .filter(({ index }) => isInView(columns, index))
@@ -176,7 +190,7 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
  * Returns where to draw what a fact adds to a log, and how opaque. What the followed repair brings slides from its lane
  * into the row. Anything else fades in where it belongs.
  */
-export function placeArrival(
+function placeArrival(
   layout: LogsLayout,
   server: number,
   record: FactRecord | undefined,
@@ -186,9 +200,13 @@ export function placeArrival(
   const row = rowOf(layout, server)
   if (record === undefined) return { band: row, opacity: 1 }
   const push = timing.transitionOf(record, PUSH_PHASE)
-  if (followed?.server === server && followed.steps.includes(record))
-    return { band: lerpBand(laneOf(layout, followed), row, push), opacity: 1 }
   const isReplacing = layout.erasures.some((erasure) => erasure.record.event === record.event)
+  if (followed?.server === server && followed.steps.includes(record)) {
+    const lane = laneOf(layout, followed)
+    // The lane closes behind entries that replace others, and they must not shrink with it.
+    const height = isReplacing && push < 1 ? Math.min(row.height, lane.height / (1 - push)) : lane.height
+    return { band: lerpBand({ y: lane.y + (lane.height - height) / 2, height }, row, push), opacity: 1 }
+  }
   return { band: row, opacity: isReplacing ? push : timing.transitionOf(record, PHASES.appear) }
 }
 

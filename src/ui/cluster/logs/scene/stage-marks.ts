@@ -7,11 +7,12 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { centerOf, clamp, lerp, rightOf } from '../../scene/geometry.ts'
+import { type Box, centerOf, clamp, lerp, rightOf } from '../../scene/geometry.ts'
 import type { LabelTone } from '../../scene/LabelGlyph.tsx'
 import { readCheck } from './arrivals.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { describeCheck } from './consistency-check.ts'
+import { describeErasure } from './erased-entries.ts'
 import { findRemoval } from './erasures.ts'
 import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
 import { outlineOf } from './requests.ts'
@@ -66,7 +67,7 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
     case 'EntriesErased':
       return {
         shapes: buildStruckEntries(layout, record, opacity),
-        texts: [t('conflicts with the leader: erased'), t('erased')],
+        texts: describeErasure(fact.server, record),
       }
     case 'EntriesAppended':
       if (kind === 'match') return buildCommonPrefix(layout, stage)
@@ -182,7 +183,7 @@ function placeWords(
   const { frame, columns, options, fontSize, tallyY } = layout
   const build = (text: string, anchor: Anchor) =>
     tone === undefined
-      ? textShape(text, anchor, { fontSize, style: 'strong', opacity })
+      ? textShape(text, anchor, { fontSize, style: kind === 'delete' ? 'loss' : 'strong', opacity })
       : labelShape(text, anchor, { fontSize, tone, opacity })
   const row = rowOf(layout, follower)
   const { lastIndex } = frame.servers[follower - 1] as ServerViewModel
@@ -190,14 +191,22 @@ function placeWords(
   const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastUsed), fontSize)
   // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
   const isRowFree = kind !== 'apply' && (lastIndex === 0 || lastIndex >= columns.first)
-  const inRow = (isRowFree ? texts : [])
-    .map((text) => build(text, afterEntries))
-    .filter(({ box }) => box.x >= columns.left && rightOf(box) <= (columns.machines?.x ?? options.width))
-    .filter(({ box }) => box.height <= row.height + row.above.height + row.below.height)
+  const fitsInRow = ({ box }: { box: Box }) =>
+    isRowFree &&
+    box.x >= columns.left &&
+    rightOf(box) <= (columns.machines?.x ?? options.width) &&
+    box.height <= row.height + row.above.height + row.below.height
+  const inRow = texts.map((text) => build(text, afterEntries)).filter(fitsInRow)
   const x = centerOf(cellBox(layout, row, index)).x
-  const named = texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
+  // The words for a deletion already name the server.
+  const named =
+    kind === 'delete'
+      ? texts
+      : texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
   const belowRows = (tallyY === null ? [] : named.map((text) => build(text, { x, y: tallyY })))
     .filter(({ box }) => box.width < options.width)
     .map((shape) => keepInside(shape, options))
-  return [...inRow, ...belowRows].slice(0, 1)
+  // The shortest words for a deletion give no reason, so longer ones below the rows are better.
+  const lacksReason = kind === 'delete' && inRow.length === 1
+  return (lacksReason ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
 }

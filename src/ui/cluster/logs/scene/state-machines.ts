@@ -17,8 +17,6 @@ export const CHANGE_LIFETIME_MS = 1800
 /** The parts of a transition in which the apply arrow appears and grows, and the state machine lights up. */
 const PHASES = {
   appear: [0.3, 0.45],
-  /** After an erasure, the arrow's way is free only at the end. */
-  lateAppear: [0.8, 1],
   /** The value changes when the arrow arrives. */
   grow: [0.3, 0.75],
   highlight: [0.6, 0.85],
@@ -71,8 +69,9 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const change = findLastChange(layout, server)
   if (columns.machines === null || change === undefined || server.state === 'down') return []
   const { record, index } = change
-  const hasErased = layout.erasures.some((erasure) => erasure.record.event === record.event)
-  const appearance = timing.transitionOf(record, hasErased ? PHASES.lateAppear : PHASES.appear)
+  // In an event that also erases entries, those are the subject.
+  if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
+  const appearance = timing.transitionOf(record, PHASES.appear)
   // The words and the struck entries of a repair's other stages may lie in the arrow's way.
   const hidden = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
   const opacity =

@@ -1,0 +1,111 @@
+// Plays repairs in clusters and panes of every size, and checks that what they erase can be read.
+
+import { pairs, range } from 'd3-array'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { buildScenario } from '#core/scenario/build-scenario.ts'
+import {
+  buildPutCommand,
+  expireElectionTimer,
+  initialDiskState,
+  scriptItemAtMs,
+} from '#core/simulation/model/script-builders.ts'
+import { EntryGlyph } from '../scene/EntryGlyph.tsx'
+import { type LogsScene, listShapeGroups } from './scene/logs-scene.ts'
+import { type EntryShape, formatEntryLabel } from './scene/shapes.ts'
+import { buildRunScene, type NamedRun, playRun, watchScenes } from './testing/logs-runs.ts'
+import { findClipped, findOverlaps } from './testing/scene-problems.ts'
+
+const PANES = {
+  'lesson on a phone': { width: 390, height: 130, plannedLength: 3 },
+  'low phone': { width: 390, height: 180 },
+  phone: { width: 390, height: 270 },
+  laptop: { width: 745, height: 420 },
+  slide: { width: 1216, height: 490, minFontSize: 20, plannedLength: 3, omitted: ['ring'] },
+} as const
+
+/** The server in the middle becomes the leader. Every second follower has two entries to erase. */
+function createRepairRun(servers: number): NamedRun {
+  const leader = Math.ceil(servers / 2)
+  const initial = range(1, servers + 1).map((id) => {
+    const disk = initialDiskState(2, null, (id - leader) % 2 === 0 ? '12' : '111')
+    const log = disk.log.map((entry) => ({ ...entry, command: buildPutCommand('x', `${entry.term}`) }))
+    return { ...disk, log }
+  })
+  const script = [scriptItemAtMs(1, expireElectionTimer(leader))]
+  return { name: '', scenario: buildScenario({ name: '', seed: 1, servers, initial, script }) }
+}
+
+/** Counts the texts that are drawn in an entry: 1 for its term, and 2 with its command. */
+function countTexts({ box, term, label }: Pick<EntryShape, 'box' | 'term' | 'label'>, minFontSize: number) {
+  const glyph = <EntryGlyph look="stored" {...{ ...box, term, label, minFontSize }} />
+  return renderToStaticMarkup(glyph).split('<text').length - 1
+}
+
+const listErased = (scene: LogsScene) =>
+  listShapeGroups(scene).flatMap(({ shapes }) =>
+    shapes.filter(
+      (shape): shape is EntryShape => shape.kind === 'entry' && shape.look === 'erased' && shape.opacity > 0,
+    ),
+  )
+
+function* findUnreadable(scene: LogsScene): Generator<string> {
+  const { rows, minFontSize, erasures } = scene
+  const erased = listErased(scene)
+  for (const [upper, lower] of pairs(rows, (a, b) => [a.nameBox, b.nameBox] as const))
+    if (upper.y + upper.height >= lower.y) yield 'two rows touch'
+  if (erased.length === 0) return
+  const inLogs = rows.flatMap(({ cells }) =>
+    cells
+      .slice(0, 1)
+      .map(({ box, entry: { term, command }, hasLabel }) =>
+        countTexts({ box, term, label: formatEntryLabel(command, hasLabel) }, minFontSize),
+      ),
+  )
+  if (erased.some((entry) => countTexts(entry, minFontSize) < Math.max(1, ...inLogs)))
+    yield 'an erased entry shows less than one in a log'
+  for (const { server, shapes } of erasures) {
+    if (!shapes.some((shape) => shape.kind === 'text' && /conflict|leader has/.test(shape.text)))
+      yield `S${server} gives no reason`
+    if (rows.some((row) => (row.isLeader || row.server.id === server) && !row.hasText))
+      yield `S${server} or its leader has no name`
+  }
+}
+
+const CASES = byTestSize({ quick: [2, 3, 5, 9], long: range(2, 10) }).flatMap((servers) =>
+  (['wholeEvents', 'auto'] as const).map((pacing) => ({ servers, pacing })),
+)
+
+test.for(CASES)(
+  'what $servers servers erase can be read, paced by $pacing',
+  { tags: 'slow' },
+  ({ servers, pacing }) => {
+    const run = createRepairRun(servers)
+    const problems = new Set<string>()
+    const panesWithErased = new Set<string>()
+    for (const moment of playRun(run, 700, pacing))
+      for (const [pane, options] of Object.entries(PANES)) {
+        // Entries cross each other during a transition, so look at its end.
+        const scene = buildRunScene(run, moment, { ...options, isAtRest: moment.transition < 1 })
+        if (listErased(scene).length > 0) panesWithErased.add(pane)
+        for (const problem of [...findUnreadable(scene), ...findOverlaps(scene), ...findClipped(scene)])
+          problems.add(`${pane}: ${problem}`)
+      }
+    expect([...problems]).toEqual([])
+    expect(panesWithErased).toEqual(new Set(Object.keys(PANES)))
+  },
+)
+
+test.for([
+  { height: 240, shown: 2 },
+  { height: 130, shown: 1 },
+])(
+  'a phone’s pane of $height px shows $shown of two erasures at once',
+  { tags: 'slow' },
+  ({ height, shown }) => {
+    const options = { width: 390, height, isAtRest: true }
+    const counts = watchScenes(createRepairRun(5), ({ erasures }) => erasures.length, options)
+    expect(Math.max(...counts)).toBe(shown)
+  },
+)
