@@ -90,6 +90,7 @@ test('logs from a link can be edited on a phone', async ({ newIsolatedPage }) =>
     hasTouch: true,
   })
   await openBoard(page)
+  await page.getByText('Edit as text').click()
   await page.getByRole('textbox', { name: 'Edit as text' }).fill('1 1 2\n1 1\n- down')
   await expect(page).toHaveURL(/#\/board\/112\.11\./)
   await page.evaluate(() => localStorage.clear())
@@ -115,6 +116,8 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
     '(e) 1 1 1 4 4 4 4',
     '(f) 1 1 1 2 2 2 3 3 3 3 3',
   ]
+  await expect(page.getByText('Edit as text')).toBeInViewport()
+  await page.getByText('Edit as text').click()
   await page.getByRole('textbox', { name: 'Edit as text' }).fill(rows.join('\n'))
   await expect(answers(page)).toContainText(wins('(a)', '(b), (e) and (f)', 3))
   const commitIndex = page.getByRole('combobox', { name: 'Commit index' })

@@ -129,7 +129,7 @@ function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButto
 }
 
 function describeCell(
-  { index, term, look }: StaticEntry,
+  { index, term, look, label }: StaticEntry,
   cell: LogBoardCell,
   { board, analysis }: Props,
 ): string {
@@ -137,7 +137,12 @@ function describeCell(
   if (look === 'expected') return t('Add an entry to {server}', { server })
   const status = findCommitStatus(analysis, cell, term)
   const entry = { server, index, term }
-  return status === null
-    ? t('{server}, entry {index}: term {term}', entry)
-    : t('{server}, entry {index}: term {term}, {status}', { ...entry, status: COMMIT_STATUS_LABELS[status] })
+  const description =
+    status === null
+      ? t('{server}, entry {index}: term {term}', entry)
+      : t('{server}, entry {index}: term {term}, {status}', {
+          ...entry,
+          status: COMMIT_STATUS_LABELS[status],
+        })
+  return joinPhrases(description, label ?? false)
 }

@@ -78,6 +78,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           <p className="board-hint">
             {tRich('Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.')}
           </p>
+          <LogTextEditor board={board} input={input} onText={enterText} />
           <div aria-live="polite">
             {input !== null && input.source !== 'typed' && (
               <LogInputReading input={input} onText={enterText} />
@@ -147,27 +148,22 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           )}
         </aside>
         <div className="board-more">
-          <div>
-            <section aria-label={t('Examples')}>
-              <h2>{t('Examples')}</h2>
-              <ul className="board-examples">
-                {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
-                  <li key={name}>
-                    <a className="card" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
-                      <b>{name}</b> <span>{about}</span>
-                    </a>
-                  </li>
-                ))}
-              </ul>
-              <p className="board-hint">
-                <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
-              </p>
-            </section>
-          </div>
-          <div>
-            <LogTextEditor board={board} input={input} onText={enterText} />
-            <TermAndVoteEditor board={board} onChange={change} />
-          </div>
+          <TermAndVoteEditor board={board} onChange={change} />
+          <section aria-label={t('Examples')}>
+            <h2>{t('Examples')}</h2>
+            <ul className="board-examples">
+              {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
+                <li key={name}>
+                  <a className="card" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
+                    <b>{name}</b> <span>{about}</span>
+                  </a>
+                </li>
+              ))}
+            </ul>
+            <p className="board-hint">
+              <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
+            </p>
+          </section>
         </div>
       </div>
     </PageLayout>

@@ -1,4 +1,4 @@
-import { useId } from 'react'
+import { useEffect, useId, useState } from 'react'
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -12,35 +12,44 @@ interface Props {
   readonly onText: LogBoardTextHandler
 }
 
-/** Edits the logs as text, one line per server. */
+/** Edits the logs as text, one line per server. It unfolds by itself for input that has to be corrected. */
 export function LogTextEditor({ board, input, onText }: Props) {
   const id = useId()
+  const [isOpen, setOpen] = useState(false)
+  const isUnread = input?.result.ok === false
+  useEffect(() => {
+    if (isUnread) setOpen(true)
+  }, [isUnread])
   return (
-    <div className="board-text">
-      <h2>
-        <label htmlFor={id}>{t('Edit as text')}</label>
-      </h2>
-      <textarea
-        id={id}
-        className="field mono"
-        rows={Math.max(5, board.length + 1)}
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
-        value={input?.text ?? formatClusterLogs(board)}
-        aria-invalid={input?.result.ok === false}
-        aria-describedby={`${id}-reading`}
-        onChange={({ currentTarget }) => onText(currentTarget.value, 'typed')}
-      />
+    <details
+      className="board-text"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary id={id}>{t('Edit as text')}</summary>
+      <div className="board-text-body">
+        <textarea
+          aria-labelledby={id}
+          className="field mono"
+          rows={Math.max(5, board.length + 1)}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          value={input?.text ?? formatClusterLogs(board)}
+          aria-invalid={isUnread}
+          aria-describedby={`${id}-reading`}
+          onChange={({ currentTarget }) => onText(currentTarget.value, 'typed')}
+        />
+        <p className="board-text-help">
+          {tRich(
+            'Each line can start with any label and can include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. Write an entry with its command as <code>2:x=5</code>. To start at a later index, add a line like <code>index 10 11 12</code>.',
+          )}
+        </p>
+      </div>
       <div id={`${id}-reading`} aria-live="polite">
         {input?.source === 'typed' && <LogInputReading input={input} onText={onText} />}
       </div>
-      <p className="board-text-help">
-        {tRich(
-          'Each line can start with any label and can include <code>leader</code>, <code>term 4</code>, <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. To start at a later index, add a line like <code>index 10 11 12</code>.',
-        )}
-      </p>
-    </div>
+    </details>
   )
 }
 

@@ -3,6 +3,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { boxesOverlap } from '#ui/cluster/scene/geometry.ts'
 import { type BoardImage, layOutBoardImage } from './board-image.ts'
 import { analyzeLogBoard } from './model/analyze.ts'
+import { parseClusterLogs } from './model/notation/board-text.ts'
 import { decodeClusterLogsFromUrl } from './model/notation/board-url.ts'
 
 const FIGURE_8 = '124.12.12.1.13d'
@@ -24,6 +25,13 @@ test('an image shows each name and term', () => {
     ...log.entries.map(({ term }) => term),
   ])
   expect(words.join(' ')).toBe('S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
+})
+
+test('an image shows a command in every copy of its entry', () => {
+  const parsed = parseClusterLogs('S1: 1:x=3 1:y=8 2:x=5 leader term 2\nS2: 1:x=3 1:y=8\nS3: 1')
+  const board = parsed.ok ? parsed.board : expect.unreachable()
+  const entries = listEntries(layOutBoardImage({ board, result: analyzeLogBoard(board) }, false))
+  expect(entries.map(({ label }) => label).join(' ')).toBe('x←3 y←8 x←5 x←3 y←8 x←3')
 })
 
 test.for([FIGURE_8, UNREACHABLE])('an image of %s without the answers reveals none', (logs) => {

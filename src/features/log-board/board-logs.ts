@@ -1,4 +1,5 @@
 import {
+  findEntryCommand,
   getLogBoardNumbering,
   getServerLabel,
   type LogBoardCell,
@@ -6,6 +7,7 @@ import {
 } from '#analysis/logs/board.ts'
 import { serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { StaticLog } from '#ui/cluster/logs/static-scene.ts'
 import type { EntryLook } from '#ui/cluster/scene/EntryGlyph.tsx'
 import type { CommitStatus } from './model/analyze.ts'
@@ -50,9 +52,11 @@ export function listBoardLogs(
       entries: log.slice(hidden).map((term, i) => {
         const cell = { server, index: hidden + i + 1 }
         const status = findCommitStatus(answers, cell, term)
+        const command = findEntryCommand(board, cell.index, term)
         return {
           index: firstIndex + i,
           term,
+          label: command && formatEntryPayload(command),
           look: status === null ? plainLook : COMMIT_STATUS_LOOKS[status],
           outline: isConflicting(cell.index)
             ? 'violation'
