@@ -1,6 +1,7 @@
+import { cross } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
-import { findSides } from '#core/simulation/cluster/partition.ts'
+import { findSides, type Sides } from '#core/simulation/cluster/partition.ts'
 import { type ClusterSummary, clusterConfiguration, findServerWithCurrentMembership } from './cluster.ts'
 
 /** A group of servers that has no working link, in either direction, to any server outside it. */
@@ -19,19 +20,27 @@ export interface PartitionSide {
 
 type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
 
+/** Returns the servers on each side of a cluster's partition, or no sides if there is none. */
+export const getSides = ({ servers, cuts }: Cluster): Sides =>
+  cuts.length === 0
+    ? []
+    : findSides(
+        servers.map(({ id }) => id),
+        (from, to) => cuts.some(([a, b]) => a === from && b === to),
+      )
+
+/** Lists the directed links that are cut between the sides of a partition. */
+export const listCutsBetween = (sides: Sides): Cluster['cuts'] =>
+  cross(sides, sides).flatMap(([a, b]) => (a === b ? [] : cross(a, b)))
+
 /**
  * Lists the sides into which cut links divide a cluster, or none if all servers are still linked, even if only
  * indirectly or in one direction. A side is evaluated with the membership that its own servers know, because that is
  * what its elections use. A side with enough voters but with cuts between them is left out: it may have no quorum.
  */
 export function listPartitionSides({ servers, cuts }: Cluster): readonly PartitionSide[] {
-  if (cuts.length === 0) return []
   const isCut = (from: ServerId, to: ServerId) => cuts.some(([a, b]) => a === from && b === to)
-  const groups = findSides(
-    servers.map(({ id }) => id),
-    isCut,
-  )
-  return groups.flatMap((ids): PartitionSide[] => {
+  return getSides({ servers, cuts }).flatMap((ids): PartitionSide[] => {
     const side = servers.filter(({ id }) => ids.includes(id))
     const up = side.filter(({ state }) => state === 'up')
     const running = up.map(({ id }) => id)

@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { MessageOutlines } from '#ui/cluster/ring/drawing/Highlights.tsx'
 import { SERVER_DISC_RADIUS } from '#ui/cluster/ring/layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '#ui/cluster/ring/layout/ring-layout.ts'
-import type { RingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
+import type { RingScene } from '#ui/cluster/ring/scene/shapes.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 import { useRunDifferences } from './hooks.ts'
 

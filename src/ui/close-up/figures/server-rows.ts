@@ -1,7 +1,7 @@
 // Where the rows of Figure 1 are. As on the ring, a partition gathers each side on a card, with a wall between the cards.
 
-import { cross } from 'd3-array'
-import { findSides, type Sides } from '#core/simulation/cluster/partition.ts'
+import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
+import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type Label, layOutLabel } from '../../cluster/ring/scene/label.ts'
 import { labelSide } from '../../cluster/ring/scene/partition-sides.ts'
@@ -32,12 +32,6 @@ export interface ServerRows extends FigureScene {
   readonly rowPitch: number
 }
 
-const getSides = ({ servers, cuts }: Frame): Sides =>
-  findSides(
-    servers.map(({ id }) => id),
-    (from, to) => cuts.some(([a, b]) => a === from && b === to),
-  )
-
 const measureGapsEm = (sides: Sides): number => Math.max(0, sides.length - 1) * SIDE_EM.gap
 
 /** Returns the least height of the rows and the walls between them, in ems. */
@@ -51,7 +45,7 @@ export function layOutServerRows(options: FigureOptions, area: Box, fontSize: nu
   const change = facts.findLast(({ sidesBefore }, i) => i < factCount && sidesBefore !== undefined)
   const progress = progressOf(options, change)
   if (change?.sidesBefore === undefined || progress === 1) return after
-  const cuts = cross(change.sidesBefore, change.sidesBefore).flatMap(([a, b]) => (a === b ? [] : cross(a, b)))
+  const cuts = listCutsBetween(change.sidesBefore)
   const before = stackRows(options, { ...frame, cuts }, area, fontSize)
   return {
     rows: after.rows.map((row, i) => lerpBox(before.rows[i] ?? row, row, progress)),

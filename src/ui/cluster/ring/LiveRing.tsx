@@ -27,7 +27,8 @@ import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
-import { buildRingScene, type RingOptions, type RingScene } from './scene/ring-scene.ts'
+import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
+import type { RingScene } from './scene/shapes.ts'
 
 const StepMarks = lazyComponent(() => import('./drawing/StepMarks.tsx').then((module) => module.StepMarks))
 

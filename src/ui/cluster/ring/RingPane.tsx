@@ -21,7 +21,7 @@ import { useRingPointer } from './input/use-ring-pointer.ts'
 import { LiveRing, type SideBySideRingOptions } from './LiveRing.tsx'
 import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
 import { presentationMinFontSize } from './layout/ring-layout.ts'
-import type { RingScene } from './scene/ring-scene.ts'
+import type { RingScene } from './scene/shapes.ts'
 import './ring-pane.css'
 import './seek-progress.css'
 

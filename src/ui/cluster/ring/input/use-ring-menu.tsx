@@ -18,7 +18,7 @@ import type { ListMenuItems } from '../../actions/target-actions.ts'
 import { centerOf, lerpPoint, type Point } from '../../scene/geometry.ts'
 import { formatTarget } from '../../selectors/target-names.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
-import type { RingScene } from '../scene/ring-scene.ts'
+import type { RingScene } from '../scene/shapes.ts'
 import { type Press, useContextMenuGesture } from './use-context-menu-gesture.ts'
 import { useMenuKeyTarget } from './use-menu-key-target.ts'
 

@@ -29,7 +29,7 @@ import { formatLinkName } from '../../selectors/target-names.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'
-import type { RingScene } from '../scene/ring-scene.ts'
+import type { RingScene } from '../scene/shapes.ts'
 import { findServerTarget } from './use-menu-key-target.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */

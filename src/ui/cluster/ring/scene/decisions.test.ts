@@ -6,7 +6,8 @@ import { highlightServers } from '#core/scenario/step.ts'
 import { toSubject } from '../../scene/subject.ts'
 import { listRestingPictures } from '../../testing/resting-pictures.ts'
 import { stepThrough } from '../testing/ring-runs.ts'
-import { buildRingScene, type RingScene } from './ring-scene.ts'
+import { buildRingScene } from './ring-scene.ts'
+import type { RingScene } from './shapes.ts'
 
 const PANE = { width: 900, height: 700 }
 

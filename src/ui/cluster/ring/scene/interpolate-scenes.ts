@@ -4,7 +4,7 @@
 import { type Box, boxAround, centerOf, lerpPoint } from '../../scene/geometry.ts'
 import type { MessagePath } from '../layout/message-paths.ts'
 import { getNodePosition, interpolateRingLayout } from '../layout/ring-layout.ts'
-import type { RingScene } from './ring-scene.ts'
+import type { RingScene } from './shapes.ts'
 
 /** What belongs to only one layout has faded once the servers are this share of their way from it. */
 const FADE_SHARE = 0.25

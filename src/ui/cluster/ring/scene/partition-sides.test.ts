@@ -30,7 +30,8 @@ import { getChipsBox } from '../layout/chips.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint, getNodePosition } from '../layout/ring-layout.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
-import { buildRingScene, type RingOptions, type RingScene } from './ring-scene.ts'
+import { buildRingScene, type RingOptions } from './ring-scene.ts'
+import type { RingScene } from './shapes.ts'
 
 const CHIPS = { width: 62, height: 24 }
 const PANES = {

@@ -17,10 +17,10 @@ import {
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'
-
 import { createRandomScenario, getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { findMessageAtPoint, listFrontMessages } from './messages.ts'
-import { buildRingScene, type RingOptions, type RingScene } from './ring-scene.ts'
+import { buildRingScene, type RingOptions } from './ring-scene.ts'
+import type { RingScene } from './shapes.ts'
 
 const inChinese = await importInChinese(() => import('./ring-scene.ts'))
 

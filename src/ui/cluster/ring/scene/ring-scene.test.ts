@@ -23,7 +23,8 @@ import {
 import { listCards } from './decision-cards.ts'
 import type { Label, LabelPart } from './label.ts'
 import { listMessageLabels } from './message-labels.ts'
-import { buildRingScene, type RingScene } from './ring-scene.ts'
+import { buildRingScene } from './ring-scene.ts'
+import type { RingScene } from './shapes.ts'
 
 /** Large enough for every label to have its longest form. */
 const PANE = { width: 2400, height: 1800 }

@@ -1,9 +1,8 @@
 // The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
 
-import { cross } from 'd3-array'
 import { dequal } from 'dequal'
+import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { findSides } from '#core/simulation/cluster/partition.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -14,32 +13,24 @@ import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
-  areSeparated,
   getNodePosition,
   interpolateRingLayout,
   type PaneSize,
   type RingLayout,
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
-import { getClientOpacity, listClients, type SceneClient } from './clients.ts'
+import { getClientOpacity, listClients } from './clients.ts'
 import { countTowardMajority, type ServerCount } from './counts.ts'
-import { findEvidence, placeDecisions, type SceneDecision } from './decisions.ts'
+import { findEvidence, placeDecisions } from './decisions.ts'
 import { interpolateRingScenes } from './interpolate-scenes.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
-import { fadeCoveredLinkLabels, placeLinkLabels, type SceneLinkLabel } from './link-labels.ts'
-import { listLosses, type SceneLoss } from './losses.ts'
-import { placeMessages, type SceneMessage } from './messages.ts'
-import { placePartitionSides, type SceneSide } from './partition-sides.ts'
+import { fadeCoveredLinkLabels, placeLinkLabels } from './link-labels.ts'
+import { listLosses } from './losses.ts'
+import { placeMessages } from './messages.ts'
+import { placePartitionSides } from './partition-sides.ts'
 import { listMarkedFacts } from './recent-facts.ts'
-import {
-  describeDisc,
-  findCrown,
-  listServerStandings,
-  listTimers,
-  type SceneCrown,
-  type SceneTimer,
-  type ServerDisc,
-} from './servers.ts'
+import { describeDisc, findCrown, listServerStandings, listTimers } from './servers.ts'
+import type { RingScene } from './shapes.ts'
 import { findOpenVote, listStatusLabels } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
@@ -66,37 +57,6 @@ export interface RingOptions extends Size {
   readonly chips?: Size | null
 }
 
-/** A server on the ring. */
-export interface SceneServer {
-  readonly disc: ServerDisc
-  readonly timers: readonly SceneTimer[]
-  readonly crown: SceneCrown | null
-  /** Its role, vote or tally. `null` if there is no room. */
-  readonly status: PlacedLabel | null
-  readonly statusOpacity: number
-  /** Below 1 while it is being added. */
-  readonly opacity: number
-}
-
-/** Everything on the ring at one moment. Unless a partition is moving the servers, no label overlaps anything or is cut off. */
-export interface RingScene {
-  readonly layout: RingLayout
-  readonly cuts: Frame['cuts']
-  readonly linkLabels: readonly SceneLinkLabel[]
-  readonly sides: readonly SceneSide[]
-  /** The opacity of the sides, walls and sites. They fade out and in while a partition moves the servers. */
-  readonly regionOpacity: number
-  readonly servers: readonly SceneServer[]
-  /** `status` is drawn beside a client whose box is too small for it. */
-  readonly clients: readonly (SceneClient & { readonly status: PlacedLabel | null })[]
-  readonly decisions: readonly SceneDecision[]
-  /** The most important first. */
-  readonly messages: readonly SceneMessage[]
-  readonly losses: readonly SceneLoss[]
-  /** Whether messages are drawn as arrows, because they stand still. */
-  readonly hasArrows: boolean
-}
-
 /** Builds the ring for a moment. */
 export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX, chips = null } = options
@@ -113,7 +73,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     const makingRoom = interpolateRingLayout(earlierLayout, layout, smoothstep(transition / MAKE_ROOM_SHARE))
     return buildInLayout(moment, transition < MAKE_ROOM_SHARE ? makingRoom : layout, options)
   }
-  const earlierFrame = { ...frame, cuts: listCutsBetweenSides(earlierLayout) }
+  const earlierFrame = { ...frame, cuts: listCutsBetween(earlier.sides) }
   return interpolateRingScenes(
     buildInLayout({ ...moment, frame: earlierFrame }, earlierLayout, options),
     buildInLayout(moment, layout, options),
@@ -274,13 +234,7 @@ const getContents = memoizeByObject(
   ({ servers, topology, cuts }: Frame): Required<RingContents> => ({
     servers: servers.length,
     topology,
-    sides:
-      cuts.length === 0
-        ? []
-        : findSides(
-            servers.map(({ id }) => id),
-            (from, to) => cuts.some(([a, b]) => a === from && b === to),
-          ),
+    sides: getSides({ servers, cuts }),
   }),
 )
 
@@ -295,11 +249,6 @@ function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Require
   if (added > 0 && frame.topology.sites.length > 0) return contents
   const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore ?? contents.sides
   return { ...contents, servers: contents.servers - added, sides }
-}
-
-function listCutsBetweenSides(layout: RingLayout): Frame['cuts'] {
-  const ids = layout.sides.flatMap(({ servers }) => servers)
-  return cross(ids, ids).filter(([from, to]) => areSeparated(layout, from, to))
 }
 
 const MAX_CACHED_LAYOUTS = 8
