@@ -13,7 +13,12 @@ import { ADVICE_ORACLES } from './testing/oracles/advice.ts'
 import { hasBugOrLostDisk, PREDICTIONS, STATE_ORACLES } from './testing/oracles/state.ts'
 import { type StatedValues, StateEvidence } from './testing/state-evidence.ts'
 import { type Change, listChanges } from './testing/story/changes.ts'
-import { type ClusterState, canReachMajority, listClusterStates } from './testing/story/cluster-state.ts'
+import {
+  type ClusterState,
+  canReachMajority,
+  listClusterStates,
+  type ServerState,
+} from './testing/story/cluster-state.ts'
 import { formatOmission, listUntoldChanges } from './testing/story/omissions.ts'
 import { listReadings, type Reading } from './testing/story/reading-times.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
@@ -154,7 +159,11 @@ function isRepetition(
   const faultAt = script.findLast(({ at, act }) => at <= state.at && FAULTS.includes(act.kind))?.at ?? 0
   const atFault = states.find(({ at }) => at >= faultAt) as ClusterState
   const highestTerm = ({ servers }: ClusterState) => Math.max(...servers.map(({ term }) => term))
-  const isFutile = repeatsEvent !== undefined || !state.servers.some(canReachMajority)
+  // A removed server still counts itself, but no other server does.
+  const isRemoved = ({ name, majority }: ServerState) =>
+    majority > 1 && !state.servers.some((other) => other.name !== name && other.reachable.includes(name))
+  const hasMajority = state.servers.some((server) => canReachMajority(server) && !isRemoved(server))
+  const isFutile = repeatsEvent !== undefined || !hasMajority
   return isFutile || highestTerm(state) - highestTerm(atFault) >= 4
 }
 

@@ -94,11 +94,12 @@ function* listLeaderStages({ before, after, sent, received }: WatchedEvent, memo
     if (added.length > 0) yield 'append'
     if (hasCommandBetween(memory, leader, old.commitIndex, leader.commitIndex)) yield 'commit'
   }
-  const carried = sent.flatMap((message) =>
-    message.kind === 'AppendEntries' && after[message.from - 1]?.role === 'leader'
-      ? message.entries.filter(({ index, term }) => term === message.term && index > message.leaderCommit)
-      : [],
-  )
+  const carried = sent.flatMap((message) => {
+    const sender = after[message.from - 1]
+    if (message.kind !== 'AppendEntries' || sender?.role !== 'leader') return []
+    // A request that has waited for a disk can leave with an entry that is committed by then.
+    return message.entries.filter(({ index, term }) => term === message.term && index > sender.commitIndex)
+  })
   const unsent = memory.unsent.filter((entry) => !carried.some((other) => isSameEntry(entry, other)))
   const isRetry = received?.kind === 'AppendEntriesReply' && !received.success
   if (unsent.length < memory.unsent.length) yield isRetry ? 'send or backUp' : 'send'
