@@ -27,10 +27,13 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
   const middle = lerpPoint(start, end, 0.5)
   const hasClient = getClientBox(layout, Math.max(from, to)) !== undefined
   if (!hasClient && !areSeparated(layout, from, to)) return { start, control: middle, end }
-  const others = layout.servers.filter((_, i) => i + 1 !== from && i + 1 !== to)
+  // A message that a wall will stop never meets the servers beyond it.
+  const isInTheWay = (id: number) =>
+    id !== from && id !== to && (hasClient || !areSeparated(layout, from, id))
+  const others = layout.servers.filter((_, i) => isInTheWay(i + 1))
   const room = layout.radius + (hasClient ? 3 : 1) * layout.fontSize
   const length = distanceBetween(start, end) || 1
-  // The same curve serves both directions.
+  // A client's request and its reply take the same curve.
   const side = from < to ? 1 : -1
   const normal = { x: (side * (start.y - end.y)) / length, y: (side * (end.x - start.x)) / length }
   const paths = BENDS.map((bend) => {

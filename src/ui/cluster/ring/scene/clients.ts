@@ -166,7 +166,7 @@ function listOneLineLabels(
   return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...more]] }))
 }
 
-/** Returns the status as a pill, above the shortest count of `others`. */
+/** Returns the status as a pill, above the shortest count of `others` or, for a low pane, beside it. */
 function listOverflowLabels(
   { texts, color }: StatusLine,
   others: readonly ClientOperation[],
@@ -174,7 +174,9 @@ function listOverflowLabels(
 ): Label[] {
   const more = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
   const style = color === undefined ? {} : { color }
-  return texts.map((text) => ({ ...style, rows: [[pill(text)], ...more] }))
+  const stacked = texts.map((text) => [[pill(text)], ...more])
+  const inOneLine = more.length === 0 ? [] : stacked.map((rows) => [rows.flat()])
+  return [...stacked, ...inOneLine].map((rows) => ({ ...style, rows }))
 }
 
 const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
