@@ -2,6 +2,7 @@
 // rows keep their places and their size from the first stage to the last.
 
 import { displayIndex } from '#core/base/numbering.ts'
+import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
@@ -23,6 +24,7 @@ import {
   type EntryShape,
   entryShape,
   expectedShape,
+  formatEntryLabel,
   keepInside,
   labelShape,
   pathShape,
@@ -166,11 +168,16 @@ function buildOtherRepair(
     )
   })
   const values = { leader: formatServerName(leader) }
-  const text =
-    record.fact.kind === 'EntriesErased'
-      ? t('replaced by {leader}’s', values)
-      : t('copied from {leader}', values)
-  return { shapes, texts: [text] }
+  if (record.fact.kind !== 'EntriesErased') return { shapes, texts: [t('copied from {leader}', values)] }
+  // The new entries cover the deleted ones, so the words name those, if the record has them all.
+  const { entries = [] } = findRemoval(record) ?? {}
+  const commands = formatList(entries.map(({ command }) => formatEntryLabel(command)))
+  const hasAll = entries.length === record.fact.last - record.fact.first + 1
+  const named = [
+    t('{commands} replaced by {leader}’s', { ...values, commands }),
+    t('{commands} replaced', { commands }),
+  ]
+  return { shapes, texts: [...(hasAll ? named : []), t('replaced by {leader}’s', values)] }
 }
 
 /** Puts a stage's words after the follower's entries or, if there is no room there, below the rows in the tally's place. */
