@@ -70,6 +70,7 @@ function RingPaneContent(props: Props) {
   const chipsBox = useRef<HTMLDivElement>(null)
   const chips = useElementSize(chipsBox, {})
   const isFull = useRunState(({ scenario }) => scenario.servers > 5)
+  const hasSites = useRunState(({ frame }) => frame !== null && frame.topology.sites.length > 0)
   const presenting = useUiState(isPresenting)
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
   const scene = useRef<RingScene | null>(null)
@@ -87,6 +88,7 @@ function RingPaneContent(props: Props) {
     <section
       className={isFull ? 'ring-pane full' : 'ring-pane'}
       ref={box}
+      data-has-sites={hasSites || undefined}
       data-has-menu={menu !== null || undefined}
       data-invites-cuts={goalAllowsCuts || undefined}
       aria-label={sideBySide?.label ?? t('Cluster')}

@@ -71,3 +71,20 @@ test('a client without a place is drawn outside all sites', () => {
   )
   expect(clients.filter((at) => sites.some(({ outline }) => isInsidePolygon(at, outline)))).toEqual([])
 })
+
+test('a client at a site that a partition divides stands on neither side, and no name of a site reaches the wall', {
+  tags: 'slow',
+}, () => {
+  const topology = createTopology(5, 2)
+  const apart = topology.sites.flatMap(({ servers }) => servers.slice(0, 1))
+  const sides = [apart, topology.sites.flatMap(({ servers }) => servers.slice(1))]
+  const layout = layOutRing({ servers: 5, topology, sides }, { width: 390, height: 150, minFontSize: 11 })
+  const wallX = layout.walls[0]?.a.x ?? expect.unreachable()
+  expect(layout.clients[0]?.x).toBe(wallX)
+  expect(layout.sites.map(({ label }) => Math.abs(label.x - wallX) > label.width / 2)).toEqual([
+    true,
+    true,
+    true,
+    true,
+  ])
+})

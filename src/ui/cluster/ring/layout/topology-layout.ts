@@ -4,7 +4,7 @@
 
 import { greatest, range, sum } from 'd3-array'
 import { formatSiteLatency } from '#content/narration/sites.ts'
-import type { ClientId, ServerId } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
@@ -47,14 +47,16 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   const whole = layOutServers(contents, pane)
   const { layout, rings, bounds } = contents.sides?.length ? splitRing(whole.layout, contents, pane) : whole
   if (!hasSites && Object.keys(topology.clients).length === 0) return layout
-  const docked = layout.clients.filter((_, i) => topology.clients[CLIENT_IDS[i] as ClientId] === undefined)
+  const places = CLIENT_IDS.map((id) => topology.clients[id]).map((place) =>
+    place && reachesSeveralSides(place, contents) ? undefined : place,
+  )
+  const docked = layout.clients.filter((_, i) => places[i] === undefined)
   const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
   const parts = hasSites ? rings.map((ring) => layOutSites(topology, ring, space, pane.minFontSize)) : []
   const sites = parts.flatMap((part) => part.sites)
   // The sides of a partition have no room to spare for the latencies between their sites.
   const latencyLabels = rings.length > 1 ? [] : parts.flatMap((part) => part.latencyLabels)
-  const clients = CLIENT_IDS.map((id, i) => {
-    const place = topology.clients[id]
+  const clients = places.map((place, i) => {
     if (place === undefined) return layout.clients[i] as CenteredBox
     return placeClient(place, { ...layout, sites }, space)
   })
@@ -62,7 +64,15 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   return { ...layout, sites, latencyLabels, clients, clientPlaces }
 }
 
-/** Finds room for a client in its site, or next to its server and on the same side of any partition. */
+/** Whether a client is on no one side of a partition, as at a site that the partition divides. It then stands at the wall. */
+function reachesSeveralSides(place: ClientPlace, { topology, sides = [] }: RingContents): boolean {
+  if (place.kind === 'server' || sides.length === 0) return false
+  const { servers = [] } = topology.sites.find(({ name }) => name === place.site) ?? {}
+  if (servers.length === 0) return topology.disconnected.length === 0
+  return sides.filter((side) => side.some((id) => servers.includes(id))).length > 1
+}
+
+/** Finds room for a client in its site, or next to its server, and so on their side of any partition. */
 function placeClient(place: ClientPlace, layout: RingLayout, space: FreeSpace): CenteredBox {
   const server = place.kind === 'server' ? place.server : undefined
   const site = layout.sites.find(({ name, servers }) =>
@@ -183,6 +193,8 @@ function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
 /** Half the width of the gap between two sites, in CSS pixels. */
 const SITE_GAP_PX = 4
 const LABEL_FONT_SIZE_PX = 12
+/** What it costs a site's name to reach one pixel out of its side of a partition. Covering anything else costs less. */
+const OVERHANG_COST = 500
 
 function layOutSites(
   { sites: allSites, latencies, disconnected }: Topology,
@@ -224,9 +236,14 @@ function layOutSites(
     const own = slots.slice(firstSlots[i], (firstSlots[i] ?? 0) + (sizes[i] ?? 0))
     const title = translateStoredName(name)
     const text = hasRoom && servers.length > 1 ? `${title} · ${formatLatency(i, i)}` : title
+    const halfWidth = measure(text).width / 2
+    const measureOverhang = ({ x }: Point) =>
+      Math.max(0, bounds.left - x + halfWidth, x + halfWidth - bounds.right)
     // Prefer the outer corners, where a label covers no links.
     const cost = (at: Point) =>
-      distanceBetween(at, centroidOf(own)) - OUTWARD_WEIGHT.siteLabel * distanceBetween(at, center)
+      OVERHANG_COST * measureOverhang(at) +
+      distanceBetween(at, centroidOf(own)) -
+      OUTWARD_WEIGHT.siteLabel * distanceBetween(at, center)
     const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
     return { name, servers, isDisconnected: disconnected.includes(name), outline, label }
   })
