@@ -352,7 +352,7 @@ test('the sides of a partition are legible in present mode', async ({ page }) =>
   )
   await expectNoAxeViolations(page, 'partition sides', '.ring-pane')
   await press(page, 'p')
-  await expect(ringPane(page).getByRole('img', { name: /ority/ })).toHaveText([/^Minority/, /^Majority/])
+  await expect(ringPane(page).getByRole('img', { name: /ority/ })).toHaveText([/^Majority/, /^Minority/])
   expect(await findTextSmallerThan(page, 19.9)).toEqual([])
 })
 
@@ -455,4 +455,19 @@ test('the menu key acts on the selection or the focused server, whichever was ch
   await press(page, '4')
   await serverButton(page, 5).focus()
   await expectMenuOf('S5')
+})
+
+test('the servers glide apart when a paused run is split', async ({ page }) => {
+  await openPaused(page)
+  const places = await page.locator('.ring-svg [data-server-id="1"]').evaluateHandle((server) => {
+    const seen = new Set<number>()
+    new MutationObserver(() => seen.add(server.getBoundingClientRect().x)).observe(server, {
+      attributes: true,
+      subtree: true,
+    })
+    return seen
+  })
+  await page.getByRole('button', { name: 'Split the network' }).click()
+  await expect(page.locator('.partition-side[opacity="1"]')).toHaveCount(2)
+  expect(await places.evaluate((seen) => seen.size)).toBeGreaterThan(3)
 })

@@ -297,9 +297,10 @@ describe('faults', () => {
       within(region('Cluster'))
         .getAllByRole('img', { name: /ority/ })
         .map(({ ariaLabel }) => ariaLabel)
-    expect(sides()).toEqual(['S1, S2. Minority: 2 of 5', 'S3, S4, S5. Majority: 3 of 5'])
+    await playUntil(() => document.querySelector('.partition-side[opacity="1"]'))
+    expect(sides()).toEqual(['S3, S4, S5. Majority: 3 of 5', 'S1, S2. Minority: 2 of 5'])
     await press('3x')
-    expect(sides()[1]).toBe('S3, S4, S5. Minority: 2 of 5')
+    expect(sides()[0]).toBe('S3, S4, S5. Minority: 2 of 5')
   })
 })
 

@@ -19,7 +19,7 @@ import {
 } from '#services/selection/selection.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
 import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
@@ -29,6 +29,7 @@ import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
 import type { RingScene } from './scene/shapes.ts'
+import { useGlidingSides } from './use-gliding-sides.ts'
 
 const StepMarks = lazyComponent(() => import('./drawing/StepMarks.tsx').then((module) => module.StepMarks))
 
@@ -61,6 +62,8 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const subject = sideBySide === null ? ownSubject : NO_SUBJECT
   const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
   const question = useCurrentStep()?.question
+  const isAtStep = useIsAtStep()
+  const isEdited = useRunState(({ undoable }) => undoable.length > 0)
   const isAtRest = useIsAtRest()
   const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
@@ -100,19 +103,28 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
       </RingDrawing>
     )
   }
-  return <AnimatedRing options={sceneOptions} sceneRef={sceneRef} draw={draw} />
+  return (
+    <AnimatedRing
+      glides={isEdited && !isAtStep && !reducedMotion}
+      options={sceneOptions}
+      sceneRef={sceneRef}
+      draw={draw}
+    />
+  )
 }
 
 interface AnimatedRingProps {
+  /** Whether servers glide to their sides even while paused. A lesson's step is drawn at once, because exports copy it. */
+  readonly glides: boolean
   readonly options: RingOptions
   readonly sceneRef: Props['sceneRef']
   readonly draw: (scene: RingScene) => ReactNode
 }
 
 /** Renders in every animation frame. */
-function AnimatedRing({ options, sceneRef, draw }: AnimatedRingProps) {
+function AnimatedRing({ glides, options, sceneRef, draw }: AnimatedRingProps) {
   const moment = usePlaybackMoment()
-  const scene = moment && buildRingScene(moment, options)
+  const scene = useGlidingSides(moment && buildRingScene(moment, options), moment?.now, glides)
   useLayoutEffect(() => {
     sceneRef.current = scene
   })

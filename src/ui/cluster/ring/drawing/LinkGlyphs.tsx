@@ -4,7 +4,6 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { formatPoint } from '../../scene/geometry.ts'
 import { areSeparated, type RingLayout } from '../layout/ring-layout.ts'
-
 import type { SceneLinkLabel } from '../scene/link-labels.ts'
 import { DECORATIVE } from './button-props.ts'
 import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'

@@ -56,7 +56,7 @@ export function interpolateRingScenes(from: RingScene, to: RingScene, fraction: 
       }
     }),
     messages: near.messages.map((message) => {
-      const other = far.messages.find(({ flight }) => flight === message.flight)
+      const other = far.messages.find(({ flight }) => flight.serial === message.flight.serial)
       const trail = message.trail && {
         behind: movePath(message.trail.behind, other?.trail?.behind),
         ahead: movePath(message.trail.ahead, other?.trail?.ahead),

@@ -13,7 +13,6 @@ import {
   slicePath,
 } from '../layout/message-paths.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
-
 import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
 
 /** A cross where a message was lost. */

@@ -33,7 +33,6 @@ import {
 } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
 import { countCrossings } from '../layout/spots.ts'
-
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
 import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
@@ -61,7 +60,6 @@ export interface SceneMessage {
 
 interface Options {
   readonly space: LabelSpace
-
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
   readonly subject: Subject

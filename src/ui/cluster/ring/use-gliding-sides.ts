@@ -1,0 +1,47 @@
+import { dequal } from 'dequal'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
+import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
+import { smoothstep } from '../scene/geometry.ts'
+import { interpolateRingScenes } from './scene/interpolate-scenes.ts'
+import type { RingScene } from './scene/shapes.ts'
+
+/**
+ * Makes the servers glide when the user splits or heals a paused run. Playback then has no transition to play, so this
+ * one runs in real time. Returns the scene to draw in place of `scene`.
+ * @param now The scene's simulated time in µs. A seek to another time is shown at once.
+ */
+export function useGlidingSides(
+  scene: RingScene | null,
+  now: number | undefined,
+  isEnabled: boolean,
+): RingScene | null {
+  const previous = useRef({ scene, now })
+  const [glide, setGlide] = useState<{ readonly from: RingScene; readonly elapsedMs: number } | null>(null)
+  useLayoutEffect(() => {
+    const { scene: from, now: then } = previous.current
+    previous.current = { scene, now }
+    if (isEnabled && now === then && from && scene && haveSidesJumped(from, scene))
+      setGlide({ from, elapsedMs: 0 })
+  })
+  const from = glide?.from
+  useEffect(() => {
+    if (from === undefined) return
+    let elapsedMs = 0
+    return onAnimationFrame((frameMs) => {
+      elapsedMs += frameMs
+      setGlide(elapsedMs < TRANSITION_MS ? { from, elapsedMs } : null)
+      requestRedraw()
+    })
+  }, [from])
+  return isEnabled && glide && scene
+    ? interpolateRingScenes(glide.from, scene, smoothstep(glide.elapsedMs / TRANSITION_MS))
+    : scene
+}
+
+/** Whether two scenes of the same servers have different sides, and playback is moving the servers in neither. */
+function haveSidesJumped(from: RingScene, to: RingScene): boolean {
+  const listSides = ({ layout }: RingScene) => layout.sides.map(({ servers }) => servers)
+  const areStill = from.regionOpacity === 1 && to.regionOpacity === 1
+  return areStill && from.servers.length === to.servers.length && !dequal(listSides(from), listSides(to))
+}
