@@ -292,7 +292,7 @@ test.describe('messages', () => {
 
   test('the keyboard selects one after another, and drops one', async ({ page }) => {
     await openPaused(page, election, 20)
-    const selected = (name: string) => expect(page.getByText(`${name} RequestVote`)).toBeVisible()
+    const selected = (name: string) => expect(actionBar(page).getByText(`${name} RequestVote`)).toBeVisible()
     await press(page, 'n')
     await selected('S1 → S2')
     await press(page, 'n')
