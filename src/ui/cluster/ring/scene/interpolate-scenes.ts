@@ -1,4 +1,4 @@
-// When the network splits or heals, the servers glide to new places. Labels are not placed anew in every frame of that
+// When the network splits or heals, the servers glide to new places. Labels are not placed again in every frame of that
 // move, which would make them flicker. The scene is built for both ends, and each part travels between its two places.
 
 import { type Box, boxAround, centerOf, lerpPoint } from '../../scene/geometry.ts'

@@ -291,7 +291,7 @@ class Traffic {
     return lerp(Math.min(last, (crossings.at(-1) ?? 0.5) + reach), last, Math.max(0, 2 * shown - 1))
   }
 
-  /** The frame lists only the cut links between servers, so a client's link is judged by the message's fate. */
+  /** The frame lists only the cut links between servers, so a client's link counts as cut if the message will be lost at a cut. */
   private isOnCutLink({ message: { from, to }, lost }: InFlightMessage): boolean {
     if (!isServer(from) || !isServer(to)) return lost === 'Cut'
     return this.moment.frame.cuts.some(([a, b]) => a === from && b === to)
