@@ -20,7 +20,7 @@ export interface CausalEvent {
   readonly skip: number
   readonly subject: CausalSubject
   /** Whether the event deserves a step, whatever happened in it. */
-  readonly isStep: boolean
+  readonly isMilestone: boolean
   /** Set if nothing within the run caused this. A setting and the start of the run have the event index -1. */
   readonly origin?: 'intervention' | 'setting' | 'start'
 }
@@ -63,7 +63,7 @@ export function findEventsBehindViolation(
   for (const anchor of anchors) {
     for (const link of findCausalChain(history, anchor)) found.set(link.event, link)
     const last = found.get(anchor)
-    if (last !== undefined) found.set(anchor, { ...last, isStep: true })
+    if (last !== undefined) found.set(anchor, { ...last, isMilestone: true })
   }
   for (const event of history.interventionEvents) {
     if (event > finding.event || found.has(event)) continue
@@ -81,5 +81,5 @@ export function replayEvent(history: SimulationHistory<unknown>, event: number):
 }
 
 function toCausalEvent({ event, at, facts, what }: ExecutedEvent, skip: number): CausalEvent {
-  return { event, at, skip, subject: { kind: 'facts', facts }, isStep: what.kind === 'Act' }
+  return { event, at, skip, subject: { kind: 'facts', facts }, isMilestone: what.kind === 'Act' }
 }

@@ -174,7 +174,7 @@ function linkToEvent(
   { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
-  const link = { event, at, skip: world.eventCountNow, isStep: true }
+  const link = { event, at, skip: world.eventCountNow, isMilestone: true }
   return {
     ...link,
     subject: { kind: 'summary', facts, what },
@@ -189,5 +189,5 @@ function linkToReason(
 ): CausalEvent {
   history.seek(event + 1)
   const { now: at, eventCountNow: skip } = history.world
-  return { event, at, skip, subject, isStep: true }
+  return { event, at, skip, subject, isMilestone: true }
 }

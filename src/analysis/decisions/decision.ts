@@ -4,8 +4,7 @@
 import { AssertionFailedError } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { type BugId, type BugSettings, NO_BUGS, type ServerFact } from '#core/bugs/bugs.ts'
-import { stepServerWithBugs } from '#core/bugs/step-with-bugs.ts'
-import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
+import { handleInputWithBugs } from '#core/bugs/handle-input-with-bugs.ts'
 import { InvariantViolationError } from '#core/raft/model/effects.ts'
 import type { Log } from '#core/raft/model/log.ts'
 import type { Message, PeerMessage } from '#core/raft/model/messages.ts'
@@ -17,6 +16,7 @@ import {
 } from '#core/raft/model/rules.ts'
 import { copyServer, currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import type { RaftSettings } from '#core/raft/model/settings.ts'
+import { CORRECT_PROCEDURES } from '#core/raft/procedures.ts'
 import type { DecisionKind } from '#core/scenario/step.ts'
 import {
   APPEND_ANSWERS,
@@ -208,7 +208,7 @@ function handleMessage(
   const facts: ServerFact[] = []
   const evaluations: RuleEvaluation[] = []
   try {
-    stepServerWithBugs(
+    handleInputWithBugs(
       after,
       { kind: 'Message', message },
       {
@@ -220,7 +220,7 @@ function handleMessage(
           fact: (fact: ServerFact) => facts.push(fact),
           persist() {},
         },
-        steps: CORRECT_STEPS,
+        procedures: CORRECT_PROCEDURES,
         rules: { report: (...report) => evaluations.push(toRuleEvaluation(...report)) },
       },
     )

@@ -64,7 +64,7 @@ export function findNextDecision(
       trigger = next
       if (next.kind === 'Act') earliest = position()
     },
-    step(id) {
+    input(id) {
       if (id !== query.server) return NO_REPORTER
       const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
       const decision = flight && decideOnArrival(world, flight, query)

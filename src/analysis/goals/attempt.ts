@@ -92,7 +92,7 @@ export function findNextPause(
   const run = new WatchedRun(setup).advanceTo({ at: now, skip: null })
   const { electionTimeoutMax: quietTime, heartbeatInterval, latencyMin } = run.world.settings
   run.advanceTo({ at: micros(now + 3 * quietTime), skip: null })
-  const news = run.news.filter(({ at }) => at > now)
+  const news = run.significantMessages.filter(({ at }) => at > now)
   const [first] = news
   // A message that has only just been sent is hidden by its sender.
   const emergeTime = Math.floor(0.4 * latencyMin)

@@ -32,7 +32,7 @@ export class WatchedRun {
   readonly termsWithLeader = new Set<Term>()
   readonly acknowledgedWrites: AcknowledgedWrite[] = []
   /** When each message that is more than a routine heartbeat was sent, and when it is due, in µs. */
-  readonly news: { readonly sentAt: Micros; readonly at: Micros }[] = []
+  readonly significantMessages: { readonly sentAt: Micros; readonly at: Micros }[] = []
   /** Whether the simulation has halted or a fatal violation has occurred. The app plays no further then. */
   hasEnded = false
   private readonly checker: RunChecker
@@ -83,7 +83,8 @@ export class WatchedRun {
 
   private onSent(flight: InFlightMessage): void {
     const { message, sentAt, at, serial } = flight
-    if (recordMessage(flight, this.world).newsTransitTime !== undefined) this.news.push({ sentAt, at })
+    if (recordMessage(flight, this.world).newsTransitTime !== undefined)
+      this.significantMessages.push({ sentAt, at })
     if (message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const server = this.world.hostOf(message.from)?.server
     const index = message.upTo

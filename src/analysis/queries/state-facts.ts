@@ -10,14 +10,14 @@ import {
   term as toTerm,
 } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
-import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
+import { handleInput } from '#core/raft/handle-input.ts'
 import { InvariantViolationError, type RaftContext } from '#core/raft/model/effects.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { type Log, sampleEntriesFrom, termAt } from '#core/raft/model/log.ts'
 import type { MessageKind, ServerMessage } from '#core/raft/model/messages.ts'
 import { copyServer, type Role, type Server } from '#core/raft/model/server.ts'
 import { BASIC_RAFT_SETTINGS } from '#core/raft/model/settings.ts'
-import { stepServer } from '#core/raft/step.ts'
+import { CORRECT_PROCEDURES } from '#core/raft/procedures.ts'
 
 /** A server's state, with `null` for what is unknown. */
 interface ObservedState {
@@ -64,12 +64,12 @@ export function listReferenceFacts(state: Server, message: ServerMessage): RaftF
   const context: RaftContext = {
     now: 0 as Micros,
     settings: BASIC_RAFT_SETTINGS,
-    steps: CORRECT_STEPS,
+    procedures: CORRECT_PROCEDURES,
     out: { send: () => {}, persist: () => {}, fact: (fact) => facts.push(fact) },
     electionTimeout: () => BASIC_RAFT_SETTINGS.electionTimeoutMin,
   }
   try {
-    stepServer(copyServer(state), { kind: 'Message', message }, context)
+    handleInput(copyServer(state), { kind: 'Message', message }, context)
   } catch (error) {
     // A faulty program can reach states that the built-in Raft rejects.
     if (error instanceof InvariantViolationError || error instanceof AssertionFailedError) return []

@@ -19,7 +19,7 @@ import { World } from '#core/simulation/world.ts'
 import { findDecidingRule } from './deciding-rule.ts'
 import { DEMONSTRATION_RUNS } from './demonstrations/testing/demonstration-runs.ts'
 import { describeEvaluation } from './describe-evaluation.ts'
-import { formatStepTitle, listStepArguments } from './describe-step.ts'
+import { formatInputTitle, listInputArguments } from './describe-input.ts'
 import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
 import { RULE_IDS } from './rule-text.ts'
 import { type ObservedStep, termOf } from './testing/observed-step.ts'
@@ -83,7 +83,7 @@ function observeSteps(run: Run, onStep: (step: ObservedStep) => void): void {
   let finish: () => void = ignore
   const trace = (world: World): SimulationObserver => ({
     event: () => finish(),
-    step(id, input) {
+    input(id, input) {
       finish()
       const { server, clock } = world.hostOf(id) as Host
       const evaluations: RuleEvaluation[] = []
@@ -202,7 +202,8 @@ function findFalseClaims(step: ObservedStep): string[] {
   for (const [name, read, writers] of WRITERS)
     if (read(before) !== read(after) && !effective.some(({ rule }) => writers.includes(rule)))
       found.push(`no rule changed ${name}`)
-  if (/undefined/.test([formatStepTitle(step), ...listStepArguments(step)].join())) found.push('the heading')
+  if (/undefined/.test([formatInputTitle(step), ...listInputArguments(step)].join()))
+    found.push('the heading')
   const deciding = findDecidingRule([step])
   if (deciding === null) return found
   const { rule, outcome } = deciding.evaluation

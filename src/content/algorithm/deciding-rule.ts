@@ -1,9 +1,9 @@
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
-import type { ServerStep } from '#core/simulation/history/notable-events.ts'
+import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 
-/** An evaluation of a rule, and the step in which it happened. */
+/** An evaluation of a rule, and the input that the server was handling. */
 export interface DecidingRule {
-  readonly step: ServerStep
+  readonly handled: HandledInput
   readonly evaluation: RuleEvaluation
 }
 
@@ -13,16 +13,16 @@ export interface DecidingRule {
  * @param preferred A rule that wins if it took effect, such as the one whose breakpoint paused playback.
  */
 export function findDecidingRule(
-  steps: readonly ServerStep[],
+  inputs: readonly HandledInput[],
   preferred: RuleId | null = null,
 ): DecidingRule | null {
   let best: DecidingRule | null = null
   let bestRank = -1
-  for (const step of steps)
-    for (const evaluation of step.evaluations) {
+  for (const handled of inputs)
+    for (const evaluation of handled.evaluations) {
       const rank = rankOf(evaluation, preferred)
       if (rank <= bestRank && bestRank !== -1) continue
-      best = { step, evaluation }
+      best = { handled, evaluation }
       bestRank = rank
     }
   return best

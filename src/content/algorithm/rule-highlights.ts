@@ -6,7 +6,7 @@ import { listHighlightedIndexes } from '../narration/fact-highlights.ts'
 import type { DecidingRule } from './deciding-rule.ts'
 
 /** Returns the log entries that a rule compared or wrote. Some may be missing, which can be the point. */
-export function listRuleEntries({ step: { server, input }, evaluation }: DecidingRule): HighlightTarget[] {
+export function listRuleEntries({ handled: { server, input }, evaluation }: DecidingRule): HighlightTarget[] {
   const sender = input.kind === 'Message' && isServer(input.message.from) ? [input.message.from] : []
   const on = (servers: readonly ServerId[], first: LogIndex, last = first) =>
     servers.flatMap((id) =>
@@ -55,7 +55,7 @@ export interface RuleVariable {
 
 /** Returns the variables that a rule compared or wrote. */
 export function listRuleVariables({
-  step: { server },
+  handled: { server },
   evaluation: { rule, values, outcome },
 }: DecidingRule): RuleVariable[] {
   // Every message goes through this check, so it is worth marking only if the term was higher.

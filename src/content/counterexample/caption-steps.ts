@@ -14,8 +14,8 @@ import type { CaptionedEvent } from './captions.ts'
  */
 export function captionsToSteps(captions: readonly CaptionedEvent[]): Step[] {
   const steps: Step[] = []
-  for (const { at, skip, sentences, targets, isStep } of captions) {
-    if (!isStep) continue
+  for (const { at, skip, sentences, targets, isMilestone } of captions) {
+    if (!isMilestone) continue
     const notable = sentences.filter(({ importance }) => importance === 'notable')
     const before = steps.at(-1)?.at === at ? steps.pop() : undefined
     const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)

@@ -112,7 +112,7 @@ test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
   )
   expect(captions.at(-1)?.event).toBe(found.finding.event)
   const steps = captions
-    .filter(({ isStep }) => isStep)
+    .filter(({ isMilestone }) => isMilestone)
     .map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))
   // Each pattern must match a separate step, in this order.
   let from = 0

@@ -26,7 +26,7 @@ function captionCausalEvent({ subject, ...link }: CausalEvent): CaptionedEvent {
     ...link,
     sentences: describeSubject(subject),
     targets: facts.filter((fact) => factImportance(fact) === 'notable').flatMap(findHighlightTargetsForFact),
-    isStep: link.isStep || facts.some(isTurningPoint),
+    isMilestone: link.isMilestone || facts.some(isTurningPoint),
   }
 }
 

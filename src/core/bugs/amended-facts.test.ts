@@ -81,7 +81,7 @@ describe('facts stay accurate with a bug', () => {
       buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3], [1, 2, 4]), { term: 4, log: '4' }),
     )
     bench
-      .step({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'ElectionTimeout' })
       .receive(...[2, 4].map((from) => buildRequestVoteReply({ from, term: 5 })))
     expect(bench.server.role).toBe('leader')
     acknowledgeEntries(bench, 2, 2)

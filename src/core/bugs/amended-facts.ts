@@ -1,4 +1,4 @@
-// The core describes what it does on the assumption that every step is correct. Where a bug makes that description
+// The core describes what it does on the assumption that every procedure is correct. Where a bug makes that description
 // false, the bug amends the fact, so that the captions stay true.
 
 import type { LogIndex } from '../base/ids.ts'

@@ -59,7 +59,7 @@ const lease = { reads: 'lease', heartbeatInterval: 10_000_000, rpcTimeout: 10_00
 function readUnderLease(bench: ServerTestBench, ...others: number[]): ServerTestBench {
   bench.receive(buildClientRequest(1))
   for (const id of [2, 3]) acknowledgeEntries(bench, id)
-  bench.wait(1000).clearEffects().step({ kind: 'Heartbeat' })
+  bench.wait(1000).clearEffects().handle({ kind: 'Heartbeat' })
   const sent = bench.sent('AppendEntries')
   bench.receive(
     ...sent.filter(({ to }) => others.includes(to)).map((request) => buildAppendEntriesReply(request)),
@@ -118,7 +118,7 @@ const cases: readonly Case[] = [
     name: 'after a restart it may vote for another in the same term',
     play: (settings) =>
       createFollowerBench({ term: 2, votedFor: 2, settings })
-        .step({ kind: 'Restarted' })
+        .handle({ kind: 'Restarted' })
         .receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
     expected: [
@@ -132,7 +132,7 @@ const cases: readonly Case[] = [
     name: 'after a restart it takes part in a term that is over',
     play: (settings) =>
       createFollowerBench({ term: 5, votedFor: 2, settings })
-        .step({ kind: 'Restarted' })
+        .handle({ kind: 'Restarted' })
         .receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
     expected: [
@@ -347,7 +347,7 @@ describe('a bug has no effect where it does not apply', () => {
     ],
     [
       'a first start',
-      (settings) => createFollowerBench({ term: 3, votedFor: 2, settings }).step({ kind: 'Started' }),
+      (settings) => createFollowerBench({ term: 3, votedFor: 2, settings }).handle({ kind: 'Started' }),
     ],
   ])('%s', (_, play) => {
     const { applyUncommitted: _early, ...rest } = all
@@ -412,17 +412,17 @@ it('a reply from a later term is not reported as stale (§5.1)', () => {
 it('forgetTerm resets durableTerm, so the vote in term 1 counts once persisted (§5.1)', () => {
   const bench = createFollowerBench({ term: 5, votedFor: 2, servers: 1, settings: { forgetTerm: true } })
   bench.slowDisk = true
-  bench.step({ kind: 'Restarted' })
+  bench.handle({ kind: 'Restarted' })
   expect(bench.server).toMatchObject({ currentTerm: 0, votedFor: null })
-  bench.step({ kind: 'ElectionTimeout' })
-  bench.step({ kind: 'Written', term: term(1), upTo: logIndex(0), logVersion: 0 })
+  bench.handle({ kind: 'ElectionTimeout' })
+  bench.handle({ kind: 'Written', term: term(1), upTo: logIndex(0), logVersion: 0 })
   expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 1 })
 })
 
 it('countMinority (§5.2): a candidate needs at least one vote, if only its own', () => {
   const bench = createFollowerBench({ servers: 1, settings: { countMinority: true } })
   bench.slowDisk = true
-  expect(bench.step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
+  expect(bench.handle({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })
 
 it('commitOldTerms does not release a read that awaits a current-term entry (Thesis §6.4)', () => {

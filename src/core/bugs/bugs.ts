@@ -124,7 +124,7 @@ export type BugIdWithHarm<Harm extends BugHarm> = {
   [Id in BugId]: (typeof BUG_TRAITS)[Id]['harm'] extends Harm ? Id : never
 }[BugId]
 
-/** The ID of every bug, in display order. If two replace the same step, the earlier one acts first. */
+/** The ID of every bug, in display order. If two replace the same procedure, the earlier one acts first. */
 export const BUG_IDS = Object.keys(BUG_TRAITS) as readonly BugId[]
 
 /** The bugs that can violate safety. Any other leaves Raft's guarantees intact. */

@@ -88,7 +88,7 @@ describe('two bugs that are safe alone do not add up to a second vote', () => {
 
   test('a candidate keeps its vote for a rival with skipOwnVote and retryInSameTerm', () => {
     const bench = createCandidateBench({ term: 3, settings: { skipOwnVote: true, retryInSameTerm: true } })
-    bench.receive(buildRequestVote({ from: 2, term: 3 })).step({ kind: 'ElectionTimeout' })
+    bench.receive(buildRequestVote({ from: 2, term: 3 })).handle({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ currentTerm: 3, votedFor: 2 })
   })
 })

@@ -30,7 +30,7 @@ export const ELECTION_BUGS = {
         if (!correct.hasVotedForAnother(server, request, silent))
           return correct.hasVotedForAnother(server, request, context)
         // Skipping the check is a bug only if the candidate then passes the next one.
-        if (context.steps.isLogUpToDate(server, request, silent)) {
+        if (context.procedures.isLogUpToDate(server, request, silent)) {
           votedForChecked(server, request, true, context)
           report.breaksLast(context)
         }

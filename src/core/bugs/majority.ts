@@ -14,7 +14,7 @@ export const MAJORITY_BUGS = {
     violates: ['ElectionSafety', 'Linearizability', ...LOST_ENTRY],
     override: (correct, report) => ({
       majoritySize: (voters) => quorumSize(voters, { countMinority: true }),
-      // The other steps only report when that made a difference.
+      // The other procedures only report when that made a difference.
       hasMajority(server, agrees, rule, context) {
         const isQuorum = correct.hasMajority(server, agrees, rule, context)
         if (isQuorum && !hasQuorum(currentConfiguration(server), (id) => agrees(server, id)))
@@ -26,9 +26,9 @@ export const MAJORITY_BUGS = {
         correct.commit(server, n, context)
       },
       answerUnderLease(server, read, context) {
-        const isValid = (steps: typeof correct) =>
-          leaseExpiryTime(server, { ...context, steps }) > context.now
-        if (isValid(context.steps) && !isValid(correct)) report.breaksNext('read.lease', context)
+        const isValid = (procedures: typeof correct) =>
+          leaseExpiryTime(server, { ...context, procedures }) > context.now
+        if (isValid(context.procedures) && !isValid(correct)) report.breaksNext('read.lease', context)
         return correct.answerUnderLease(server, read, context)
       },
     }),

@@ -1,17 +1,17 @@
-import type { RaftSteps } from '../raft/correct-steps.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
 import type { PaperSection } from '../raft/model/paper-section.ts'
 import type { RuleId, RuleValues } from '../raft/model/rules.ts'
 import type { Server } from '../raft/model/server.ts'
+import type { RaftProcedures } from '../raft/procedures.ts'
 import type { FactAmender } from './amended-facts.ts'
 
 /** A change to the algorithm. */
 export interface Patch {
   /**
-   * Returns the steps to use in place of the correct ones. A step must call `report` whenever it acts differently.
-   * @param correct The steps that it replaces, which other patches may have replaced before.
+   * Returns the procedures to use in place of the correct ones. A procedure must call `report` whenever it acts differently.
+   * @param correct The procedures that it replaces, which other patches may have replaced before.
    */
-  readonly override: (correct: RaftSteps, report: BugReporter) => Partial<RaftSteps>
+  readonly override: (correct: RaftProcedures, report: BugReporter) => Partial<RaftProcedures>
   /** Corrects the facts in which the core would describe correct behavior. */
   readonly amendFact?: FactAmender
 }

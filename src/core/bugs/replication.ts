@@ -134,8 +134,8 @@ export const REPLICATION_BUGS = {
         const peer = findPeer(server, reply.from)
         const isLate = success && requestTerm < server.currentTerm && term <= server.currentTerm
         // No matchIndex can stand for an index past the end of the log.
-        const isNews = peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
-        if (server.role !== 'leader' || !isLate || !isNews)
+        const isNew = peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
+        if (server.role !== 'leader' || !isLate || !isNew)
           return correct.findReasonToIgnoreAppendReply(server, reply, context)
         staleReply(server, reply, context)
         report.breaksLast(context)

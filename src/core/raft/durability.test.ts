@@ -23,7 +23,7 @@ function written(
   upTo: number,
   logVersion = bench.server.logVersion,
 ): ServerTestBench {
-  return bench.step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(upTo), logVersion })
+  return bench.handle({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(upTo), logVersion })
 }
 
 describe('an entry counts for the leader itself once it is on its own disk (Thesis §10.2.1)', () => {
@@ -71,7 +71,7 @@ describe('an entry counts for the leader itself once it is on its own disk (Thes
   it('also applies to a new leader’s no-op (§8)', () => {
     const bench = createFollowerBench({ servers: 1, settings: { noOp: true } })
     bench.slowDisk = true
-    bench.step({ kind: 'ElectionTimeout' })
+    bench.handle({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ role: 'candidate', commitIndex: 0 })
     expect(written(bench, 0).server).toMatchObject({ role: 'leader', commitIndex: 0 })
     expect(written(bench, 1).server.commitIndex).toBe(1)
@@ -102,8 +102,8 @@ describe('a completed write covers only the entries that it wrote (Thesis §10.2
     const bench = overwritten()
     const { logVersion } = bench.server
     bench
-      .step({ kind: 'ElectionTimeout' })
-      .step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(2), logVersion })
+      .handle({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(2), logVersion })
       .receive(buildRequestVoteReply({ from: 2, term: 5 }))
       .receive(buildClientRequest())
     acknowledgeEntries(bench, 2)
@@ -138,10 +138,10 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
   function newCandidate(): ServerTestBench {
     const bench = createFollowerBench({ term: 1 })
     bench.slowDisk = true
-    return bench.step({ kind: 'ElectionTimeout' })
+    return bench.handle({ kind: 'ElectionTimeout' })
   }
   const writtenOf = (bench: ServerTestBench, of: number): ServerTestBench =>
-    bench.step({ kind: 'Written', term: term(of), upTo: logIndex(0), logVersion: bench.server.logVersion })
+    bench.handle({ kind: 'Written', term: term(of), upTo: logIndex(0), logVersion: bench.server.logVersion })
 
   it('does not win with one other vote until the write completes', () => {
     const bench = newCandidate().receive(buildRequestVoteReply({ from: 2, term: 2 }))
@@ -152,7 +152,7 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
 
   it('ignores the write from an earlier election', () => {
     const bench = newCandidate()
-      .step({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'ElectionTimeout' })
       .receive(buildRequestVoteReply({ from: 2, term: 3 }))
     expect(writtenOf(bench, 2).server.role).toBe('candidate')
     expect(bench.factsOfKind('OwnVoteWritten')).toEqual([])

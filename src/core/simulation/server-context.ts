@@ -1,12 +1,12 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import { isBugEffectActive, type ServerFact } from '../bugs/bugs.ts'
-import type { ContextWithBugs } from '../bugs/step-with-bugs.ts'
-import { CORRECT_STEPS } from '../raft/correct-steps.ts'
+import type { ContextWithBugs } from '../bugs/handle-input-with-bugs.ts'
 import { isKeyValueCommand, isSamePayload } from '../raft/model/commands.ts'
 import { entriesBetween, entryAt, type Log, lastIndex, termAt } from '../raft/model/log.ts'
 import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
+import { CORRECT_PROCEDURES } from '../raft/procedures.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from './cluster/clients.ts'
 import type { SimulationEventContext } from './cluster/event-context.ts'
 import { type Host, persistServerState, simulationTimeToHostClock } from './cluster/host.ts'
@@ -20,7 +20,7 @@ import { noteCatchUp } from './observations/catch-ups.ts'
 export class SimulatedRaftContext implements ContextWithBugs {
   now = 0 as Micros
   settings: Settings
-  readonly steps = CORRECT_STEPS
+  readonly procedures = CORRECT_PROCEDURES
   readonly out: ContextWithBugs['out']
   rules: RuleReporter | undefined = undefined
   private readonly world: SimulationEventContext

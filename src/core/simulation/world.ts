@@ -10,13 +10,13 @@ import {
   serverId,
   type Term,
 } from '../base/ids.ts'
-import { type ContextWithBugs, stepServerWithBugs } from '../bugs/step-with-bugs.ts'
+import { type ContextWithBugs, handleInputWithBugs } from '../bugs/handle-input-with-bugs.ts'
+import type { ServerInput } from '../raft/handle-input.ts'
 import { NO_CONFIGURATION } from '../raft/model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../raft/model/effects.ts'
 import { entriesBetween } from '../raft/model/log.ts'
 import type { Message } from '../raft/model/messages.ts'
 import { initialConfiguration, type Server } from '../raft/model/server.ts'
-import type { ServerInput } from '../raft/step.ts'
 import {
   type Client,
   type ClientContext,
@@ -67,7 +67,7 @@ import { SimulatedRaftContext } from './server-context.ts'
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
-/** An implementation of Raft, which handles one input. The built-in one, `stepServerWithBugs`, does not see the host. */
+/** An implementation of Raft, which handles one input. The built-in one, `handleInputWithBugs`, does not see the host. */
 export type RaftImplementation = (
   server: Server,
   input: ServerInput,
@@ -108,7 +108,7 @@ export class World {
   /** The number of terms that the initial state and edits have jumped over. They do not count toward the limit. */
   skippedTermCount: number
   readonly seed: number
-  private readonly step: RaftImplementation
+  private readonly handleInput: RaftImplementation
   private readonly limits: RunLimits
   private readonly hasCommandsSentOnce: boolean
   private readonly serverContext: SimulatedRaftContext
@@ -123,9 +123,9 @@ export class World {
   constructor(
     setup: SimulationConfig,
     limits = DEFAULT_RUN_LIMITS,
-    step: RaftImplementation = stepServerWithBugs,
+    handleInput: RaftImplementation = handleInputWithBugs,
   ) {
-    this.step = step
+    this.handleInput = handleInput
     this.setup = setup
     this.limits = limits
     this.skippedTermCount = Math.max(0, ...(setup.initial ?? []).map(({ currentTerm }) => currentTerm))
@@ -269,7 +269,12 @@ export class World {
     const { electionDue, log, role, currentTerm, votedFor } = server
     const { length } = log
     try {
-      this.step(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)), host)
+      this.handleInput(
+        server,
+        input,
+        this.serverContext.forHost(host, this.observer?.input?.(host.id, input)),
+        host,
+      )
     } catch (error) {
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })

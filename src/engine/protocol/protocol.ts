@@ -191,7 +191,7 @@ export interface Frame {
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
   /** The last processed event, or `null` at the start. Recorded traces lack its trigger and steps. */
-  readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'steps'> & Partial<ExecutedEvent>) | null
+  readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'inputs'> & Partial<ExecutedEvent>) | null
   /** The rule whose breakpoint stopped this frame at `lastEvent`, if any. */
   readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */

@@ -2,7 +2,7 @@ import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '#core/base/ids.ts'
-import { stepsFor } from '#core/bugs/step-with-bugs.ts'
+import { getProcedures } from '#core/bugs/handle-input-with-bugs.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { countUnchangedLogEntries } from '#core/check/observed-state.ts'
 import { leaseExpiryTime } from '#core/raft/clients/reads.ts'
@@ -216,7 +216,7 @@ function buildLeaderState({ server, clock }: Host, settings: Settings, now: Micr
       clock,
       leaseExpiryTime(server, {
         settings,
-        steps: stepsFor(settings),
+        procedures: getProcedures(settings),
         now: simulationTimeToHostClock(clock, now),
       }),
     )

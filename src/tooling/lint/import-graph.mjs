@@ -113,7 +113,7 @@ function checkCycles() {
  * @param {Import} edge
  */
 function isStepsTypeImport({ from, to, kind }) {
-  return kind === 'type' && from === 'core/raft/model/effects.ts' && to === 'core/raft/correct-steps.ts'
+  return kind === 'type' && from === 'core/raft/model/effects.ts' && to === 'core/raft/procedures.ts'
 }
 
 /**

@@ -12,7 +12,7 @@ export function listRandomDecisions(numRuns: number): Decision[] {
   for (const plan of fc.sample(safeFuzzPlans, { seed: 1, numRuns }))
     runFuzzPlan(plan, {
       trace: (world) => ({
-        step(id, input) {
+        input(id, input) {
           if (input.kind === 'Message' && input.message.kind !== 'ClientRequest') {
             const host = world.hostOf(id) as Host
             const { now } = world.forServer(host)

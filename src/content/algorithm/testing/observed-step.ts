@@ -13,11 +13,11 @@ import type {
   TermComparison,
 } from '#core/raft/model/rules.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { ServerStep } from '#core/simulation/history/notable-events.ts'
+import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 
 /** A step of a server, with copies of its state on both sides. `now` is on the server's clock. */
-export interface ObservedStep extends ServerStep {
+export interface ObservedStep extends HandledInput {
   readonly before: Server
   readonly after: Server
   readonly settings: Settings

@@ -51,7 +51,7 @@ function collectReportedRules(scenario: Scenario, { at, skip }: Step): Set<RuleI
   const reported = new Set<RuleId>()
   const world = new World(scenario)
   world.observer = {
-    step: () => ({ report: (rule) => reported.add(rule) }),
+    input: () => ({ report: (rule) => reported.add(rule) }),
   }
   advanceWorldTo(world, at, skip ?? undefined)
   return reported

@@ -41,7 +41,7 @@ describe('command batching (Thesis §10.2.2)', () => {
   it('flushes the batch when batching is disabled', () => {
     const bench = createLeaderBench({ term: 4, settings }).receive(...requests(1, 2))
     const was = { ...bench.settings }
-    bench.change({ batchDelay: 0 }).step({ kind: 'SettingsChanged', was }).wait(0)
+    bench.change({ batchDelay: 0 }).handle({ kind: 'SettingsChanged', was }).wait(0)
     expect(bench.factsOfKind('BatchSent')).toMatchObject([{ first: 1, last: 2 }])
     expect(bench.clearEffects().wait(1_000_000).factsOfKind('BatchSent')).toEqual([])
   })
@@ -68,7 +68,7 @@ describe('command batching (Thesis §10.2.2)', () => {
   it('a heartbeat in between carries the collected commands, and no follower gets them twice', () => {
     const bench = createLeaderBench({ term: 4, settings })
       .receive(...requests(1))
-      .step({ kind: 'Heartbeat' })
+      .handle({ kind: 'Heartbeat' })
     expect(bench.sent('AppendEntries')).toMatchObject([
       { entries: [{ index: 1 }] },
       { entries: [{ index: 1 }] },
@@ -79,7 +79,7 @@ describe('command batching (Thesis §10.2.2)', () => {
   })
 
   it('a heartbeat reply does not flush the open batch', () => {
-    const bench = createEstablishedLeaderBench({ settings }).step({ kind: 'Heartbeat' })
+    const bench = createEstablishedLeaderBench({ settings }).handle({ kind: 'Heartbeat' })
     const heartbeats = bench.sent('AppendEntries')
     expect(heartbeats).toHaveLength(2)
     bench.receive(...requests(1)).clearEffects()
@@ -131,7 +131,7 @@ it('the target of a transfer gets the collected commands at once (Thesis §3.10)
   const bench = createLeaderBench({ term: 4, settings: { ...settings, maxEntries: 1 } }).receive(
     ...requests(1, 2),
   )
-  bench.step({ kind: 'Transfer', to: serverId(2) })
+  bench.handle({ kind: 'Transfer', to: serverId(2) })
   const first = bench.sent('AppendEntries')
   expect(first).toMatchObject([{ to: 2, entries: [{ index: 1 }] }])
   bench.clearEffects().receive(...first.map((rpc) => buildAppendEntriesReply(rpc)))

@@ -74,7 +74,7 @@ export function onMembershipChangeRequest(
   )
   const refused =
     reasonToRefuseLearners(server, command, context) ??
-    context.steps.findReasonToRefuseChange(server, target, differences.length, context)
+    context.procedures.findReasonToRefuseChange(server, target, differences.length, context)
   if (refused !== null) {
     const rule = command.kind === 'ChangeMembers' ? 'Thesis §4.1' : 'Thesis §4.2.1'
     context.out.fact({ kind: 'ChangeRefused', server: server.id, rule, why: refused })
@@ -153,7 +153,7 @@ function reasonToHold(
     isCatchingUp || configurationIndex > commitIndex || currentConfiguration(server).next !== null
   context.rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex, isCatchingUp })
   if (isBusy) return isCatchingUp ? 'CatchingUp' : 'AnotherChange'
-  return context.steps.mustHoldChange(server, context) ? 'NoOwnEntry' : null
+  return context.procedures.mustHoldChange(server, context) ? 'NoOwnEntry' : null
 }
 
 /** Whether the leader has yet to commit an entry in its term. Only joint consensus is safe without this rule. */

@@ -73,7 +73,7 @@ describe('clients (§8)', () => {
 it('a reelected leader does not reply for entries from its earlier term', () => {
   const bench = createLeaderBench({ term: 4, settings: { noOp: true } }).receive(buildClientRequest(7))
   bench.receive(buildRequestVote({ from: 3, term: 5 })).clearEffects()
-  bench.step({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 2, term: 6 }))
+  bench.handle({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 2, term: 6 }))
   acknowledgeEntries(bench, 2)
   expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3 })
   expect(bench.sent('ClientReply')).toEqual([])

@@ -15,11 +15,11 @@ import { onMembershipChangeRequest } from './change-members.ts'
 
 /** Handles a client's request (§5.3, §8; Figure 2, "If command received from client"). */
 export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
   if (server.role !== 'leader') {
-    if (!servesFollowerRead(server, request, context)) steps.redirectClient(server, request, context)
+    if (!servesFollowerRead(server, request, context)) procedures.redirectClient(server, request, context)
   } else if (isBasicCommand(server, request.command, context))
-    steps.appendCommand(server, request, request.command, context)
+    procedures.appendCommand(server, request, request.command, context)
   else onExtensionRequest(server, request, context)
 }
 
@@ -47,7 +47,7 @@ export function redirectClient(server: Server, request: ClientRequest, context: 
 
 const servesFollowerRead = (server: Server, request: ClientRequest, context: RaftContext): boolean =>
   request.command.kind === 'Get' &&
-  context.steps.acceptFollowerRead(server, request, request.command.key, context)
+  context.procedures.acceptFollowerRead(server, request, request.command.key, context)
 
 /** Whether no extension has a say in how the leader handles a command. */
 const isBasicCommand = (
@@ -59,12 +59,12 @@ const isBasicCommand = (
 
 function onExtensionRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { from: client, serial, command } = request
-  const { steps, settings } = context
+  const { procedures, settings } = context
   if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
   else if (isKeyValueCommand(command))
-    steps.onReadRequest(server, { client, serial, key: command.key }, context)
+    procedures.onReadRequest(server, { client, serial, key: command.key }, context)
   else if (command.kind === 'OpenSession')
-    steps.appendCommand(server, request, { kind: 'OpenSession', most: settings.mostSessions }, context)
+    procedures.appendCommand(server, request, { kind: 'OpenSession', most: settings.mostSessions }, context)
   else onMembershipChangeRequest(server, request, command, context)
 }
 

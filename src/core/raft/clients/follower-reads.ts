@@ -45,7 +45,8 @@ export const isMember = (server: Server): boolean =>
 export function onReadIndex(server: Server, request: ReadIndex, context: RaftContext): void {
   const { from: follower, client, serial, key } = request
   const why = server.role !== 'leader' ? 'NotLeader' : request.term < server.currentTerm ? 'StaleTerm' : null
-  if (why === null) return context.steps.onReadRequest(server, { client, serial, key, follower }, context)
+  if (why === null)
+    return context.procedures.onReadRequest(server, { client, serial, key, follower }, context)
   context.out.fact({ kind: 'ReadIndexRefused', server: server.id, rule: 'Thesis §6.4', follower, why })
   sendReadIndexReply(server, follower, request, null, context)
 }
@@ -65,7 +66,7 @@ export function onReadIndexReply(server: Server, reply: ReadIndexReply, context:
     return
   }
   if (index === null) failRead(server, read, context)
-  else context.steps.awaitReadIndex(server, read, index, context)
+  else context.procedures.awaitReadIndex(server, read, index, context)
 }
 
 /** Makes a read wait until the follower has applied the entry at its readIndex, `index`. */

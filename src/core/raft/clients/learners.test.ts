@@ -102,14 +102,14 @@ describe('learners have no vote (Thesis §4.2.1)', () => {
 
   it('are not asked for votes', () => {
     const bench = adding([4]).receive(buildRequestVoteReply({ term: 5, voteGranted: false }))
-    bench.clearEffects().step({ kind: 'ElectionTimeout' })
+    bench.clearEffects().handle({ kind: 'ElectionTimeout' })
     expect(bench.sent('RequestVote').map(({ to }) => to)).toEqual([2, 3])
     bench.receive(buildRequestVoteReply({ from: 4, term: 6 }))
     expect(bench.server.role).toBe('candidate')
   })
 
   it('cannot be the target of a transfer (Thesis §3.10)', () => {
-    const bench = adding([4]).step({ kind: 'Transfer', to: serverId(4) })
+    const bench = adding([4]).handle({ kind: 'Transfer', to: serverId(4) })
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ why: 'NotAVoter' }])
   })
 
@@ -200,7 +200,7 @@ describe('interrupted catch-up', () => {
 
   it('during a transfer of leadership, no server becomes a member (Thesis §3.10)', () => {
     const bench = adding([4], { settings: { heartbeatInterval: 10_000_000 } })
-    bench.step({ kind: 'Transfer', to: serverId(2) })
+    bench.handle({ kind: 'Transfer', to: serverId(2) })
     acknowledgeEntries(bench, 4)
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3]))
     bench.wait(300_000)

@@ -18,14 +18,14 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
       buildClientRequest(),
     )
     for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
-    return bench.clearEffects().step({ kind: 'Heartbeat' })
+    return bench.clearEffects().handle({ kind: 'Heartbeat' })
   }
   const changeTo = (
     bench: ServerTestBench,
     settings: Parameters<ServerTestBench['change']>[0],
   ): ServerTestBench => {
     const was = { ...bench.settings }
-    return bench.change(settings).step({ kind: 'SettingsChanged', was })
+    return bench.change(settings).handle({ kind: 'SettingsChanged', was })
   }
   const answers = (bench: ServerTestBench) =>
     bench.receive(...bench.sent('AppendEntries').map((rpc) => buildAppendEntriesReply(rpc)))
@@ -34,7 +34,7 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
   it('replies to heartbeats sent before leases were enabled grant no lease', () => {
     const bench = answers(changeTo(beating({ reads: 'readIndex', pipeline: 4 }), { reads: 'lease' }))
     expect(waysOf(bench)).toEqual([])
-    expect(waysOf(answers(bench.clearEffects().step({ kind: 'Heartbeat' })))).toMatchObject([
+    expect(waysOf(answers(bench.clearEffects().handle({ kind: 'Heartbeat' })))).toMatchObject([
       { way: { kind: 'lease' } },
     ])
   })

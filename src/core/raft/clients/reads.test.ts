@@ -52,7 +52,7 @@ function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestB
 
 /** Sends a heartbeat and delivers replies from the given followers. */
 const heartbeatRound = (bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench =>
-  confirm(bench.clearEffects().step({ kind: 'Heartbeat' }), ...ids)
+  confirm(bench.clearEffects().handle({ kind: 'Heartbeat' }), ...ids)
 
 const voteFrom = (from: number, term: number) => buildRequestVoteReply({ from, term })
 
@@ -95,7 +95,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
   })
 
   it('counts only heartbeats sent after the read arrived', () => {
-    const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
+    const bench = leading('readIndex', { servers: 5 }).handle({ kind: 'Heartbeat' })
     const early = bench.sent('AppendEntries')
     bench.clearEffects().receive(get())
     bench.receive(...early.map((request) => buildAppendEntriesReply(request)))
@@ -106,7 +106,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
   })
 
   it('a late reply does not undo a confirmation', () => {
-    const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
+    const bench = leading('readIndex', { servers: 5 }).handle({ kind: 'Heartbeat' })
     const [early] = sentTo(bench, 2)
     if (early === undefined) throw new Error('nothing was sent to S2')
     confirm(bench.receive(get()), 2).receive(buildAppendEntriesReply(early))
@@ -142,7 +142,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     deliverEmptyLogRefusal(bench)
       .clearEffects()
       .receive(get())
-      .step({ kind: 'Retry', peer: serverId(2) })
+      .handle({ kind: 'Retry', peer: serverId(2) })
     expect(bench.sent('ClientReply')).toEqual([])
     bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     expect(bench.sent('ClientReply')).toHaveLength(1)
@@ -298,7 +298,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
 
   it('the lease runs from when the heartbeat was sent, for the shortest election timeout', () => {
     const bench = leading('lease', withCheckQuorum)
-    bench.wait(100_000).clearEffects().step({ kind: 'Heartbeat' }).wait(40_000)
+    bench.wait(100_000).clearEffects().handle({ kind: 'Heartbeat' }).wait(40_000)
     confirm(bench, 2)
     expect(left(bench)).toBe(110_000)
     expect(left(bench.wait(109_999))).toBe(1)
@@ -315,7 +315,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   })
 
   it('a late reply to an old heartbeat does not shorten the lease', () => {
-    const bench = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
+    const bench = leading('lease', withCheckQuorum).wait(1000).clearEffects().handle({ kind: 'Heartbeat' })
     const [old] = sentTo(bench, 2)
     if (old === undefined) throw new Error('nothing was sent to S2')
     heartbeatRound(bench.wait(50_000), 2)
@@ -345,7 +345,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   it('a transfer disables the lease for the rest of the term', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2, 3)
     expect(left(bench)).toBe(150_000)
-    bench.step({ kind: 'Transfer', to: serverId(2) })
+    bench.handle({ kind: 'Transfer', to: serverId(2) })
     heartbeatRound(heartbeatRound(bench.wait(100_000), 2).wait(100_000), 2).wait(100_000)
     expect(bench.factsOfKind('TransferAbandoned')).toHaveLength(1)
     expect(left(heartbeatRound(bench, 2, 3))).toBeNull()
@@ -354,7 +354,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   })
 
   it('a refused transfer keeps the lease', () => {
-    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).handle({
       kind: 'Transfer',
       to: serverId(9),
     })
@@ -362,7 +362,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   })
 
   it('a new term allows a new lease', () => {
-    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
+    const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).handle({
       kind: 'Transfer',
       to: serverId(2),
     })
@@ -378,7 +378,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   })
 
   it('the lease expires before any acknowledging follower can vote (Thesis §4.2.3)', () => {
-    const one = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
+    const one = leading('lease', withCheckQuorum).wait(1000).clearEffects().handle({ kind: 'Heartbeat' })
     const two = createFollowerBench({ id: 2, term: 4, ...withCheckQuorum })
     two.now = micros(one.now + 20_000)
     two.receive(...sentTo(one, 2))
@@ -454,8 +454,8 @@ const lastsFor = (bench: ServerTestBench) =>
 it.each([{ pipeline: 0 }, { pipeline: 4 }])(
   'each in-flight heartbeat extends the lease from its own send time (pipeline $pipeline)',
   (settings) => {
-    const bench = leading('lease', { settings }).wait(60_000).step({ kind: 'Heartbeat' })
-    bench.wait(50_000).step({ kind: 'Heartbeat' }).wait(10_000)
+    const bench = leading('lease', { settings }).wait(60_000).handle({ kind: 'Heartbeat' })
+    bench.wait(50_000).handle({ kind: 'Heartbeat' }).wait(10_000)
     const left = sentTo(bench, 2).map((one) => lastsFor(bench.receive(buildAppendEntriesReply(one))))
     expect(left).toEqual([[90_000], [140_000]])
   },
@@ -485,10 +485,10 @@ it('a server that may have extended a lease starts no election, even if it is ma
   bench
     .receive(buildAppendEntries({ from: 3, term: 4 }))
     .wait(149_999)
-    .step({ kind: 'ElectionTimeout' })
+    .handle({ kind: 'ElectionTimeout' })
   expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([
     { rule: 'Thesis §6.4.1', why: 'LeaseMayBeValid' },
   ])
   expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, electionDue: bench.now + 50_001 })
-  expect(bench.wait(1).step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
+  expect(bench.wait(1).handle({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })

@@ -22,7 +22,7 @@ export function onReadRequest(
   request: Omit<PendingRead, 'index' | 'after'>,
   context: RaftContext,
 ): void {
-  const { steps, settings, out } = context
+  const { procedures, settings, out } = context
   const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
   const read: PendingRead = { ...request, index: null, after: server.lastRpcId }
@@ -30,16 +30,16 @@ export function onReadRequest(
   server.reads = server.reads.filter(
     (other) => other.client !== client || other.serial !== serial || other.follower !== follower,
   )
-  if (steps.mustHoldRead(server, context)) {
+  if (procedures.mustHoldRead(server, context)) {
     server.reads = [...server.reads, read]
     out.fact({ kind: 'ReadHeld', server: id, rule: 'Thesis §6.4', client, key, term })
     return
   }
   if (settings.reads === 'lease') {
-    if (steps.answerUnderLease(server, read, context)) return
+    if (procedures.answerUnderLease(server, read, context)) return
     out.fact({ kind: 'LeaseOver', server: id, rule: 'Thesis §6.4.1', client, key })
   }
-  steps.confirmLeadership(server, read, context)
+  procedures.confirmLeadership(server, read, context)
 }
 
 /** Whether the leader has yet to commit an entry in its term, and so may not know all that is committed (step 1). */
@@ -92,7 +92,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
     if (read.index === null) continue
     const agrees = (_: Server, id: ServerId) =>
       id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
-    if (!context.steps.hasMajority(server, agrees, 'read.confirm', context)) continue
+    if (!context.procedures.hasMajority(server, agrees, 'read.confirm', context)) continue
     server.reads = server.reads.filter((other) => other !== read)
     const heard = listVoters(currentConfiguration(server)).filter(
       (id) => id !== server.id && agrees(server, id),
@@ -145,7 +145,7 @@ export function sendReadResult(
  */
 export function leaseExpiryTime(
   server: Server,
-  context: Pick<RaftContext, 'now' | 'settings' | 'steps'>,
+  context: Pick<RaftContext, 'now' | 'settings' | 'procedures'>,
 ): Micros {
   const { now, settings } = context
   if (server.isLeaseDisabled) return now

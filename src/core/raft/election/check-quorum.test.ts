@@ -24,7 +24,7 @@ const quiet = { ...settings, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_0
 
 /** Sends a heartbeat and delivers replies from the given followers. */
 function hear(bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench {
-  bench.clearEffects().step({ kind: 'Heartbeat' })
+  bench.clearEffects().handle({ kind: 'Heartbeat' })
   const asked = bench.sent('AppendEntries').filter(({ to }) => ids.includes(to))
   return bench.receive(...asked.map((request) => buildAppendEntriesReply(request)))
 }
@@ -80,7 +80,7 @@ describe('a leader that hears from no majority steps down (Thesis §6.2)', () =>
     const bench = createLeaderBench({ term: 4, log: '13', servers: 3, settings: quiet })
       .wait(150_000)
       .wait(1000)
-    bench.step({ kind: 'Heartbeat' })
+    bench.handle({ kind: 'Heartbeat' })
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     bench.receive(
       ...bench.sent('AppendEntries').map((request) => buildAppendEntriesReply(request, { conflict })),
@@ -159,7 +159,7 @@ describe('a leader that hears from no majority steps down (Thesis §6.2)', () =>
       .receive(buildClientRequest(7, { kind: 'Get', key: 'x' }))
     bench
       .wait(150_000)
-      .step({ kind: 'Transfer', to: serverId(2) })
+      .handle({ kind: 'Transfer', to: serverId(2) })
       .clearEffects()
       .wait(150_000)
     expect(bench.server).toMatchObject({ role: 'follower', transfer: null, change: null, reads: [] })

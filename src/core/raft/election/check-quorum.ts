@@ -25,9 +25,9 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   if (!isLeaderStickinessEnabled(context.settings)) return
   const isInContact = (_: Server, voter: ServerId) =>
     voter === server.id || hasHeardFrom(server, voter, context)
-  if (context.steps.hasMajority(server, isInContact, 'checkQuorum.stepDown', context))
+  if (context.procedures.hasMajority(server, isInContact, 'checkQuorum.stepDown', context))
     scheduleQuorumCheck(server, context)
-  else context.steps.stepDownWithoutQuorum(server, context)
+  else context.procedures.stepDownWithoutQuorum(server, context)
 }
 
 const hasHeardFrom = (server: Server, id: ServerId, { now, settings }: RaftContext): boolean =>

@@ -15,7 +15,7 @@ import { startPreVote } from './pre-vote.ts'
  */
 export function onElectionTimeout(server: Server, forced: boolean, context: RaftContext): void {
   if (server.role === 'leader') report.leaderCannotTimeOut(server, context)
-  else if (mayBecomeCandidate(server, forced, context)) context.steps.campaign(server, forced, context)
+  else if (mayBecomeCandidate(server, forced, context)) context.procedures.campaign(server, forced, context)
 }
 
 /** Starts an election or, with PreVote, the round that comes before one (Thesis §9.6). */

@@ -51,7 +51,7 @@ describe('starting an election (§5.2)', () => {
   it('a leader has no election timer, and cannot be made to time out', () => {
     const bench = createLeaderBench({ term: 4 })
     expect(bench.server.electionDue).toBe(Infinity)
-    bench.step({ kind: 'ElectionTimeout' })
+    bench.handle({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 4 })
     expect(bench.effects).toMatchObject([
       { kind: 'emitted', fact: { kind: 'LeaderHasNoElectionTimer', term: 4 } },

@@ -16,12 +16,12 @@ import { nextTerm } from './terms.ts'
 
 /** Makes the server a candidate in a new term (§5.2; Figure 2, "On conversion to candidate, start election"). */
 export function startElection(server: Server, why: CandidacyReason, context: RaftContext): void {
-  const { steps, out } = context
+  const { procedures, out } = context
   const before = { ...server }
 
-  steps.incrementTerm(server, context)
+  procedures.incrementTerm(server, context)
   convertToCandidate(server, why)
-  steps.voteForSelf(server, context)
+  procedures.voteForSelf(server, context)
   out.persist(server)
   resetElectionTimer(server, context)
   report.electionStarted(server, before, why, context)
@@ -69,7 +69,7 @@ export function sendRequestVote(server: Server, peer: RaftPeerState, context: Ra
 
 /** Counts a vote (§5.2; Figure 2, "If votes received from majority of servers"). Call `adoptHigherTerm` first. */
 export function onRequestVoteReply(server: Server, reply: RequestVoteReply, context: RaftContext): void {
-  const ignored = context.steps.findReasonToIgnoreVote(server, reply, context)
+  const ignored = context.procedures.findReasonToIgnoreVote(server, reply, context)
   if (ignored !== null) return report.voteReplyIgnored(server, reply, ignored, context)
 
   recordAnswer(getPeer(server, reply.from), reply.voteGranted)
@@ -78,7 +78,7 @@ export function onRequestVoteReply(server: Server, reply: RequestVoteReply, cont
 }
 
 function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
-  if (context.steps.hasMajority(server, hasVoteOf, 'candidate.majority', context))
+  if (context.procedures.hasMajority(server, hasVoteOf, 'candidate.majority', context))
     becomeLeader(server, context)
 }
 

@@ -17,7 +17,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   server.role = 'leader'
   server.leaderId = server.id
   server.electionDue = NEVER
-  context.steps.initializeProgress(server, context)
+  context.procedures.initializeProgress(server, context)
   startExtensions(server, context)
   queueAppendEntries(server.peers, 'Heartbeat')
 }

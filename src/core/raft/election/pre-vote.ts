@@ -62,7 +62,7 @@ function findReasonToRefuse(
   request: PreVote,
   context: RaftContext,
 ): VoteRefusalReason['kind'] | null {
-  const { steps, rules } = context
+  const { procedures, rules } = context
   const isStale = request.term < server.currentTerm
   report.candidateTermChecked(server, request, isStale, context)
   if (isStale) return 'StaleTerm'
@@ -71,8 +71,8 @@ function findReasonToRefuse(
   if (hasLeader) return 'HearsLeader'
   // The server has not voted in a term that it has not reached.
   if (request.term > server.currentTerm) report.votedForChecked(server, request, false, context)
-  else if (steps.hasVotedForAnother(server, request, context)) return 'AlreadyVoted'
-  return steps.isLogUpToDate(server, request, context) ? null : 'LogBehind'
+  else if (procedures.hasVotedForAnother(server, request, context)) return 'AlreadyVoted'
+  return procedures.isLogUpToDate(server, request, context) ? null : 'LogBehind'
 }
 
 /**
@@ -91,6 +91,6 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
 }
 
 function startElectionOnMajority(server: Server, context: RaftContext): void {
-  if (context.steps.hasMajority(server, hasVoteOf, 'preVote.majority', context))
+  if (context.procedures.hasMajority(server, hasVoteOf, 'preVote.majority', context))
     startElection(server, 'PreVotes', context)
 }

@@ -11,17 +11,17 @@ import { postponeElection } from './election-timer.ts'
 
 /** Grants or refuses a vote (§5.2, §5.4.1; Figure 2, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onRequestVote(server: Server, request: RequestVote, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
 
   // 1. Reply false if term < currentTerm.
-  if (steps.isCandidateStale(server, request, context))
-    return steps.refuseVote(server, request, 'StaleTerm', context)
+  if (procedures.isCandidateStale(server, request, context))
+    return procedures.refuseVote(server, request, 'StaleTerm', context)
 
   // 2. Grant the vote if votedFor is null or candidateId, and the candidate's log is at least as up-to-date.
-  if (steps.hasVotedForAnother(server, request, context))
-    return steps.refuseVote(server, request, 'AlreadyVoted', context)
-  if (!steps.isLogUpToDate(server, request, context))
-    return steps.refuseVote(server, request, 'LogBehind', context)
+  if (procedures.hasVotedForAnother(server, request, context))
+    return procedures.refuseVote(server, request, 'AlreadyVoted', context)
+  if (!procedures.isLogUpToDate(server, request, context))
+    return procedures.refuseVote(server, request, 'LogBehind', context)
   grantVote(server, request, context)
 }
 
@@ -61,7 +61,7 @@ function grantVote(server: Server, request: RequestVote, context: RaftContext): 
   const isRepeated = server.votedFor === request.candidateId
   report.grantDecided(request, isRepeated, context)
   if (!isRepeated) {
-    context.steps.recordVote(server, request.candidateId, context)
+    context.procedures.recordVote(server, request.candidateId, context)
     context.out.persist(server)
     abandonPreVote(server)
     postponeElection(server, request.candidateId, 'vote', context)

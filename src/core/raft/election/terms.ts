@@ -18,7 +18,7 @@ export function adoptHigherTerm(server: Server, message: PeerMessage, context: R
   const before = { ...server }
   server.currentTerm = message.term
   server.votedFor = null // the server has not voted in the new term
-  context.steps.convertToFollower(server, context)
+  context.procedures.convertToFollower(server, context)
   context.out.persist(server)
   report.termAdopted(before, message, context)
 }
@@ -57,7 +57,7 @@ export function acknowledgeLeader(
   const { leaderId: leader, term } = request
   if (server.role === 'leader')
     throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leader })
-  if (server.role !== 'follower') context.steps.yieldToLeader(server, request, context)
+  if (server.role !== 'follower') context.procedures.yieldToLeader(server, request, context)
   server.leaderId = leader
   server.heardAt = context.now
   postponeElection(server, leader, 'leader', context)

@@ -26,7 +26,7 @@ import {
 } from '../testing/snapshot-fixtures.ts'
 
 const transfer = (bench: ServerTestBench, to: number): ServerTestBench =>
-  bench.step({ kind: 'Transfer', to: serverId(to) })
+  bench.handle({ kind: 'Transfer', to: serverId(to) })
 
 /** A leader of term 4. S2 has its whole log, S3 nothing yet. */
 const leading = (start: TestServerOptions = {}): ServerTestBench =>
@@ -263,13 +263,13 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
 it('a target that has not answered yet counts as behind', () => {
   const bench = createEstablishedLeaderBench({ settings: { pipeline: 4 } }).receive(buildClientRequest())
   expect(bench.peer(2)).toMatchObject({ matchIndex: 1, nextIndex: 3 })
-  bench.step({ kind: 'Transfer', to: serverId(2) })
+  bench.handle({ kind: 'Transfer', to: serverId(2) })
   expect(bench.factsOfKind('TransferStarted')).toMatchObject([{ to: 2, behind: true }])
   expect(bench.sent('TimeoutNow')).toEqual([])
 })
 
 it('the transfer timeout is included in the server’s next deadline', () => {
   const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
-  const bench = createEstablishedLeaderBench({ settings }).step({ kind: 'Transfer', to: serverId(2) })
+  const bench = createEstablishedLeaderBench({ settings }).handle({ kind: 'Transfer', to: serverId(2) })
   expect(nextServerTimerDeadline(bench.server)).toBe(bench.now + 300_000)
 })

@@ -26,7 +26,7 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
     return
   }
   server.transfer = { to, due: findDeadline(context), told: false }
-  context.steps.giveUpLease(server, context)
+  context.procedures.giveUpLease(server, context)
   const behind = peer.matchIndex < server.log.length
   out.fact({ kind: 'TransferStarted', server: id, rule: 'Thesis §3.10', to, behind })
   if (behind) peer.sendReason = 'StillBehind'

@@ -1,5 +1,5 @@
 import type { Micros } from '../../base/ids.ts'
-import type { RaftSteps } from '../correct-steps.ts'
+import type { RaftProcedures } from '../procedures.ts'
 import type { InvariantViolation, RaftFact } from './facts.ts'
 import type { Message } from './messages.ts'
 import type { RuleReporter } from './rules.ts'
@@ -23,8 +23,8 @@ export interface RaftContext {
   /** The current time on the server's local clock. */
   now: Micros
   readonly settings: RaftSettings
-  /** The steps of the algorithm that can be replaced. For Raft itself, this is `CORRECT_STEPS`. */
-  readonly steps: RaftSteps
+  /** The procedures of the algorithm that can be replaced. For Raft itself, this is `CORRECT_PROCEDURES`. */
+  readonly procedures: RaftProcedures
   readonly out: RaftEffects
   /**
    * Receives each rule that the server evaluates. Call it as `rules?.report(…)`, so that a run without a

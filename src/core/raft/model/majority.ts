@@ -18,7 +18,7 @@ export function hasMajority(
   context: RaftContext,
 ): boolean {
   const counts = (voter: ServerId) => agrees(server, voter)
-  const isMajority = hasQuorum(currentConfiguration(server), counts, context.steps.majoritySize)
+  const isMajority = hasQuorum(currentConfiguration(server), counts, context.procedures.majoritySize)
   if (context.rules) reportCount(rule, isMajority, countVoters(server, counts, context), context.rules)
   return isMajority
 }
@@ -37,13 +37,13 @@ function reportCount(
 export function countVoters(
   server: Server,
   agrees: (voter: ServerId) => boolean,
-  { steps }: RaftContext,
+  { procedures }: RaftContext,
 ): QuorumCount {
   const members = currentConfiguration(server)
   const sets = members.next === null ? [members.voters] : [members.voters, members.next]
   return {
     agreed: listVoters(members).filter(agrees),
-    sets: sets.map((set) => ({ count: set.filter(agrees).length, needed: steps.majoritySize(set) })),
+    sets: sets.map((set) => ({ count: set.filter(agrees).length, needed: procedures.majoritySize(set) })),
   }
 }
 
@@ -63,10 +63,10 @@ export const matchIndexOf = (leader: Server, voter: ServerId): number =>
 export const highestOnMajority = (
   server: Server,
   reached: (server: Server, voter: ServerId) => number,
-  { steps }: Pick<RaftContext, 'steps'>,
+  { procedures }: Pick<RaftContext, 'procedures'>,
 ): number =>
   highestValueReachedByQuorum(
     currentConfiguration(server),
     (voter) => reached(server, voter),
-    steps.majoritySize,
+    procedures.majoritySize,
   )

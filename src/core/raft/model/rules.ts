@@ -155,7 +155,7 @@ export type BasicRuleId = Extract<RuleId, `${Figure2Section}.${string}`>
 export type ExtensionRuleId = Exclude<RuleId, BasicRuleId>
 
 /**
- * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or a replaced step
+ * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or a replaced procedure
  * did something that the rule forbids (`broken`).
  */
 export type RuleOutcome = 'effect' | 'none' | 'broken'

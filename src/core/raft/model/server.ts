@@ -120,7 +120,7 @@ export interface RaftPeerState {
   /** The peer's response to this server's current request for a vote or pre-vote. */
   vote: 'awaited' | 'granted' | 'refused'
   /**
-   * Why an AppendEntries to this peer is queued, or `null` if none is. `stepServer` sends it before
+   * Why an AppendEntries to this peer is queued, or `null` if none is. `handleInput` sends it before
    * returning.
    */
   sendReason: AppendEntriesReason | null
@@ -347,7 +347,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): RaftPeerState {
 /** An empty list of unanswered RPCs, shared to avoid allocations. */
 export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
-/** Queues an AppendEntries for each peer, to be sent at the end of the current `stepServer` call. */
+/** Queues an AppendEntries for each peer, to be sent at the end of the current `handleInput` call. */
 export function queueAppendEntries(peers: readonly RaftPeerState[], reason: AppendEntriesReason): void {
   for (const peer of peers) peer.sendReason = reason
 }

@@ -3,7 +3,7 @@ import { micros, millis } from '../../base/ids.ts'
 
 /**
  * Adjustable protocol settings. Durations are measured on each server's local clock. The unsafe values take effect
- * only through `core/bugs`; by itself, `stepServer` falls back on a safe one.
+ * only through `core/bugs`; by itself, `handleInput` falls back on a safe one.
  */
 export interface RaftSettings {
   /** The lower bound of the randomized election timeout (§5.2). */

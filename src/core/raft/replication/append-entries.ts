@@ -12,24 +12,24 @@ import { adoptConfigurationsIn, rollBackConfigurations } from './membership.ts'
 
 /** Handles a leader's entries or heartbeat (§5.3; Figure 2, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
 
   // 1. Reply false if term < currentTerm. Otherwise, the sender is this term's leader.
-  if (steps.isLeaderStale(server, request, context)) return rejectStaleLeader(server, request, context)
+  if (procedures.isLeaderStale(server, request, context)) return rejectStaleLeader(server, request, context)
   acknowledgeLeader(server, request, context)
 
   // 2. Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
-  if (!steps.containsPreviousEntry(server, request, context))
-    return steps.rejectInconsistentRequest(server, request, context)
+  if (!procedures.containsPreviousEntry(server, request, context))
+    return procedures.rejectInconsistentRequest(server, request, context)
 
   // 3. If an existing entry conflicts with a new one, delete it and all that follow it.
-  steps.deleteConflictingEntries(server, request, context)
+  procedures.deleteConflictingEntries(server, request, context)
 
   // 4. Append any new entries not already in the log.
-  steps.appendNewEntries(server, request, context)
+  procedures.appendNewEntries(server, request, context)
 
   // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
-  steps.followLeaderCommit(server, request, context)
+  procedures.followLeaderCommit(server, request, context)
 
   reply(server, request, true, null, context)
 }

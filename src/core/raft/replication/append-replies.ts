@@ -19,15 +19,15 @@ import {
 
 /** Learns from a follower's reply how much of the log it has. Call `adoptHigherTerm` first. */
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
   recordContact(server, reply, context) // for CheckQuorum and reads
-  const ignored = steps.findReasonToIgnoreAppendReply(server, reply, context)
-  if (ignored !== null) return steps.ignoreAppendReply(server, reply, ignored, context)
+  const ignored = procedures.findReasonToIgnoreAppendReply(server, reply, context)
+  if (ignored !== null) return procedures.ignoreAppendReply(server, reply, ignored, context)
 
   const follower = getPeer(server, reply.from)
   stopRetryingIfAnswered(follower, reply)
-  if (reply.success) steps.onAppendSucceeded(server, follower, reply.lastNewEntryIndex, context)
-  else steps.onAppendRejected(server, follower, reply, context)
+  if (reply.success) procedures.onAppendSucceeded(server, follower, reply.lastNewEntryIndex, context)
+  else procedures.onAppendRejected(server, follower, reply, context)
 }
 
 /** If successful: update nextIndex and matchIndex for the follower, whose log matches up to `index`. */
@@ -39,7 +39,7 @@ export function onAppendSucceeded(
 ): void {
   assertInLog(server, follower, index, context)
   acknowledgePipelinedRpcs(server, follower, index, context) // for pipelining
-  context.steps.updateProgress(server, follower, index, context)
+  context.procedures.updateProgress(server, follower, index, context)
   queueRemainingEntries(server, follower)
 }
 

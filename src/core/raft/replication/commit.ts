@@ -15,9 +15,10 @@ import { scheduleCompactionIfNeeded } from './compaction.ts'
  * fails, so does every lower one.
  */
 export function advanceCommitIndex(server: Server, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
   const n = logIndex(highestOnMajority(server, matchIndexOf, context))
-  if (n > server.commitIndex && steps.isFromCurrentTerm(server, n, context)) steps.commit(server, n, context)
+  if (n > server.commitIndex && procedures.isFromCurrentTerm(server, n, context))
+    procedures.commit(server, n, context)
   else report.nothingCommitted(server, n, context)
 }
 

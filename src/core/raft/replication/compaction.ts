@@ -23,7 +23,7 @@ export function compactLog(server: Server, context: RaftContext): void {
   const { log, lastApplied } = server
   const first = logIndex(lastSnapshotIndex(server) + 1)
   if (lastApplied < first) return
-  server.snapshot = context.steps.createSnapshot(server, context)
+  server.snapshot = context.procedures.createSnapshot(server, context)
   const lastDiscarded = lastApplied - context.settings.retainedEntries
   const removed = reportRemovedEntries(sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded))))
   if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))

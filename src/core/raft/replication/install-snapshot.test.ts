@@ -71,7 +71,7 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
     bench.receive(buildInstallSnapshot({ log: '1122' }))
     expect(bench.server.durableIndex).toBeLessThanOrEqual(4)
     bench.receive(buildAppendEntries({ term: 7, log: '112255', prev: 4 }))
-    bench.step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(6), logVersion })
+    bench.handle({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(6), logVersion })
     expect(bench.server.durableIndex).toBeLessThanOrEqual(4)
   })
 

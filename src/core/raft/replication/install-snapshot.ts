@@ -15,14 +15,14 @@ type SnapshotFile = NonNullable<Server['incoming']>
 
 /** Handles a chunk of a leader's snapshot (Figure 13, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
 
   // 1. Reply immediately if term < currentTerm. Otherwise, the sender is this term's leader.
   if (isLeaderStale(server, request, context)) return reply(server, request, 0, context)
   acknowledgeLeader(server, request, context)
 
   // Not in the figure: a delayed snapshot that has nothing new would roll the server back.
-  if (steps.isSnapshotObsolete(server, request, context))
+  if (procedures.isSnapshotObsolete(server, request, context))
     return acknowledgeObsoleteSnapshot(server, request, context)
 
   // 2. Create a new snapshot file if this is the first chunk.
@@ -33,7 +33,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   server.incoming = writeChunk(file, request)
 
   // 4. Reply and wait for more chunks if done is false.
-  if (!request.done) steps.awaitMoreChunks(server, request, context)
+  if (!request.done) procedures.awaitMoreChunks(server, request, context)
   else installSnapshot(server, request, request.snapshot, context)
 }
 
@@ -44,7 +44,7 @@ export function installSnapshot(
   snapshot: Snapshot,
   context: RaftContext,
 ): void {
-  const { steps, out } = context
+  const { procedures, out } = context
   const before = copyServer(server)
 
   // 5. Save the snapshot file, and discard any existing or partial snapshot.
@@ -53,13 +53,13 @@ export function installSnapshot(
 
   // 6. If a log entry has the index and term of the snapshot's last included entry, retain the entries after it.
   // 7. Otherwise, discard the entire log.
-  if (steps.containsLastIncludedEntry(server, snapshot, context))
+  if (procedures.containsLastIncludedEntry(server, snapshot, context))
     compactLogTo(server.log, snapshot.lastIncludedIndex)
-  else steps.discardLog(server, snapshot, context)
+  else procedures.discardLog(server, snapshot, context)
 
   // 8. Reset the state machine from the snapshot, and load its configuration. The figure skips this after step 6,
   // and would reach the same state by applying the entries.
-  steps.resetStateMachine(server, snapshot, context)
+  procedures.resetStateMachine(server, snapshot, context)
   loadConfiguration(server, snapshot, context)
 
   out.persist(server)

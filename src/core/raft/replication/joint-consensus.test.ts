@@ -39,7 +39,7 @@ describe('elections in joint consensus need both majorities (§6)', () => {
         log: '4',
       }),
     )
-    bench.step({ kind: 'ElectionTimeout' })
+    bench.handle({ kind: 'ElectionTimeout' })
     bench.receive(...votes.map((from) => buildRequestVoteReply({ from, term: 5 })))
     expect(bench.server.role).toBe(leads ? 'leader' : 'candidate')
   })
@@ -52,7 +52,7 @@ describe('elections in joint consensus need both majorities (§6)', () => {
         log: '4',
       }),
     )
-    bench.step({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 4, term: 5 }))
+    bench.handle({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 4, term: 5 }))
     expect(bench.factsOfKind('VoteCounted')).toMatchObject([
       { votes: 1, needed: 2, joint: { votes: 2, needed: 3 } },
     ])
@@ -155,7 +155,7 @@ describe('joint consensus across a leader change (§6)', () => {
     })
     const joint = buildClusterConfiguration([1, 2, 3], [1, 2, 4])
     bench.receive(buildConfigurationAppendEntries(joint, { from: 3, term: 4, log: '4', leaderCommit }))
-    bench.step({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 2, term: 5 }))
+    bench.handle({ kind: 'ElectionTimeout' }).receive(buildRequestVoteReply({ from: 2, term: 5 }))
     expect(bench.server.role).toBe('leader')
     return bench
   }
@@ -217,7 +217,7 @@ it('while C-new is not committed, the change is still open', () => {
       leaderCommit: 2,
     }),
   )
-  bench.step({ kind: 'ElectionTimeout' })
+  bench.handle({ kind: 'ElectionTimeout' })
   bench.receive(
     buildRequestVoteReply({ from: 2, term: 5 }),
     buildRequestVoteReply({ from: 3, term: 5 }),

@@ -121,7 +121,7 @@ describe('one change at a time (Thesis §4.1)', () => {
       .receive(
         buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3, 4]), { term: 3, log: '3' }),
       )
-      .step({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'ElectionTimeout' })
     bench.receive(
       buildRequestVoteReply({ from: 2, term: 4 }),
       buildRequestVoteReply({ from: 3, term: 4 }),
@@ -257,7 +257,7 @@ describe('elections use the candidate’s latest configuration (§6)', () => {
   const startElectionOf = (voters: readonly number[]) =>
     createFollowerBench({ term: 4 })
       .receive(buildConfigurationAppendEntries(buildClusterConfiguration(voters), { term: 4, log: '4' }))
-      .step({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'ElectionTimeout' })
 
   it('requests votes only from members', () => {
     const bench = startElectionOf([1, 2, 4, 5])
@@ -298,7 +298,7 @@ describe('which servers start elections (Thesis §4.2.2)', () => {
   })
 
   it('a server without a configuration ignores a forced timeout', () => {
-    const bench = createFollowerBench({ id: 4, voters: [] }).step({ kind: 'ElectionTimeout' })
+    const bench = createFollowerBench({ id: 4, voters: [] }).handle({ kind: 'ElectionTimeout' })
     expect(bench.factsOfKind('ElectionNotStarted')).toMatchObject([{ why: 'NoConfiguration' }])
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 1, electionDue: Infinity })
   })
@@ -337,7 +337,7 @@ describe('which servers start elections (Thesis §4.2.2)', () => {
       .receive(
         buildConfigurationAppendEntries(buildClusterConfiguration([1, 2]), { to: 3, term: 4, log: '4' }),
       )
-      .step({ kind: 'ElectionTimeout' })
+      .handle({ kind: 'ElectionTimeout' })
     bench.receive(buildRequestVoteReply({ from: 1, to: 3, term: 5 }))
     expect(bench.server.role).toBe('candidate')
     bench.receive(buildRequestVoteReply({ from: 2, to: 3, term: 5 }))
@@ -387,7 +387,7 @@ describe('membership changes during a leadership transfer (Thesis §3.10)', () =
   it('defers a change during the transfer', () => {
     const bench = createEstablishedLeaderBench()
       .receive(buildClientRequest())
-      .step({ kind: 'Transfer', to: serverId(2) })
+      .handle({ kind: 'Transfer', to: serverId(2) })
     bench.clearEffects().receive(buildChangeMembersRequest([4]))
     expect(bench.factsOfKind('CommandHeldOff')).toHaveLength(1)
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3]))
@@ -396,14 +396,14 @@ describe('membership changes during a leadership transfer (Thesis §3.10)', () =
   it('refuses to transfer to a server that is being removed', () => {
     const bench = createEstablishedLeaderBench()
       .receive(buildChangeMembersRequest([], [3]))
-      .step({ kind: 'Transfer', to: serverId(3) })
+      .handle({ kind: 'Transfer', to: serverId(3) })
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ why: 'NotAVoter' }])
   })
 
   it('abandons the transfer if joint consensus removes the target', () => {
     const settings = { membership: 'joint', heartbeatInterval: 10_000_000 } as const
     const bench = createEstablishedLeaderBench({ settings }).receive(buildChangeMembersRequest([], [3]))
-    bench.step({ kind: 'Transfer', to: serverId(3) })
+    bench.handle({ kind: 'Transfer', to: serverId(3) })
     acknowledgeEntries(bench, 2)
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2]))
     expect(bench.clearEffects().wait(300_000).factsOfKind('TransferAbandoned')).toHaveLength(1)
@@ -417,7 +417,7 @@ describe('membership changes during a leadership transfer (Thesis §3.10)', () =
 })
 
 it('a direct switch allows two disjoint majorities (§6, Figure 10)', () => {
-  const old = createFollowerBench({ id: 1, term: 4 }).step({ kind: 'ElectionTimeout' })
+  const old = createFollowerBench({ id: 1, term: 4 }).handle({ kind: 'ElectionTimeout' })
   old.receive(buildRequestVoteReply({ from: 2, to: 1, term: 5 }))
   const jumped = createFollowerBench({ id: 5, term: 4, voters: [] })
   const log = buildConfigurationAppendEntries(buildClusterConfiguration([3, 4, 5]), {
@@ -427,7 +427,7 @@ it('a direct switch allows two disjoint majorities (§6, Figure 10)', () => {
   })
   jumped
     .receive(log)
-    .step({ kind: 'ElectionTimeout' })
+    .handle({ kind: 'ElectionTimeout' })
     .receive(buildRequestVoteReply({ from: 4, to: 5, term: 5 }))
   expect([old.server, jumped.server]).toMatchObject([
     { role: 'leader', currentTerm: 5 },

@@ -82,7 +82,7 @@ describe('probe mode sends one message at a time (Thesis §10.2.2)', () => {
       servers: 2,
       settings: { ...SILENT, pipeline: 3 },
     })
-    bench.receive(...requests(1)).step({ kind: 'Heartbeat' })
+    bench.receive(...requests(1)).handle({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 0, entries: [] })
     bench.receive(buildAppendEntriesReply(last(bench)))
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 5, matchIndex: 0 })
@@ -90,7 +90,7 @@ describe('probe mode sends one message at a time (Thesis §10.2.2)', () => {
 
   it('a successful heartbeat also switches to replicate mode', () => {
     const bench = createLeaderBench({ term: 4, log: '11', servers: 2, settings: { ...SILENT, pipeline: 3 } })
-    bench.step({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench)))
+    bench.handle({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench)))
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', nextIndex: 3, matchIndex: 2 })
   })
 })
@@ -132,7 +132,7 @@ describe('replicate mode advances nextIndex without waiting for replies (Thesis 
       servers: 2,
       settings: { ...SILENT, pipeline: 3, maxEntries: 2 },
     })
-    bench.step({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench), refusal(1)))
+    bench.handle({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench), refusal(1)))
     bench.receive(buildAppendEntriesReply(last(bench)))
     expect(sentRanges(bench)).toEqual([
       [1, 2],
@@ -157,11 +157,11 @@ describe('replicate mode advances nextIndex without waiting for replies (Thesis 
     const bench = replicating(1)
       .receive(...requests(2, 3))
       .clearEffects()
-      .step({ kind: 'Heartbeat' })
+      .handle({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 1, entries: [] })
     const idle = replicating(1)
-      .step({ kind: 'Heartbeat' })
-      .step({ kind: 'Heartbeat' })
+      .handle({ kind: 'Heartbeat' })
+      .handle({ kind: 'Heartbeat' })
       .receive(...requests(2))
     expect(sentRanges(idle)).toEqual([[2, 2]])
   })
@@ -247,7 +247,7 @@ describe('retransmission (Thesis §10.2.2)', () => {
   it('an answer to a heartbeat sent after lost entries shows that they are lost', () => {
     const bench = replicating(4)
       .receive(...requests(2))
-      .step({ kind: 'Heartbeat' })
+      .handle({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 2, entries: [] })
     const heartbeat = last(bench)
     bench.clearEffects().receive(buildAppendEntriesReply(heartbeat, refusal(2)))
@@ -363,7 +363,7 @@ it('disabling pipelining returns followers to probe mode', () => {
   acknowledgeEntries(bench, 2)
   expect(bench.peer(2).mode).toBe('replicate')
   const was = { ...BASIC_RAFT_SETTINGS, pipeline: 4 } as RaftSettings
-  bench.change({ pipeline: 0 }).step({ kind: 'SettingsChanged', was })
+  bench.change({ pipeline: 0 }).handle({ kind: 'SettingsChanged', was })
   bench.clearEffects().receive(buildClientRequest(2), buildClientRequest(3))
   expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 2, inFlight: [] })
   expect(bench.sent('AppendEntries').filter(({ to }) => to === 2)).toMatchObject([
@@ -390,7 +390,7 @@ it('with lease reads and no pipelining, an acknowledgment triggers the remaining
 
 it('tracks only the latest 64 RPCs to an unresponsive follower', () => {
   const bench = createLeaderBench({ term: 4, servers: 2, settings: { pipeline: 3 } })
-  for (let i = 0; i < 100; i++) bench.step({ kind: 'Heartbeat' })
+  for (let i = 0; i < 100; i++) bench.handle({ kind: 'Heartbeat' })
   const { inFlight } = bench.peer(2)
   expect([inFlight.length, inFlight.at(-1)?.rpcId]).toEqual([64, bench.server.lastRpcId])
 })

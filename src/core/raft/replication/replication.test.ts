@@ -167,7 +167,7 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
   ])('a reelected leader ignores replies to its earlier term: $why', ({ replyTerm }) => {
     const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
     const old = newest(bench)
-    bench.receive(buildRequestVoteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
+    bench.receive(buildRequestVoteReply({ term: 5, voteGranted: false })).handle({ kind: 'ElectionTimeout' })
     bench.receive(buildRequestVoteReply({ from: 3, term: 6 })).wait(50_000)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6 })
     expect(newest(bench).rpcId).toBeLessThanOrEqual(old.rpcId)
@@ -336,7 +336,7 @@ it('every AppendEntries carries the commit index, even with old entries (Figure 
   )
   acknowledgeEntries(bench, 2)
   bench.peer(2).nextIndex = logIndex(1)
-  expect(newest(bench.step({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
+  expect(newest(bench.handle({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
 })
 
 it('reports StillBehind when older entries displace a new command', () => {
@@ -347,5 +347,5 @@ it('reports StillBehind when older entries displace a new command', () => {
 })
 
 it('only a leader sends heartbeats (§5.2)', () => {
-  expect(createFollowerBench({ term: 4 }).step({ kind: 'Heartbeat' }).effects).toEqual([])
+  expect(createFollowerBench({ term: 4 }).handle({ kind: 'Heartbeat' }).effects).toEqual([])
 })

@@ -60,7 +60,7 @@ export function queueDueHeartbeats(server: Server, { now }: RaftContext): void {
   for (const peer of server.peers) if (peer.heartbeatDue <= now) peer.sendReason ??= 'Heartbeat'
 }
 
-/** Sends what the handlers have queued. It runs last in `stepServer`, so that every message has the latest commitIndex. */
+/** Sends what the handlers have queued. It runs last in `handleInput`, so that every message has the latest commitIndex. */
 export function sendQueuedAppendEntries(server: Server, context: RaftContext): void {
   let heartbeats: RaftPeerState[] | null = null
   for (const peer of server.peers) {
@@ -79,11 +79,11 @@ type EntriesReason = Exclude<AppendEntriesReason, 'Heartbeat'>
 
 /** If last log index ≥ nextIndex for a follower, sends it entries, or a snapshot if they have been compacted (§7). */
 function replicateTo(server: Server, peer: RaftPeerState, reason: EntriesReason, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
   if (lastIndex(server.log) < peer.nextIndex || peer.mode === 'snapshot') return
-  if (!needsSnapshot(server, peer)) steps.sendEntries(server, peer, reason, context)
+  if (!needsSnapshot(server, peer)) procedures.sendEntries(server, peer, reason, context)
   else
-    steps.startSnapshotTransfer(
+    procedures.startSnapshotTransfer(
       server,
       peer,
       reason === 'AfterSnapshot' ? 'CompactedAgain' : 'TooFarBehind',
@@ -115,7 +115,7 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
   const behind: ServerId[] = []
   for (const peer of to) {
     if (needsSnapshot(server, peer))
-      context.steps.startSnapshotTransfer(server, peer, 'TooFarBehind', context)
+      context.procedures.startSnapshotTransfer(server, peer, 'TooFarBehind', context)
     else if (peer.mode === 'snapshot' || !hasPipelineCapacity(peer, context) || bypassesDisk(server, context))
       sendBareHeartbeat(server, peer, context)
     else {

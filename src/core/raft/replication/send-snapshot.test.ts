@@ -342,7 +342,7 @@ it('pipelined, entries follow a snapshot at once, even if earlier ones are unans
     log: '11223',
     settings: { pipeline: 1, snapshotAt: 1, noOp: true },
   })
-  acknowledgeEntries(bench, 3).wait(0).step({ kind: 'Heartbeat' })
+  acknowledgeEntries(bench, 3).wait(0).handle({ kind: 'Heartbeat' })
   const request = lastMessageSentToServer2(bench, 'InstallSnapshot')
   bench.receive(buildClientRequest()).clearEffects().receive(buildInstallSnapshotReply(request))
   expect(lastMessageSentToServer2(bench, 'AppendEntries')).toMatchObject({

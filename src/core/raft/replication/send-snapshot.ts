@@ -81,7 +81,7 @@ export function onInstallSnapshotReply(
   if (!isCurrent || !peer?.sending || !isFreshReply(peer, peer.sending, reply))
     return report.snapshotReplyIgnored(server, reply, context)
 
-  if (done) return context.steps.resumeAfterSnapshot(server, peer, reply.lastIncludedIndex, context)
+  if (done) return context.procedures.resumeAfterSnapshot(server, peer, reply.lastIncludedIndex, context)
   const { snapshot, offset } = peer.sending
   peer.sending = { snapshot, offset: received }
   sendSnapshot(server, peer, received > offset ? 'NextChunk' : 'ChunkMissing', context)

@@ -1,7 +1,7 @@
 import { clientId, logIndex, type Micros, micros, serverId, term } from '../../base/ids.ts'
 import { NO_BUGS, type ServerFact } from '../../bugs/bugs.ts'
-import { type ContextWithBugs, stepServerWithBugs } from '../../bugs/step-with-bugs.ts'
-import { CORRECT_STEPS } from '../correct-steps.ts'
+import { type ContextWithBugs, handleInputWithBugs } from '../../bugs/handle-input-with-bugs.ts'
+import type { ServerInput } from '../handle-input.ts'
 import type { ClientCommand, KeyValueCommand } from '../model/commands.ts'
 import { type ConfigurationWithLogIndex, majoritySize } from '../model/configuration.ts'
 import {
@@ -28,7 +28,7 @@ import type {
 import { currentConfiguration, initialConfiguration, type Server, startServer } from '../model/server.ts'
 import { BASIC_RAFT_SETTINGS } from '../model/settings.ts'
 import type { Snapshot } from '../model/state-machine.ts'
-import type { ServerInput } from '../step.ts'
+import { CORRECT_PROCEDURES } from '../procedures.ts'
 
 type BenchSettings = ContextWithBugs['settings']
 
@@ -91,23 +91,23 @@ export class ServerTestBench {
     const disk = { currentTerm: term(currentTerm), votedFor: voted, log, snapshot }
     this.server = startServer(serverId(id), first, disk)
     this.settings = { ...BASIC_RAFT_SETTINGS, ...NO_BUGS, ...(settings as Partial<BenchSettings>) }
-    this.step({ kind: 'Started' })
+    this.handle({ kind: 'Started' })
     this.clearEffects()
   }
 
-  step(input: ServerInput): this {
-    stepServerWithBugs(this.server, input, this.context)
+  handle(input: ServerInput): this {
+    handleInputWithBugs(this.server, input, this.context)
     return this
   }
 
   /** Advances the clock by `time` microseconds and sends one `Tick`. */
   wait(time: number): this {
     this.now = micros(this.now + time)
-    return this.step({ kind: 'Tick' })
+    return this.handle({ kind: 'Tick' })
   }
 
   receive(...messages: readonly ServerMessage[]): this {
-    for (const message of messages) this.step({ kind: 'Message', message })
+    for (const message of messages) this.handle({ kind: 'Message', message })
     return this
   }
 
@@ -151,7 +151,7 @@ export class ServerTestBench {
     return {
       now: this.now,
       settings: this.settings,
-      steps: CORRECT_STEPS,
+      procedures: CORRECT_PROCEDURES,
       out: {
         send: (message) => this.effects.push({ kind: 'sent', message }),
         fact: (fact: ServerFact) => this.effects.push({ kind: 'emitted', fact }),
@@ -184,14 +184,14 @@ export const createFollowerBench = (start: TestServerOptions = {}): ServerTestBe
 export function createCandidateBench(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, term: (start.term ?? 1) - 1 })
   const { preVote, reads } = bench.settings
-  bench.change({ preVote: false, reads: 'log' }).step({ kind: 'ElectionTimeout' })
+  bench.change({ preVote: false, reads: 'log' }).handle({ kind: 'ElectionTimeout' })
   return bench.change({ preVote, reads }).clearEffects()
 }
 
 /** Creates a test bench whose server is in `start.term` and has just started a pre-vote. */
 export function createPreCandidateBench(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, settings: { preVote: true, ...start.settings } })
-  return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
+  return bench.handle({ kind: 'ElectionTimeout' }).clearEffects()
 }
 
 /** Creates a test bench whose server has just been elected leader with the fewest votes possible. */

@@ -105,6 +105,6 @@ export function deliverEmptyLogRefusal(
 
 /** Creates a leader of term 7 that has just sent its first snapshot chunk to S2. */
 export function createSnapshotSenderBench(start: TestServerOptions = {}): ServerTestBench {
-  const bench = createLeaderBench({ term: 7, log: '11223', base: 3, ...start }).step({ kind: 'Heartbeat' })
+  const bench = createLeaderBench({ term: 7, log: '11223', base: 3, ...start }).handle({ kind: 'Heartbeat' })
   return deliverEmptyLogRefusal(bench)
 }

@@ -1,8 +1,8 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { ServerInput } from '../../raft/handle-input.ts'
 import type { RaftContext } from '../../raft/model/effects.ts'
 import type { Message } from '../../raft/model/messages.ts'
 import type { RuleReporter } from '../../raft/model/rules.ts'
-import type { ServerInput } from '../../raft/step.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { ScriptItem, SimulationConfig } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
@@ -57,7 +57,7 @@ export interface SimulationObserver {
   event?(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void
   fact?(fact: Fact): void
   /** Called before a server handles an input. Returns the reporter for the rules that it evaluates. */
-  step?(server: ServerId, input: ServerInput): RuleReporter
+  input?(server: ServerId, input: ServerInput): RuleReporter
   sent?(flight: InFlightMessage): void
   /** Called when a message is delivered or lost. `lost` is the reason, or `null` if it was delivered. */
   ended?(flight: InFlightMessage, lost: MessageLossReason | null): void

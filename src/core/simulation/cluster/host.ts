@@ -1,4 +1,5 @@
 import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
+import type { CompletedDiskWrite } from '../../raft/handle-input.ts'
 import type { ConfigurationWithLogIndex } from '../../raft/model/configuration.ts'
 import { appendToLog, copyLog, emptyLog, type Log, truncateLogFrom } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
@@ -10,7 +11,6 @@ import {
   type Server,
   startServer,
 } from '../../raft/model/server.ts'
-import type { CompletedDiskWrite } from '../../raft/step.ts'
 import type { InitialServerState } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 import type { InFlightMessage } from './network.ts'

@@ -1,11 +1,11 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
+import type { ServerInput } from '../../raft/handle-input.ts'
 import {
   type RuleEvaluation,
   type RuleId,
   type RuleReporter,
   toRuleEvaluation,
 } from '../../raft/model/rules.ts'
-import type { ServerInput } from '../../raft/step.ts'
 import type { SimulationEventTrigger, SimulationObserver } from '../cluster/event-context.ts'
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
@@ -20,10 +20,10 @@ import {
   EMPTY_LAST_EVENTS_BY_KIND,
   type ExecutedEvent,
   factImportance,
+  type HandledInput,
   type LastEventsByKind,
   listNotableFacts,
   type SeekableEventKind,
-  type ServerStep,
 } from './notable-events.ts'
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition, toRunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
@@ -101,7 +101,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   /** What the servers run in place of the built-in Raft, if anything. */
   readonly raft: RaftImplementation | undefined
   private facts: Fact[] = []
-  private steps: ServerStep[] = []
+  private inputs: HandledInput[] = []
   private evaluations: RuleEvaluation[] = []
   private isRecording = true
   /** Whether a long seek is in progress, during which messages and facts are not recorded. */
@@ -280,8 +280,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
     this.facts = []
-    this.steps = []
-    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, steps: this.steps }
+    this.inputs = []
+    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, inputs: this.inputs }
     this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
@@ -299,9 +299,9 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
   }
 
-  step(server: ServerId, input: ServerInput): RuleReporter {
+  input(server: ServerId, input: ServerInput): RuleReporter {
     this.evaluations = []
-    this.steps.push({ server, input, evaluations: this.evaluations })
+    this.inputs.push({ server, input, evaluations: this.evaluations })
     return this
   }
 

@@ -10,7 +10,7 @@ import { type MessageRecord, toMessageRecord } from './records.ts'
 
 /** Summarizes a message that is being sent, including whether it is news and how much it has to repair. */
 export function recordMessage(flight: InFlightMessage, world: World): MessageRecord {
-  const record = toMessageRecord(flight, isNews(flight, world))
+  const record = toMessageRecord(flight, isSignificant(flight, world))
   const repairSize = measureRepair(flight, world)
   const { message } = flight
   const entries = message.kind === 'AppendEntries' &&
@@ -22,7 +22,7 @@ export function recordMessage(flight: InFlightMessage, world: World): MessageRec
  * Whether a message is worth watching. Heartbeats that tell a follower nothing new are not, nor are their replies,
  * nor the entries that a leader keeps resending to a follower that it cannot reach or hear from.
  */
-function isNews(flight: InFlightMessage, world: World): boolean {
+function isSignificant(flight: InFlightMessage, world: World): boolean {
   const { message, lost } = flight
   const { hosts, network } = world
   if (confirmsRead(flight, world)) return true

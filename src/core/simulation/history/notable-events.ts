@@ -1,6 +1,6 @@
 import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
+import type { ServerInput } from '../../raft/handle-input.ts'
 import type { RuleEvaluation, RuleId } from '../../raft/model/rules.ts'
-import type { ServerInput } from '../../raft/step.ts'
 import type { SimulationEventTrigger } from '../cluster/event-context.ts'
 import type { Fact, FactOfKind } from '../model/facts.ts'
 import type { FactRecord } from './records.ts'
@@ -137,11 +137,11 @@ export interface ExecutedEvent {
   readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
   /** The inputs that servers handled. Most events have one or none, but a resumed server handles its whole queue. */
-  readonly steps: readonly ServerStep[]
+  readonly inputs: readonly HandledInput[]
 }
 
 /** One input that a server handled, with the rules that it evaluated, in order. */
-export interface ServerStep {
+export interface HandledInput {
   readonly server: ServerId
   readonly input: ServerInput
   readonly evaluations: readonly RuleEvaluation[]

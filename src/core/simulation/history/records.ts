@@ -165,9 +165,9 @@ export interface FactRecord {
 
 /**
  * Summarizes an in-flight message for the timeline, with its currently scheduled outcome.
- * @param isNews Whether it tells its recipient something new. By default, all but routine messages do.
+ * @param isSignificant Whether it tells its recipient something new. By default, all but routine messages do.
  */
-export function toMessageRecord(flight: InFlightMessage, isNews?: boolean): MessageRecord {
+export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight
   const { from, to, kind } = message
   const { n, copy } = name
@@ -186,7 +186,7 @@ export function toMessageRecord(flight: InFlightMessage, isNews?: boolean): Mess
     event,
     ...plannedMessageOutcome(flight),
   }
-  return (isNews ?? !routine) ? { ...record, newsTransitTime: flight.arrivesAt - sentAt } : record
+  return (isSignificant ?? !routine) ? { ...record, newsTransitTime: flight.arrivesAt - sentAt } : record
 }
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */

@@ -105,7 +105,7 @@ function listShownStages(
     const expiryMs = schedule.viewingTimeOfEvent(facts.at(-1) ?? group) + MAX_READING_MS
     // A step can rest again once the cluster is quiet, and that rest is not about the stage.
     const { quietAt } = group
-    const isQuiet = schedule.pacing === 'steps' && quietAt !== null && position.at >= quietAt
+    const isQuiet = schedule.pacing === 'stepping' && quietAt !== null && position.at >= quietAt
     const quietMs = isQuiet ? schedule.viewingTimeOf({ at: quietAt - 1 }) : Infinity
     const endMs = Math.min(expiryMs, quietMs, groups[i - 1]?.viewingMs ?? Infinity)
     return {

@@ -219,7 +219,7 @@ export class Player {
   planSteps(): PlaybackSchedule {
     const { selection } = this.state.getState()
     this.clock.followServer(selection?.kind === 'server' ? selection.server : null)
-    return this.clock.getSchedule('steps')
+    return this.clock.getSchedule('stepping')
   }
 
   /** Makes playback show whole events instead of their stages while a condition holds, unless the user is stepping. */
@@ -233,7 +233,7 @@ export class Player {
 
   private choosePacing(): Pacing {
     const { stepping, playing, frame } = this.state.getState()
-    if (stepping !== null) return 'steps'
+    if (stepping !== null) return 'stepping'
     const isAtSingleEvent = !playing && this.clock.displayed === null && this.now === frame?.at
     return isAtSingleEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
   }
@@ -312,7 +312,7 @@ export class Player {
    */
   playStep(kind: StepKind, end: PlaybackPosition): void {
     this.dropPlayTo()
-    const schedule = this.clock.getSchedule('steps')
+    const schedule = this.clock.getSchedule('stepping')
     const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
     const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_STEP_MS) : 1
     this.mode = { kind: 'stepping', end, rate }

@@ -58,7 +58,7 @@ export class ViewingClock {
     const source = [scenario.script, truncationCount, hasStages]
     if (source.some((value, i) => value !== this.source[i])) this.schedules.clear()
     this.source = source
-    const selected = pacing === 'steps' ? this.followedServer : null
+    const selected = pacing === 'stepping' ? this.followedServer : null
     const entry = this.schedules.get(pacing) ?? {
       schedule: new PlaybackSchedule(scenario, { pacing, selected, hasStages }),
       version: null,
@@ -71,7 +71,7 @@ export class ViewingClock {
 
   /** Makes the step buttons follow a server through its stages, or with `null`, the one with the most to repair. */
   followServer(server: number | null): void {
-    if (server !== this.followedServer) this.schedules.delete('steps')
+    if (server !== this.followedServer) this.schedules.delete('stepping')
     this.followedServer = server
   }
 

@@ -33,7 +33,7 @@ const UNDER_WAY = 0.45
  * - `wholeEvents` is the same without stages. Lessons play by it.
  * - `steps` is for the step buttons. It holds at every key event and stage.
  */
-export type Pacing = 'auto' | 'wholeEvents' | 'steps'
+export type Pacing = 'auto' | 'wholeEvents' | 'stepping'
 
 interface ScheduleOptions {
   readonly pacing?: Pacing
@@ -46,7 +46,7 @@ interface ScheduleOptions {
 const STAGED_EVENTS: Readonly<Record<Pacing, StagedEvents>> = {
   auto: 'first',
   wholeEvents: 'none',
-  steps: 'all',
+  stepping: 'all',
 }
 
 /** A part of the schedule that lasts until the next one starts. If time stands still, it has rate 0 and an event count. */
@@ -93,7 +93,7 @@ export class PlaybackSchedule {
     { pacing = 'auto', selected = null, hasStages = true }: ScheduleOptions = {},
   ) {
     this.pacing = pacing
-    this.grouper = new KeyEventGrouper({ wearsOff: pacing !== 'steps' })
+    this.grouper = new KeyEventGrouper({ wearsOff: pacing !== 'stepping' })
     this.splitter = new EventSplitter(scenario, {
       staged: hasStages ? STAGED_EVENTS[pacing] : 'none',
       selected,
@@ -343,7 +343,7 @@ export class PlaybackSchedule {
   /** The previous hold could not know how soon the next caption would come, so the rest of its time is spent here. */
   private waitForReader(position: PlaybackPosition): void {
     // A step can rest just before the next one, and finds that position only if it has a viewing time of its own.
-    const waitMs = Math.max(this.getRemainingSubjectMs(), this.pacing === 'steps' ? 1 : 0)
+    const waitMs = Math.max(this.getRemainingSubjectMs(), this.pacing === 'stepping' ? 1 : 0)
     if (waitMs > 0) this.standStill({ ...position, isHold: false }, waitMs)
   }
 

@@ -119,7 +119,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(sizes.at(-1)).toBe(size)
     expect(validateScenario(opened?.scenario)).toMatchObject({ ok: true })
     expect(opened?.scenario.name).toMatch(/^Count a minority as a majority: /)
-    expect(opened?.captions.at(-1)?.isStep).toBe(true)
+    expect(opened?.captions.at(-1)?.isMilestone).toBe(true)
     expect(opened?.captions.at(-1)?.sentences.map(formatEventSentenceAsText).join()).not.toBe('')
     expect(await decodeScenarioLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
   })

@@ -129,7 +129,7 @@ function findSubject(item: OutlineItem, moment: PlaybackMoment): CaptionSubject 
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )
   const subject = findSubjectOfGroup({ ...item, facts, event: item.record.event }, moment) as CaptionSubject
-  return { ...subject, isStep: true }
+  return { ...subject, isPausedHere: true }
 }
 
 function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {

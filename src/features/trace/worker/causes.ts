@@ -20,7 +20,7 @@ export function findTraceEventCauses(replay: TraceReplay, event: number): Causal
     .sort((a, b) => a - b)
     .map((step) => {
       const link = toCausalEvent(replay, step)
-      return anchors.includes(step) ? { ...link, isStep: true } : link
+      return anchors.includes(step) ? { ...link, isMilestone: true } : link
     })
 }
 
@@ -36,7 +36,7 @@ function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
     at,
     skip,
     subject: { kind: 'facts', facts: deriveReplayFacts(replay, step) },
-    isStep: false,
+    isMilestone: false,
   }
 }
 

@@ -20,8 +20,8 @@ test('the causes of a problem are derived from the trace', () => {
   const event = replay.stepsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
   const links = captionCausalEvents(session.causes({ event }).links)
   expect(
-    links.map(({ event, isStep, sentences }) => [
-      isStep,
+    links.map(({ event, isMilestone, sentences }) => [
+      isMilestone,
       ...sentences.map((sentence) => formatSentenceForSnapshot(sentence, deriveReplayFacts(replay, event))),
     ]),
   ).toMatchInlineSnapshot(`

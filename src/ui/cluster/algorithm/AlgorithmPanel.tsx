@@ -2,14 +2,14 @@ import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
 import { describeEvaluation } from '#content/algorithm/describe-evaluation.ts'
-import { formatStepTitle, listStepArguments } from '#content/algorithm/describe-step.ts'
+import { formatInputTitle, listInputArguments } from '#content/algorithm/describe-input.ts'
 import { RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeDuration, formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import type { ServerStep } from '#core/simulation/history/notable-events.ts'
+import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { clearBreakpoints } from '#services/actions/playback.ts'
 import { tRich } from '../../components/rich-message.ts'
@@ -33,17 +33,17 @@ export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
   const isHeld = !compact && isPointedAt
   const event = useShownEvent(isHeld)
   const ruleStop = useRunState((state) => state.ruleStop)
-  const steps = useMemo(
-    () => event?.steps?.filter(({ evaluations }) => evaluations.length > 0) ?? [],
+  const inputs = useMemo(
+    () => event?.inputs?.filter(({ evaluations }) => evaluations.length > 0) ?? [],
     [event],
   )
-  const [picked, setPicked] = useState<ServerStep | null>(null)
+  const [picked, setPicked] = useState<HandledInput | null>(null)
   const deciding = findDecidingRule(
-    picked !== null && steps.includes(picked) ? [picked] : steps,
+    picked !== null && inputs.includes(picked) ? [picked] : inputs,
     ruleStop?.rule,
   )
-  const step = deciding?.step
-  const results = useMemo(() => collectResults(step), [step])
+  const handled = deciding?.handled
+  const results = useMemo(() => collectResults(handled), [handled])
   const settings = useThrottledRunState(({ frame, scenario }) => frame?.settings ?? scenario.settings)
   const breakpoints = useRunState((state) => state.breakpoints)
   const marked = useStepRules()
@@ -56,9 +56,9 @@ export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
   return (
     <div className="algorithm" data-compact={compact || undefined} {...pointerHandlers}>
       <div className="algorithm-heading">
-        <EventHeading event={event} step={step} />
-        {!compact && step !== undefined && steps.length > 1 && (
-          <StepPicker steps={steps} step={step} onPick={setPicked} />
+        <EventHeading event={event} handled={handled} />
+        {!compact && handled !== undefined && inputs.length > 1 && (
+          <InputPicker inputs={inputs} handled={handled} onPick={setPicked} />
         )}
       </div>
       <RuleList
@@ -78,17 +78,17 @@ export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
   )
 }
 
-/** Groups a step's evaluations by rule, in order of first evaluation. A leader evaluates some once per follower. */
-function collectResults(step: ServerStep | undefined): ReadonlyMap<RuleId, readonly RuleResult[]> {
+/** Groups an input's evaluations by rule, in order of first evaluation. A leader evaluates some once per follower. */
+function collectResults(handled: HandledInput | undefined): ReadonlyMap<RuleId, readonly RuleResult[]> {
   const results = new Map<RuleId, RuleResult[]>()
-  for (const evaluation of step?.evaluations ?? []) {
+  for (const evaluation of handled?.evaluations ?? []) {
     const { rule, outcome } = evaluation
     results.set(rule, [...(results.get(rule) ?? []), { outcome, ...describeEvaluation(evaluation) }])
   }
   return results
 }
 
-function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | undefined }) {
+function EventHeading({ event, handled }: { event: ShownEvent; handled: HandledInput | undefined }) {
   if (event === null)
     return (
       <>
@@ -98,13 +98,13 @@ function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | u
     )
   const time = t('at {time}', { time: describeDuration(event.at) })
   const failure = event.facts.find(({ kind }) => kind === 'Impossible')
-  const fact = failure ?? (step === undefined ? findMostImportantFact(event.facts) : undefined)
+  const fact = failure ?? (handled === undefined ? findMostImportantFact(event.facts) : undefined)
   const sentence = fact && formatEventSentenceAsText({ ...describeFact(fact), rule: null })
   return (
     <>
-      <h2>{step === undefined ? t('No rule was evaluated') : formatStepTitle(step)}</h2>
+      <h2>{handled === undefined ? t('No rule was evaluated') : formatInputTitle(handled)}</h2>
       <p className="algorithm-arguments">
-        {[time, ...(step === undefined ? [] : listStepArguments(step))].map((text) => (
+        {[time, ...(handled === undefined ? [] : listInputArguments(handled))].map((text) => (
           <span key={text}>{text} </span>
         ))}
       </p>
@@ -113,22 +113,22 @@ function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | u
   )
 }
 
-interface StepPickerProps {
-  readonly steps: readonly ServerStep[]
-  readonly step: ServerStep
-  readonly onPick: (step: ServerStep | null) => void
+interface InputPickerProps {
+  readonly inputs: readonly HandledInput[]
+  readonly handled: HandledInput
+  readonly onPick: (handled: HandledInput | null) => void
 }
 
 /** Pages through the inputs of an event that has several, such as the queue of a resumed server. */
-function StepPicker({ steps, step, onPick }: StepPickerProps) {
-  const index = steps.indexOf(step)
-  const pick = (by: number) => () => onPick(steps.at((index + by) % steps.length) ?? null)
+function InputPicker({ inputs, handled, onPick }: InputPickerProps) {
+  const index = inputs.indexOf(handled)
+  const pick = (by: number) => () => onPick(inputs.at((index + by) % inputs.length) ?? null)
   return (
     <p className="algorithm-actions">
       <button type="button" aria-label={t('Previous input')} onClick={pick(-1)}>
         <ChevronLeft aria-hidden="true" />
       </button>
-      {t('Input {number} of {count} in this event', { number: index + 1, count: steps.length })}
+      {t('Input {number} of {count} in this event', { number: index + 1, count: inputs.length })}
       <button type="button" aria-label={t('Next input')} onClick={pick(1)}>
         <ChevronRight aria-hidden="true" />
       </button>

@@ -33,7 +33,7 @@ export interface CaptionSubject {
   /** Set if `record` is one of many like it: for how much viewing time such routine work has been going on. */
   readonly routineMs?: number
   /** Set if a step has stopped exactly at this event, which must then be described and not summarized. */
-  readonly isStep?: true
+  readonly isPausedHere?: true
   /** Set if a step has found that nothing more will happen, so that the state of the cluster is all there is to tell. */
   readonly isOver?: true
   /** Set if a step rests after these events at a state that will not change by itself. */
@@ -85,15 +85,16 @@ export function findCaptionSubject(
     return latest && stepping === 'heartbeats' ? { ...latest, isOver: true } : latest
   }
   const subject = step && findSubjectOfGroup(step, moment)
-  if (subject !== null && stepping === 'stuck' && isPaused) return { ...subject, isStep: true, isStuck: true }
+  if (subject !== null && stepping === 'stuck' && isPaused)
+    return { ...subject, isPausedHere: true, isStuck: true }
   const isOfStep =
     event === null ||
     subject?.record.event === event.event ||
     (step !== null &&
       (stepping !== null || step.stage !== undefined) &&
       comparePositions(moment.position, step.rest) <= 0)
-  if (!isOfStep) return { ...findSubjectOfEvent(event, moment), isStep: true }
-  return subject && { ...subject, isStep: true }
+  if (!isOfStep) return { ...findSubjectOfEvent(event, moment), isPausedHere: true }
+  return subject && { ...subject, isPausedHere: true }
 }
 
 /** Lists the facts that a caption tells, in order. It passes over the others of its group. */

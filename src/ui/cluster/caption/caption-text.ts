@@ -148,7 +148,7 @@ function chooseStatus(
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
-  if (source.isTrace || subject.isStep) return undefined
+  if (source.isTrace || subject.isPausedHere) return undefined
   const restMs = measureRest(record, subject, moment)
   const repeatedElections = describeRepeatedElections(moment.frame)
   if (repeatedElections !== null)

@@ -27,7 +27,7 @@ export function CausalChainList({ event, eventCount }: Props) {
   const links = useCausalChain(event, 'violation')
   const [showAll, setShowAll] = useState(false)
   const all = links ?? []
-  const steps = all.filter(({ isStep }) => isStep)
+  const steps = all.filter(({ isMilestone }) => isMilestone)
   const shown = showAll ? all : steps
   if (shown.length === 0) return null
   return (

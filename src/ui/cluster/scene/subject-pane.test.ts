@@ -28,7 +28,7 @@ const underLoad = (fault: Act): Scenario => ({
   settings: { ...FRESH_SCENARIO.settings, clientRate: 20 },
 })
 
-describe.each(['auto', 'steps'] as const)('with the %s pacing', (pacing) => {
+describe.each(['auto', 'stepping'] as const)('with the %s pacing', (pacing) => {
   test.each([3, 5, 9])('the room follows a split, its writes and the repair among %i servers', (servers) => {
     const captions = listCaptions(createDeposedLeaderRun(servers), pacing)
     const panesAt = (...kinds: string[]) => [

@@ -4,7 +4,10 @@ import { useRunState } from '../../hooks/run-context.ts'
 
 /** Returns the rule that decided the event at which playback is paused. `null` during playback. */
 export function useDecidingRule(): DecidingRule | null {
-  const steps = useRunState(({ frame, playing }) => (playing ? undefined : frame?.lastEvent?.steps))
+  const inputs = useRunState(({ frame, playing }) => (playing ? undefined : frame?.lastEvent?.inputs))
   const preferred = useRunState(({ ruleStop }) => ruleStop?.rule)
-  return useMemo(() => (steps === undefined ? null : findDecidingRule(steps, preferred)), [steps, preferred])
+  return useMemo(
+    () => (inputs === undefined ? null : findDecidingRule(inputs, preferred)),
+    [inputs, preferred],
+  )
 }

@@ -70,7 +70,10 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
 
 /** Yields the first `count` pictures at which the step buttons rest in a scenario, each with its caption's subject. */
 export function* stepToRests(scenario: Scenario, count: number) {
-  const playback = new HeadlessPlayback(scenario, { window: { first: 'head', columns: 64 }, pacing: 'steps' })
+  const playback = new HeadlessPlayback(scenario, {
+    window: { first: 'head', columns: 64 },
+    pacing: 'stepping',
+  })
   const { records, schedule } = playback
   const until = micros(Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(600))
   playback.frameAt({ kind: 'time', at: until })

@@ -189,7 +189,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/compaction.ts': [
     [
       'a snapshot holds one entry more than is applied',
-      'server.snapshot = context.steps.createSnapshot(server, context)',
+      'server.snapshot = context.procedures.createSnapshot(server, context)',
       'server.snapshot = createSnapshot({ ...server, lastApplied: logIndex(Math.min(log.length, lastApplied + 1)) }); compactLogTo(log, server.snapshot.lastIncludedIndex)',
     ],
   ],

@@ -1,9 +1,9 @@
 import type { Micros, Term } from '#core/base/ids.ts'
-import { CORRECT_STEPS } from '#core/raft/correct-steps.ts'
+import { handleInput, type ServerInput } from '#core/raft/handle-input.ts'
 import { copyLog, type Log, type LogEntry, lastIndex, termAt } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { copyServer, type RaftPeerState, type Server } from '#core/raft/model/server.ts'
-import { type ServerInput, stepServer } from '#core/raft/step.ts'
+import { CORRECT_PROCEDURES } from '#core/raft/procedures.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
@@ -133,10 +133,10 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     const { settings, now } = this.simulated
     let disk: Right['disk'] | null = null
     try {
-      stepServer(server, input, {
+      handleInput(server, input, {
         now: simulationTimeToHostClock(host.clock, now),
         settings,
-        steps: CORRECT_STEPS,
+        procedures: CORRECT_PROCEDURES,
         electionTimeout: () => settings.electionTimeoutMin as Micros,
         out: {
           send: (message) => sent.push(message),

@@ -291,7 +291,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
           committedTerms.push(termAt(server.log, logIndex(index)))
           committedCommands.push(commandIn(server, index))
         }
-      const { what, steps } = this.lastEvent
+      const { what, inputs } = this.lastEvent
       const after = world.snapshot()
       const { flights, lost } = this
       if (after.settings !== before.settings) settingsSoFar.push(after.settings)
@@ -305,7 +305,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
         before,
         after,
         what,
-        steps,
+        inputs,
         flights,
         lost,
         answered,

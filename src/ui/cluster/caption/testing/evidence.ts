@@ -4,12 +4,12 @@
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import type { EventClaimId } from '#content/narration/facts/claim-ids.ts'
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
+import type { ServerInput } from '#core/raft/handle-input.ts'
 import { isSamePayload } from '#core/raft/model/commands.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import { entryAt, type Log, type LogEntry, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Message, MessageKind } from '#core/raft/model/messages.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
-import type { ServerInput } from '#core/raft/step.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -28,7 +28,7 @@ export type OracleResult = ClaimValues | boolean | null | undefined
 export type Oracles = Partial<Record<EventClaimId, Oracle>>
 
 /** One event of a run, as seen from outside the servers. */
-export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'steps'> {
+export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'inputs'> {
   readonly before: WorldState
   readonly after: WorldState
   /** The state before each event of this instant so far, ending with `before`. */
@@ -106,7 +106,7 @@ export class Evidence {
   }
   /** The last input that the server handled in the event. */
   get input(): ServerInput | undefined {
-    return this.event.steps.findLast(({ server }) => server === this.id)?.input
+    return this.event.inputs.findLast(({ server }) => server === this.id)?.input
   }
 
   /** Returns the event's intervention, if it is of one of the given kinds. */

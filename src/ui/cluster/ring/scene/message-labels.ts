@@ -195,8 +195,8 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
     const expected = [words(t('from term')), termChip(message.prevLogTerm)]
     return [card(term, question, expected), card(term, question), dot(term)]
   }
-  const isNews = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
-  return isNews ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
+  const isNew = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
+  return isNew ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
 }
 
 /** Whether a read at the leader still lacks a peer's confirmation, and the reply to this RPC would give it. */

@@ -264,7 +264,7 @@ function timedOut({ input, was, clock }: Evidence) {
 
 /** A forced configuration raises the term just before it makes the server time out. */
 const termAtTimeout = (e: Evidence): number =>
-  e.event.steps.map(({ input }) => input).find((input) => input.kind === 'ForceConfiguration')?.term ??
+  e.event.inputs.map(({ input }) => input).find((input) => input.kind === 'ForceConfiguration')?.term ??
   e.was.currentTerm
 
 function startedPreVote(e: Evidence) {

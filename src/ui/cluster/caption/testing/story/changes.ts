@@ -27,7 +27,7 @@ const MAX_REPLICATION_HOPS = 3
  * @param maxLatency The longest time that a message takes, in µs.
  */
 export function listChanges(states: readonly ClusterState[], maxLatency: number): Change[] {
-  const steps = listServerSteps(states)
+  const steps = listServerChanges(states)
   return [
     ...listRoleChanges(steps),
     ...listSplitVotes(states),
@@ -39,21 +39,21 @@ export function listChanges(states: readonly ClusterState[], maxLatency: number)
 }
 
 /** One server before and after an event, and the cluster after it. */
-interface ServerStep {
+interface ServerChange {
   readonly before: ServerState
   readonly after: ServerState
   readonly cluster: ClusterState
 }
 
-function listServerSteps(states: readonly ClusterState[]): ServerStep[] {
-  const steps: ServerStep[] = []
+function listServerChanges(states: readonly ClusterState[]): ServerChange[] {
+  const steps: ServerChange[] = []
   for (const [i, cluster] of states.entries())
     for (const [position, after] of cluster.servers.entries())
       steps.push({ before: states[i - 1]?.servers[position] ?? after, after, cluster })
   return steps
 }
 
-function listRoleChanges(steps: readonly ServerStep[]): Change[] {
+function listRoleChanges(steps: readonly ServerChange[]): Change[] {
   const changes: Change[] = []
   /** For each server in a minority, the event that started the first election on its side. */
   const firstElections = new Map<string, number>()
@@ -111,7 +111,7 @@ function findTiedTerm(cluster: ClusterState): number | null {
 }
 
 /** A follower had missed an entry if it gets it from a later leader, or more than `maxDelay` µs after its creation. */
-function listCatchUps(steps: readonly ServerStep[], maxDelay: number): Change[] {
+function listCatchUps(steps: readonly ServerChange[], maxDelay: number): Change[] {
   const changes: Change[] = []
   const creationTimes = new Map<string, number>()
   for (const { before, after, cluster } of steps) {
@@ -125,7 +125,7 @@ function listCatchUps(steps: readonly ServerStep[], maxDelay: number): Change[] 
   return changes
 }
 
-const listErasures = ({ before, after, cluster }: ServerStep): Change[] =>
+const listErasures = ({ before, after, cluster }: ServerChange): Change[] =>
   before.log.every((entry) => hasEntry(after.log, entry))
     ? []
     : [{ kind: 'erasure', event: cluster.event, server: after.name }]

@@ -1,9 +1,9 @@
-import { CORRECT_STEPS, type RaftSteps } from '../raft/correct-steps.ts'
+import { handleInput, type ServerInput } from '../raft/handle-input.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
 import type { RuleId, RuleReporter } from '../raft/model/rules.ts'
 import type { Server } from '../raft/model/server.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
-import { type ServerInput, stepServer } from '../raft/step.ts'
+import { CORRECT_PROCEDURES, type RaftProcedures } from '../raft/procedures.ts'
 import type { AmendedFact } from './amended-facts.ts'
 import { BUG_IDS, type BugId, type BugSettings, type ServerFact } from './bugs.ts'
 import { BUG_DEFINITIONS } from './definitions.ts'
@@ -12,25 +12,25 @@ import { UNSAFE_SETTING_PATCHES } from './unsafe-settings.ts'
 
 /** The environment of a server whose settings may turn on bugs. */
 export interface ContextWithBugs extends RaftContext {
-  /** Never change this object: the table of steps is cached by it. */
+  /** Never change this object: the table of procedures is cached by it. */
   readonly settings: RaftSettings & BugSettings
   readonly out: RaftEffects & { fact(fact: ServerFact): void }
 }
 
 /**
- * Like `stepServer`, but with the bugs and unsafe values in `context.settings` in effect. Without any, it is
- * `stepServer`.
+ * Like `handleInput`, but with the bugs and unsafe values in `context.settings` in effect. Without any, it is
+ * `handleInput`.
  */
-export function stepServerWithBugs(server: Server, input: ServerInput, context: ContextWithBugs): void {
+export function handleInputWithBugs(server: Server, input: ServerInput, context: ContextWithBugs): void {
   const algorithm = algorithmFor(context.settings)
-  if (algorithm.patches.length === 0) stepServer(server, input, context)
-  else stepPatchedServer(server, input, algorithm, context)
+  if (algorithm.patches.length === 0) handleInput(server, input, context)
+  else handleInputWithPatches(server, input, algorithm, context)
 }
 
-function stepPatchedServer(
+function handleInputWithPatches(
   server: Server,
   input: ServerInput,
-  { steps, patches }: Algorithm,
+  { procedures, patches }: Algorithm,
   context: ContextWithBugs,
 ): void {
   const transition = new Transition(server, patches, context)
@@ -39,28 +39,29 @@ function stepPatchedServer(
     settings: context.settings,
     wasStateEdited: context.wasStateEdited ?? false,
     electionTimeout: () => context.electionTimeout(),
-    steps,
+    procedures,
     out: { ...context.out, fact: (fact) => transition.emit(fact) },
     rules: context.rules && transition,
     transition,
   }
   try {
-    stepServer(server, input, patched)
+    handleInput(server, input, patched)
   } finally {
     transition.flushReports()
   }
 }
 
-/** Returns the steps that servers with these settings take. */
-export const stepsFor = (settings: ContextWithBugs['settings']): RaftSteps => algorithmFor(settings).steps
+/** Returns the procedures that servers with these settings take. */
+export const getProcedures = (settings: ContextWithBugs['settings']): RaftProcedures =>
+  algorithmFor(settings).procedures
 
 /** A patch, with the key of the setting that turns it on. */
 type NamedPatch = readonly [key: string, patch: Patch]
 
-/** The patches that some settings turn on, and the steps that result. */
+/** The patches that some settings turn on, and the procedures that result. */
 interface Algorithm {
   readonly patches: readonly NamedPatch[]
-  readonly steps: RaftSteps
+  readonly procedures: RaftProcedures
 }
 
 const algorithms = new WeakMap<object, Algorithm>()
@@ -81,13 +82,13 @@ function composeAlgorithm(settings: ContextWithBugs['settings']): Algorithm {
     ),
     ...BUG_IDS.filter((id) => settings[id]).map((id): NamedPatch => [id, BUG_DEFINITIONS[id]]),
   ]
-  let steps: RaftSteps = CORRECT_STEPS
+  let procedures: RaftProcedures = CORRECT_PROCEDURES
   for (const [key, { override }] of patches.toReversed())
-    steps = { ...steps, ...override(steps, createReporter(key)) }
-  return { steps, patches }
+    procedures = { ...procedures, ...override(procedures, createReporter(key)) }
+  return { procedures, patches }
 }
 
-/** The context that the core hands back to a replaced step. `transition` is `null` while reports are silenced. */
+/** The context that the core hands back to a replaced procedure. `transition` is `null` while reports are silenced. */
 interface PatchedContext extends RaftContext {
   readonly transition: Transition | null
 }

@@ -26,7 +26,7 @@ import { stopPipelining } from './replication/pipeline.ts'
 import { sendQueuedAppendEntries } from './replication/send-entries.ts'
 import { onInstallSnapshotReply } from './replication/send-snapshot.ts'
 
-/** An input to `stepServer`: a message, a timer, a finished disk write or a user action. */
+/** An input to `handleInput`: a message, a timer, a finished disk write or a user action. */
 export type ServerInput =
   /** The server starts for the first time. */
   | { readonly kind: 'Started' }
@@ -52,7 +52,7 @@ export type ServerInput =
  * Runs one Raft transition. Mutates `server` and emits messages, disk writes and facts through `context.out`.
  * @throws InvariantViolationError if the server detects a state that correct Raft rules out.
  */
-export function stepServer(server: Server, input: ServerInput, context: RaftContext): void {
+export function handleInput(server: Server, input: ServerInput, context: RaftContext): void {
   handle(server, input, context)
   settle(server, context)
 }
@@ -65,7 +65,7 @@ function settle(server: Server, context: RaftContext): void {
   do {
     if (server.role === 'leader' && server.commitIndex < server.log.length)
       advanceCommitIndex(server, context)
-    context.steps.applyCommitted(server, context)
+    context.procedures.applyCommitted(server, context)
     // A membership change may add an entry that the leader can commit alone.
   } while (server.role === 'leader' && continueMembershipChange(server, context))
   if (server.followerReads.length > 0) answerFollowerReads(server, context)
@@ -80,7 +80,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      return context.steps.onRestart(server, context)
+      return context.procedures.onRestart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
     case 'Tick':
@@ -94,7 +94,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
       return
     case 'Retry': {
       const peer = findPeer(server, input.peer)
-      if (peer !== undefined && server.role !== 'follower') context.steps.retry(server, peer, context)
+      if (peer !== undefined && server.role !== 'follower') context.procedures.retry(server, peer, context)
       return
     }
     case 'Transfer':
@@ -109,16 +109,16 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
 }
 
 function onMessage(server: Server, message: ServerMessage, context: RaftContext): void {
-  const { steps } = context
+  const { procedures } = context
   if (message.kind === 'ClientRequest') return onClientRequest(server, message, context)
 
   // Two extensions keep a request's term from being adopted: PreVote only proposes it (Thesis §9.6), and a server
   // that has a leader may disregard candidates (Thesis §4.2.3).
   if (message.kind === 'PreVote') return onPreVote(server, message, context)
-  if (message.kind === 'RequestVote' && steps.shouldDisregardVoteRequest(server, message, context))
-    return steps.refuseVote(server, message, 'HearsLeader', context)
+  if (message.kind === 'RequestVote' && procedures.shouldDisregardVoteRequest(server, message, context))
+    return procedures.refuseVote(server, message, 'HearsLeader', context)
 
-  steps.adoptHigherTerm(server, message, context)
+  procedures.adoptHigherTerm(server, message, context)
   dispatch(server, message, context)
 }
 
@@ -144,7 +144,7 @@ function dispatch(
     case 'PreVoteReply':
       return onPreVoteReply(server, message, context)
     case 'TimeoutNow':
-      return context.steps.onTimeoutNow(server, message, context)
+      return context.procedures.onTimeoutNow(server, message, context)
     case 'ReadIndex':
       return onReadIndex(server, message, context)
     case 'ReadIndexReply':
@@ -155,14 +155,14 @@ function dispatch(
 }
 
 function onTick(server: Server, context: RaftContext): void {
-  const { now, steps } = context
+  const { now, procedures } = context
   if (server.compactDue <= now) return compactLog(server, context)
   if (server.electionDue <= now) return onElectionTimeout(server, false, context)
   if (server.role === 'leader') fireExtensionTimers(server, context)
-  if (server.role === 'leader') steps.queueDueHeartbeats(server, context)
+  if (server.role === 'leader') procedures.queueDueHeartbeats(server, context)
   if (server.role === 'follower') return
   for (const peer of server.peers)
-    if (peer.retryDue <= now && peer.sendReason === null) steps.retry(server, peer, context)
+    if (peer.retryDue <= now && peer.sendReason === null) procedures.retry(server, peer, context)
 }
 
 /** Fires a leader's timers beyond Figure 2. The quorum check comes first because it may make the leader step down. */
@@ -172,7 +172,7 @@ function fireExtensionTimers(server: Server, context: RaftContext): void {
   else if (server.quorumDue === NEVER) scheduleQuorumCheck(server, context) // the setting may have been turned on
   if (server.batchDue <= now) flushCommandBatch(server, context)
   if (server.transfer !== null && server.transfer.due <= now)
-    context.steps.abandonLeadershipTransfer(server, context)
+    context.procedures.abandonLeadershipTransfer(server, context)
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 

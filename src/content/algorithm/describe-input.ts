@@ -3,15 +3,15 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { ServerMessage } from '#core/raft/model/messages.ts'
-import type { ServerStep } from '#core/simulation/history/notable-events.ts'
+import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 import { formatEntryRange } from '../narration/sentence.ts'
 
 /** Returns a heading for the input that a server handled, such as `S7 handles AppendEntries from S1`. */
-export function formatStepTitle({ server: id, input, evaluations }: ServerStep): string {
+export function formatInputTitle({ server: id, input, evaluations }: HandledInput): string {
   const server = formatNodeName(id)
   switch (input.kind) {
     case 'Message':
-      return formatMessageStepTitle(server, input.message)
+      return formatMessageInputTitle(server, input.message)
     case 'Started':
       return t('{server} starts', { server })
     case 'Restarted':
@@ -44,7 +44,7 @@ export function formatStepTitle({ server: id, input, evaluations }: ServerStep):
   }
 }
 
-function formatMessageStepTitle(server: string, { kind, from }: ServerMessage): string {
+function formatMessageInputTitle(server: string, { kind, from }: ServerMessage): string {
   const values = { server, sender: formatNodeName(from), rpc: kind.replace(/Reply$/, '') }
   if (kind === 'ClientRequest') return t('{server} handles a request from {sender}', values)
   return kind.endsWith('Reply')
@@ -53,7 +53,7 @@ function formatMessageStepTitle(server: string, { kind, from }: ServerMessage): 
 }
 
 /** Lists the arguments or results of the message that a server handled, such as `term 8`. Empty for other inputs. */
-export function listStepArguments({ input }: ServerStep): readonly string[] {
+export function listInputArguments({ input }: HandledInput): readonly string[] {
   if (input.kind !== 'Message') return []
   const { message } = input
   const fields = <Message>(from: Message, ...keys: (keyof Message & string)[]) =>

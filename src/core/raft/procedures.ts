@@ -47,10 +47,10 @@ import { queueDueHeartbeats, sendEntries } from './replication/send-entries.ts'
 import { resumeAfterSnapshot, startSnapshotTransfer } from './replication/send-snapshot.ts'
 
 /**
- * The decisions and actions that the handlers call through `context.steps`, so that a caller can replace one. Read
- * `steps.voteForSelf(…)` as a plain call of `voteForSelf`.
+ * The decisions and actions that the handlers call through `context.procedures`, so that a caller can replace one. Read
+ * `procedures.voteForSelf(…)` as a plain call of `voteForSelf`.
  */
-export const CORRECT_STEPS = {
+export const CORRECT_PROCEDURES = {
   // Figure 2, "All Servers"
   onRestart,
   adoptHigherTerm,
@@ -122,5 +122,5 @@ export const CORRECT_STEPS = {
   findReasonToRefuseChange,
 }
 
-/** A table with an implementation of every step. */
-export type RaftSteps = Readonly<typeof CORRECT_STEPS>
+/** A table with an implementation of every procedure. */
+export type RaftProcedures = Readonly<typeof CORRECT_PROCEDURES>

@@ -1,17 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { CORRECT_STEPS } from '../raft/correct-steps.ts'
+import { CORRECT_PROCEDURES } from '../raft/procedures.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import { BUG_IDS, SAFETY_BUG_IDS } from './bugs.ts'
 import { BUG_DEFINITIONS } from './definitions.ts'
-import { stepsFor } from './step-with-bugs.ts'
+import { getProcedures } from './handle-input-with-bugs.ts'
 
-test('without bugs, servers take the correct steps', () => {
-  expect(stepsFor(BASIC_CLUSTER_SETTINGS)).toBe(CORRECT_STEPS)
+test('without bugs, servers take the correct procedures', () => {
+  expect(getProcedures(BASIC_CLUSTER_SETTINGS)).toBe(CORRECT_PROCEDURES)
 })
 
 test('every step in the table is there because something replaces it', () => {
-  const steps = stepsFor({
+  const procedures = getProcedures({
     ...BASIC_CLUSTER_SETTINGS,
     ...Object.fromEntries(BUG_IDS.map((id) => [id, true])),
     reads: 'local',
@@ -19,8 +19,8 @@ test('every step in the table is there because something replaces it', () => {
     membership: 'jump',
     changeAfterOwnEntry: false,
   })
-  const names = Object.keys(CORRECT_STEPS) as (keyof typeof steps)[]
-  expect(names.filter((name) => steps[name] === CORRECT_STEPS[name])).toEqual([])
+  const names = Object.keys(CORRECT_PROCEDURES) as (keyof typeof procedures)[]
+  expect(names.filter((name) => procedures[name] === CORRECT_PROCEDURES[name])).toEqual([])
 })
 
 test('the algorithm names no bug', () => {
