@@ -122,7 +122,7 @@ for (const viewport of SIZES)
     page,
   }) => {
     await page.setViewportSize(viewport)
-    // A link offers its story instead of the introduction, unless nothing has happened yet.
+    // A link offers its walkthrough instead of the introduction, unless nothing has happened yet.
     await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 10))
     const before = await measurePicture(page)
     await serverButton(page, 2).click()

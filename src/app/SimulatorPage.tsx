@@ -32,8 +32,8 @@ const ScenarioStepPanel = lazyPane(() =>
 )
 
 const LinkNote = lazyComponent(() => import('#ui/workspace/LinkNote.tsx').then((module) => module.LinkNote))
-const StoryButtons = lazyComponent(() =>
-  import('#ui/workspace/StoryButtons.tsx').then((module) => module.StoryButtons),
+const WalkthroughButtons = lazyComponent(() =>
+  import('#ui/workspace/WalkthroughButtons.tsx').then((module) => module.WalkthroughButtons),
 )
 
 /**
@@ -43,7 +43,7 @@ export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   const link = useStore(getLinkIntroductionStore(useRun()))
-  const storyButtons = link.storyEnd !== null && <StoryButtons />
+  const walkthroughButtons = link.walkthroughEnd !== null && <WalkthroughButtons />
   useFocusRecovery()
   usePageTitle(formatScenarioTitle(useRunState(({ scenario }) => scenario.name)))
   return (
@@ -53,7 +53,7 @@ export function SimulatorPage() {
         note={
           <>
             {link.introduction !== null && <LinkNote />}
-            {hasSteps && storyButtons}
+            {hasSteps && walkthroughButtons}
           </>
         }
         ring={<Ring />}
@@ -61,12 +61,12 @@ export function SimulatorPage() {
         caption={
           <>
             <Caption hasSteps={hasSteps} />
-            {!hasSteps && storyButtons}
+            {!hasSteps && walkthroughButtons}
           </>
         }
         layout={hasSteps ? LESSON_LAYOUT : undefined}
         timeline={<TimelinePane />}
-        prompt={hasSteps || storyButtons ? null : <WelcomePrompt />}
+        prompt={hasSteps || walkthroughButtons ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
     </DisplayModeRouter>

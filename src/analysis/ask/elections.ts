@@ -8,6 +8,7 @@ import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import { type Host, scheduleNextHostEvent } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
@@ -153,8 +154,7 @@ function runElectionTrial(
   timesOutNow: boolean,
 ): ElectionTrial {
   const script = setup.script.slice(0, from.scriptDone)
-  if (timesOutNow)
-    script.push({ at: from.now, skip: from.eventCountNow, act: { kind: 'TimeOut', server: id } })
+  if (timesOutNow) script.push({ ...getWorldPosition(from), act: { kind: 'TimeOut', server: id } })
   const world = new World({ ...setup, script })
   world.restore(from)
   const host = world.hostOf(id) as Host

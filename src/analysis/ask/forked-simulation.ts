@@ -2,6 +2,7 @@ import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
+import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import { World } from '#core/simulation/world.ts'
@@ -77,7 +78,7 @@ export class ForkedSimulation {
     const isImmediate = world.eventCount === this.eventsAtFork
     // Round later interventions up to whole milliseconds to keep the script readable.
     const at = isImmediate ? this.fork.at : millis(Math.floor(world.now / 1000) + 1)
-    script.push({ at, skip: at === world.now ? world.eventCountNow : 0, act: intervention })
+    script.push({ ...getWorldPosition(world, at), act: intervention })
     while (world.scriptDone < script.length && world.advance());
   }
 

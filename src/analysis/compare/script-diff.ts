@@ -1,3 +1,4 @@
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
@@ -27,6 +28,6 @@ export function rescheduleScriptItem(
 ): readonly ScriptItem[] {
   const others = script.filter((existing) => existing !== item)
   const index = others.findIndex((existing) => existing.at > at)
-  const moved = { ...item, at, skip: 0 }
+  const moved = { ...item, ...beforeEventsAt(at) }
   return index === -1 ? [...others, moved] : [...others.slice(0, index), moved, ...others.slice(index)]
 }

@@ -7,6 +7,8 @@ import type { SimulationEventTrigger } from '#core/simulation/cluster/event-cont
 import { type Host, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import {
+  afterEventsAt,
+  getWorldPosition,
   hasRunAllEventsBefore,
   type StoredPosition,
   toRunPosition,
@@ -55,7 +57,7 @@ export function findNextDecision(
     return world.eventCount < MAX_EVENTS && world.advance()
   }
   while (!hasRunAllEventsBefore(world, toRunPosition(start)) && advance());
-  const position = () => ({ at: world.now, skip: world.eventCountNow })
+  const position = () => getWorldPosition(world)
   let earliest: StoredPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
   let found: DecisionInRun | null = null
@@ -110,5 +112,5 @@ function choosePausePosition(
 ): StoredPosition {
   const at = micros(until.at - Math.floor(REMAINING_WAY * (until.at - sentAt)))
   if (at === until.at) return { at, skip: until.skip - 1 }
-  return at > earliest.at ? { at, skip: null } : earliest
+  return at > earliest.at ? afterEventsAt(at) : earliest
 }

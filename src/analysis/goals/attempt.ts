@@ -4,7 +4,7 @@
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { type GoalMove, type GoalQuestion, listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, getWorldPosition, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { watchGoal } from './conditions.ts'
 import { MESSAGE_CONTROLS } from './controls.ts'
@@ -36,8 +36,7 @@ export function findGoalOutcome(
   const { world } = run
   const deadline = Math.max(from.at, setup.script.at(-1)?.at ?? 0) + SETTLING_MICROS
   while (!run.hasEnded && world.now <= deadline && run.advance()) {
-    if (isReached())
-      return { kind: 'reached', at: world.now, skip: world.eventCountNow, eventCount: world.eventCount }
+    if (isReached()) return { kind: 'reached', ...getWorldPosition(world), eventCount: world.eventCount }
     if (world.eventCount >= MAX_EVENTS) return { kind: 'tooLong' }
   }
   return { kind: 'missed' }
@@ -49,7 +48,7 @@ export function findGoalOutcome(
  */
 export function findAttemptStart(scene: SimulationConfig, step: StoredPosition): StoredPosition {
   const { world } = new WatchedRun(scene).advanceTo(step)
-  return { at: step.at, skip: world.now === step.at ? world.eventCountNow : 0 }
+  return getWorldPosition(world, step.at)
 }
 
 /** Returns a scenario in which the given moves replace whatever its script has after the step. */
@@ -76,7 +75,7 @@ export function findSolutionEnd(
   if (outcome.kind === 'reached') return { at: outcome.at, skip: outcome.skip }
   const last = question.solution.length === 0 ? undefined : solved.script.at(-1)
   if (last === undefined) return { at: step.at, skip: step.skip }
-  return { at: findNextPause(solved, last.at, { ...question, time: 'auto' }, 'move'), skip: null }
+  return afterEventsAt(findNextPause(solved, last.at, { ...question, time: 'auto' }, 'move'))
 }
 
 /**
@@ -89,9 +88,9 @@ export function findNextPause(
   { time, allow }: Pick<GoalQuestion, 'time' | 'allow'>,
   cause: 'move' | 'play',
 ): Micros {
-  const run = new WatchedRun(setup).advanceTo({ at: now, skip: null })
+  const run = new WatchedRun(setup).advanceTo(afterEventsAt(now))
   const { electionTimeoutMax: quietTime, heartbeatInterval, latencyMin } = run.world.settings
-  run.advanceTo({ at: micros(now + 3 * quietTime), skip: null })
+  run.advanceTo(afterEventsAt(micros(now + 3 * quietTime)))
   const news = run.significantMessages.filter(({ at }) => at > now)
   const [first] = news
   // A message that has only just been sent is hidden by its sender.

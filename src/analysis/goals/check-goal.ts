@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { findAttemptStart, findGoalOutcome, findNextPause, withGoalMoves } from './attempt.ts'
 import { isMoveAllowed } from './controls.ts'
@@ -62,7 +62,7 @@ export function findGoalProblems(
 }
 
 const hasSameScriptUpTo = (a: SimulationConfig, b: SimulationConfig, at: Micros): boolean =>
-  dequal(listScriptUpTo(a.script, { at, skip: null }), listScriptUpTo(b.script, { at, skip: null }))
+  dequal(listScriptUpTo(a.script, afterEventsAt(at)), listScriptUpTo(b.script, afterEventsAt(at)))
 
 /** Limits the search, which has two choices for each wait. */
 const MAX_PLAYTHROUGHS = 64

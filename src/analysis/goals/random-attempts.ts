@@ -1,7 +1,7 @@
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
-import { advanceWorldTo, type StoredPosition } from '#core/simulation/history/position.ts'
+import { advanceWorldTo, beforeEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { isMoveAllowed } from './controls.ts'
@@ -34,7 +34,7 @@ export function createRandomAttempt(
     const kind = random.pick([...new Set(allowed.map(({ kind }) => kind))])
     const act: Intervention | undefined = random.pick(allowed.filter((other) => other.kind === kind))
     if (act === undefined) continue
-    script.push({ at: micros(now), skip: 0, act })
+    script.push({ ...beforeEventsAt(micros(now)), act })
     moves.push({ wait: micros(now - lastMoveAt), act })
     lastMoveAt = now
   }

@@ -2,7 +2,7 @@ import type { LogIndex, Micros, Term } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import { recordMessage } from '#core/simulation/history/message-news.ts'
+import { recordMessage } from '#core/simulation/history/message-significance.ts'
 import {
   hasRunAllEventsBefore,
   type StoredPosition,
@@ -83,7 +83,7 @@ export class WatchedRun {
 
   private onSent(flight: InFlightMessage): void {
     const { message, sentAt, at, serial } = flight
-    if (recordMessage(flight, this.world).newsTransitTime !== undefined)
+    if (recordMessage(flight, this.world).significantTransitTime !== undefined)
       this.significantMessages.push({ sentAt, at })
     if (message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const server = this.world.hostOf(message.from)?.server

@@ -2,6 +2,7 @@ import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/b
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
@@ -68,7 +69,7 @@ export class ScriptedCluster {
   /** Applies an intervention at the next whole millisecond, which keeps the script readable. */
   intervene(intervention: Intervention): void {
     const at = millis(Math.floor(this.now / 1000) + 1)
-    this.script.push({ at, skip: 0, act: intervention })
+    this.script.push({ ...beforeEventsAt(at), act: intervention })
     this.runUntil(() => this.world.scriptDone === this.script.length)
   }
 

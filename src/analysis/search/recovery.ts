@@ -8,6 +8,7 @@ import { currentConfiguration, findPeer, type Server } from '#core/raft/model/se
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost } from '../queries/world.ts'
@@ -222,7 +223,7 @@ class RecoveryRunner {
   }
 
   intervene(act: Intervention, at = this.world.now): boolean {
-    this.script.push({ at, skip: at === this.world.now ? this.world.eventCountNow : 0, act })
+    this.script.push({ ...getWorldPosition(this.world, at), act })
     return this.advance()
   }
 }

@@ -1,5 +1,6 @@
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { BUGS, isBugActive } from '#core/scenario/bugs/catalog.ts'
+import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { getSearchHints, SEARCHABLE_BUGS, type SearchableBug } from './bugs.ts'
@@ -227,7 +228,7 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
   const run = start({ seed, servers, settings, initial: null, script })
   const { world } = run
   const intervene = (intervention: Intervention): boolean => {
-    script.push({ at: world.now, skip: world.eventCountNow, act: intervention })
+    script.push({ ...getWorldPosition(world), act: intervention })
     return run.advance(1)
   }
   let isRunning = !actions.includes('CrashSite') || intervene(createRandomSites(settings, random))

@@ -1,4 +1,5 @@
 import { isServer, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import { renameServers } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -289,7 +290,7 @@ function* rounderThan(script: readonly ScriptItem[], i: number): Generator<numbe
   }
 }
 
-const withTime = (item: ScriptItem, at: number): ScriptItem => ({ ...item, at: at as Micros, skip: 0 })
+const withTime = (item: ScriptItem, at: number): ScriptItem => ({ ...item, ...beforeEventsAt(at as Micros) })
 
 const isSameTime = (a: ScriptItem, b: ScriptItem | undefined): boolean => a.at === b?.at && a.skip === b.skip
 

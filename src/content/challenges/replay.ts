@@ -1,6 +1,7 @@
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { CourseChallenge } from './challenges.ts'
 
@@ -32,5 +33,5 @@ export function solvesChallenge(
   { acceptsFormerGoals = false }: { readonly acceptsFormerGoals?: boolean } = {},
 ): boolean {
   const goal = (acceptsFormerGoals && FORMER_GOALS[id]) || question.goal
-  return findGoalOutcome({ ...scenario, script }, goal, { at: micros(0), skip: 0 }).kind === 'reached'
+  return findGoalOutcome({ ...scenario, script }, goal, beforeEventsAt(micros(0))).kind === 'reached'
 }

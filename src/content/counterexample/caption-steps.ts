@@ -3,7 +3,7 @@ import {
   MAX_HIGHLIGHT_TARGETS,
   MAX_SCENARIO_STEPS,
   MAX_STEP_TEXT_LENGTH,
-  type Step,
+  type ScenarioStep,
 } from '#core/scenario/step.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 import type { CaptionedEvent } from './captions.ts'
@@ -12,8 +12,8 @@ import type { CaptionedEvent } from './captions.ts'
  * Converts the important captions of a counterexample to steps. Simultaneous events share one
  * step.
  */
-export function captionsToSteps(captions: readonly CaptionedEvent[]): Step[] {
-  const steps: Step[] = []
+export function captionsToSteps(captions: readonly CaptionedEvent[]): ScenarioStep[] {
+  const steps: ScenarioStep[] = []
   for (const { at, skip, sentences, targets, isMilestone } of captions) {
     if (!isMilestone) continue
     const notable = sentences.filter(({ importance }) => importance === 'notable')

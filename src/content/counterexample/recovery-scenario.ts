@@ -5,9 +5,10 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
-import { highlightServers, MAX_SCENARIO_STEPS, type Step } from '#core/scenario/step.ts'
+import { highlightServers, MAX_SCENARIO_STEPS, type ScenarioStep } from '#core/scenario/step.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { captionsToSteps } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
@@ -36,7 +37,7 @@ export function buildRecoveryScenario(
   const captions = captionInterventions(failure)
   const stopped = { at: stoppedAt, skip: replayUntilFaultsStop(failure).eventCountNow }
   const step = { targets: [], shows: [], question: null, notes: '' }
-  const ending: Step[] = [
+  const ending: ScenarioStep[] = [
     {
       ...step,
       ...stopped,
@@ -48,8 +49,7 @@ export function buildRecoveryScenario(
     },
     {
       ...step,
-      at: micros(stoppedAt + timeLimit),
-      skip: null,
+      ...afterEventsAt(micros(stoppedAt + timeLimit)),
       text: joinSentences(`**${t('The time is up.')}**`, describeRecoveryObstacle(obstacle)),
       targets: highlightServers(...listStuckServers(obstacle)),
     },

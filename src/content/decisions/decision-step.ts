@@ -6,7 +6,7 @@ import {
 } from '#analysis/decisions/next-decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { DecisionQuestion, Step } from '#core/scenario/step.ts'
+import type { DecisionQuestion, ScenarioStep } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
@@ -41,12 +41,12 @@ export function buildDecisionQuestion(
  * shows the logs, where the user answers. Unless it has highlights of its own, it highlights the message, its
  * sender and its receiver. Any other step is returned unchanged.
  */
-export function moveStepToDecision(setup: SimulationConfig, step: Step): Step {
+export function moveStepToDecision(setup: SimulationConfig, step: ScenarioStep): ScenarioStep {
   const { question, shows, targets } = step
   const found = question?.kind === 'decide' ? findNextDecision(setup, step, question) : null
   if (found === null) return step
   const { to, from } = found.message
-  const exchange: Step['targets'] = [
+  const exchange: ScenarioStep['targets'] = [
     { kind: 'server', server: to },
     { kind: 'server', server: from },
     { kind: 'message', message: found.messageId },

@@ -2,7 +2,8 @@ import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids
 import { t } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { highlightEntry, highlightServers, type Step } from '#core/scenario/step.ts'
+import { highlightEntry, highlightServers, type ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -70,16 +71,18 @@ function assignRoles({ holders, voters }: MajorityPair): Roles {
   }
 }
 
-function buildSteps({ holders, voters }: MajorityPair, { leader, sharedVoter, laggingVoter }: Roles): Step[] {
+function buildSteps(
+  { holders, voters }: MajorityPair,
+  { leader, sharedVoter, laggingVoter }: Roles,
+): ScenarioStep[] {
   const names = {
     leader: formatNodeName(serverId(leader)),
     shared: formatNodeName(serverId(sharedVoter)),
     holders: formatNodeList(holders.map(serverId)),
     voters: formatNodeList(voters.map(serverId)),
   }
-  const stepAt = (ms: number, text: string, ...subjects: number[]): Step => ({
-    at: millis(ms),
-    skip: null,
+  const stepAt = (ms: number, text: string, ...subjects: number[]): ScenarioStep => ({
+    ...afterEventsAt(millis(ms)),
     text,
     targets: [...highlightServers(...subjects), ...highlightEntry(NEW_ENTRY_INDEX, sharedVoter)],
     shows: ['logs'],

@@ -9,7 +9,7 @@ import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { entryAt } from '#core/raft/model/log.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { highlightEntry, type Step } from '#core/scenario/step.ts'
+import { highlightEntry, type ScenarioStep } from '#core/scenario/step.ts'
 
 /**
  * Replays a decision in its scene with a bug. Returns `null` unless the harm is plain to see right afterward:
@@ -25,7 +25,7 @@ export function buildWrongAnswerScenario(
   if (conflict === null) return null
   const { to, from } = decision.message
   const values = { ...conflict, server: formatNodeName(to) }
-  const step: Omit<Step, 'at' | 'skip' | 'text'> = {
+  const step: Omit<ScenarioStep, 'at' | 'skip' | 'text'> = {
     targets: highlightEntry(conflict.index, to, from),
     shows: ['logs'],
     question: null,

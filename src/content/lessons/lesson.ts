@@ -5,7 +5,8 @@ import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { LINK_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [
@@ -102,7 +103,7 @@ export interface LessonSource {
 }
 
 /** A step of a lesson. It shows a moment of a run, an experiment, or only its text and perhaps an image. */
-export interface LessonStep extends Step, StepDetails {
+export interface LessonStep extends ScenarioStep, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null
   /** The ID or encoding of the experiment that the step shows. */
@@ -197,8 +198,7 @@ export const BLANK_STEP: LessonStep = {
   title: '',
   section: '',
   scene: null,
-  at: 0 as Step['at'],
-  skip: null,
+  ...afterEventsAt(0 as ScenarioStep['at']),
   text: '',
   targets: [],
   shows: [],

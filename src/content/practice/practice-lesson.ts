@@ -4,7 +4,8 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { moveStepToDecision } from '../decisions/decision-step.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson } from '../lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
@@ -13,8 +14,7 @@ import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
 export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   const { kind, setup, at, decision, solution } = question
   const step = moveStepToDecision(setup, {
-    at,
-    skip: null,
+    ...afterEventsAt(at),
     shows: ['logs'],
     targets: [],
     notes: '',
@@ -36,7 +36,7 @@ export function buildPracticeLesson(question: PracticeQuestion): Lesson {
 }
 
 /** The wording does not depend on the situation, which would give the answer away. */
-function ask({ decision }: PracticeQuestion): Pick<Step, 'text' | 'question'> {
+function ask({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text' | 'question'> {
   if (decision === null)
     return {
       text: t(

@@ -1,4 +1,4 @@
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
 
@@ -32,7 +32,7 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
 }
 
 /** Some terms are defined only in the reply to a question. */
-function joinStepText({ text, question }: Step): string {
+function joinStepText({ text, question }: ScenarioStep): string {
   const parts = question === null ? [] : question.kind === 'choice' ? question.options : [question]
   return [text, ...parts.map(({ reply }) => reply)].join('\n')
 }

@@ -4,7 +4,7 @@ import { micros } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
+import { MAX_STEP_TEXT_LENGTH, type ScenarioStep } from '#core/scenario/step.ts'
 import { INTERVENTION_SCHEMAS } from '#core/simulation/model/script.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
@@ -251,7 +251,7 @@ test('a damaged lesson is read or rejected with one of its lines, and never thro
 })
 
 describe('a copy', () => {
-  const copySteps = (name: string, steps: readonly Step[]) =>
+  const copySteps = (name: string, steps: readonly ScenarioStep[]) =>
     parse(formatLesson(toLesson({ ...DEFAULT_SCENARIO, name, steps })))
 
   test.for(splitByTestSize(COURSE_LESSONS, 6))(
@@ -286,7 +286,7 @@ describe('a copy', () => {
       'goal: not a field',
     ]
     const steps = texts.map(
-      (text, i): Step => ({
+      (text, i): ScenarioStep => ({
         at: micros(i),
         skip: null,
         text,

@@ -1,6 +1,7 @@
 // Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered from 1.
 
 import { millis } from '../base/ids.ts'
+import { afterEventsAt } from '../simulation/history/position.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
 import type { Settings } from '../simulation/model/settings.ts'
 import {
@@ -28,7 +29,7 @@ export interface ScenarioOptions {
 export const buildScenario = (options: ScenarioOptions): Scenario => ({
   engine: ENGINE_VERSION,
   ...SCENARIO_FORMAT_DEFAULTS,
-  view: { at: millis(0), skip: null, selection: null },
+  view: { ...afterEventsAt(millis(0)), selection: null },
   ...options,
   settings: { ...SCENARIO_FORMAT_DEFAULTS.settings, ...options.settings },
 })

@@ -1,5 +1,5 @@
 import { type Micros, micros, millis } from '../base/ids.ts'
-import type { StoredPosition } from '../simulation/history/position.ts'
+import { beforeEventsAt, type StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
 import type { ClusterConditions } from './conditions.ts'
 
@@ -77,7 +77,7 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
   let at = stepAt + 1
   return moves.map(({ wait, act }) => {
     at += wait
-    return { at: micros(at), skip: 0, act }
+    return { ...beforeEventsAt(micros(at)), act }
   })
 }
 

@@ -57,7 +57,7 @@ import {
   MAX_STEP_TEXT_LENGTH,
   PICTURE_IDS,
   type Question,
-  type Step,
+  type ScenarioStep,
 } from './step.ts'
 
 /**
@@ -258,8 +258,8 @@ const question = taggedUnionCodec<Question>(
 /** Links keep a position for the removed picture `clients`, which `upgradeScenario` drops. */
 const picture = enumCodec(PICTURE_IDS.toSpliced(2, 0, 'clients' as never))
 
-const stepsCodec: Codec<readonly Step[]> = arrayCodec(
-  objectCodec<Step>({
+const stepsCodec: Codec<readonly ScenarioStep[]> = arrayCodec(
+  objectCodec<ScenarioStep>({
     at: timestampCodec,
     skip: nullableIntegerCodec(nonNegativeIntegerCodec),
     text: stepText,

@@ -1,6 +1,6 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
-import type { StoredPosition } from '../simulation/history/position.ts'
+import { afterEventsAt, type StoredPosition } from '../simulation/history/position.ts'
 import {
   isInitialSettingsChange,
   listServersAddedBy,
@@ -8,7 +8,7 @@ import {
   type SimulationConfig,
 } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/model/settings.ts'
-import type { Step } from './step.ts'
+import type { ScenarioStep } from './step.ts'
 
 /**
  * The version of the simulator's behavior. Increment it when a change alters the history of existing
@@ -62,7 +62,7 @@ export interface Scenario extends SimulationConfig {
   readonly name: string
   readonly view: ScenarioViewState
   /** The steps with which Whitewater explains the run, as in a counterexample. Users write lessons instead. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly ScenarioStep[]
 }
 
 /**
@@ -75,7 +75,7 @@ export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   settings: BASIC_CLUSTER_SETTINGS,
   initial: null,
   script: [],
-  view: { at: 0 as Micros, skip: null, selection: null },
+  view: { ...afterEventsAt(0 as Micros), selection: null },
   steps: [],
 }
 
@@ -99,7 +99,7 @@ export const DEFAULT_SCENARIO: Scenario = {
   settings: DEFAULT_SETTINGS,
   initial: null,
   script: [],
-  view: { at: millis(0), skip: null, selection: null },
+  view: { ...afterEventsAt(millis(0)), selection: null },
   steps: [],
 }
 

@@ -6,7 +6,7 @@ import { decodeScenarioLink, encodeScenarioLink } from './link.ts'
 import type { Scenario } from './scenario.ts'
 import { DEFAULT_SCENARIO } from './scenario.ts'
 import { encodeScenarioBytes } from './scenario-codec.ts'
-import type { Question, Step } from './step.ts'
+import type { Question, ScenarioStep } from './step.ts'
 import { validateScenario } from './validate.ts'
 
 const [s1, s4] = [serverId(1), serverId(4)]
@@ -34,7 +34,7 @@ const questions: readonly (Question | null)[] = [
   },
 ]
 
-const steps: readonly Step[] = questions.map((question, i) => ({
+const steps: readonly ScenarioStep[] = questions.map((question, i) => ({
   at: millis(100 * i),
   skip: i === 2 ? 1 : null,
   text: 'S1 leads.\nIts log has **two** entries.',
@@ -85,7 +85,10 @@ test('a scenario without steps has a different link and round-trips through a fi
 })
 
 test('rejects a step that highlights a nonexistent server', () => {
-  const far: Step = { ...(steps[0] as Step), targets: [{ kind: 'server', server: serverId(9) }] }
+  const far: ScenarioStep = {
+    ...(steps[0] as ScenarioStep),
+    targets: [{ kind: 'server', server: serverId(9) }],
+  }
   expect(parseScenarioFile(serializeScenario({ ...DEFAULT_SCENARIO, steps: [far] }))).toEqual({
     ok: false,
     sentence: `steps: ${sourceText('noSuchServer', { server: 'S9', servers: 5 })}`,

@@ -125,7 +125,7 @@ export type Question =
  * One step of a lesson: a position at which playback pauses, with text, highlights and an optional
  * question.
  */
-export interface Step extends StoredPosition {
+export interface ScenarioStep extends StoredPosition {
   /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]
@@ -136,7 +136,15 @@ export interface Step extends StoredPosition {
 }
 
 /** Returns only those fields of a step that a scenario can hold. */
-export const pickScenarioStep = ({ at, skip, text, targets, shows, question, notes }: Step): Step => ({
+export const pickScenarioStep = ({
+  at,
+  skip,
+  text,
+  targets,
+  shows,
+  question,
+  notes,
+}: ScenarioStep): ScenarioStep => ({
   at,
   skip,
   text,

@@ -10,6 +10,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { diffSettings } from '#core/scenario/settings/definition.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
@@ -305,7 +306,7 @@ function openCounterexample(
   link: string | null,
 ): Promise<void> {
   const { tried, found, input } = getViolationSearchStore(run).getState()
-  const start = { at: 0 as Micros, skip: 0 }
+  const start = beforeEventsAt(0 as Micros)
   const text =
     found === null || input === null
       ? ''

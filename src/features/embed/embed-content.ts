@@ -5,6 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { LessonPosition } from '#services/lesson-player/lesson-state.ts'
 import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
@@ -48,7 +49,7 @@ export async function loadEmbedContent(
   }
   const { scenario, link, options, notice } = content
   const other = link.comparison && (await loadLinkedScenario(link.comparison))
-  const view = from === null ? scenario.view : { ...scenario.view, at: millis(from), skip: null }
+  const view = from === null ? scenario.view : { ...scenario.view, ...afterEventsAt(millis(from)) }
   return {
     scenario: { ...scenario, view },
     lesson: null,

@@ -12,7 +12,7 @@ import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
 import { RingDrawing } from '#ui/cluster/ring/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
-import type { Subject } from '#ui/cluster/scene/subject.ts'
+import type { PictureSubject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
 import '#ui/images/offscreen.css'
@@ -53,7 +53,7 @@ interface ImageLayout {
 
 /** What a still image is about, as on the page. A video has no single subject. */
 export interface ImageFocus {
-  readonly subject: Subject
+  readonly subject: PictureSubject
   /** Whether the run rests on a step, where every mark is whole or absent. */
   readonly isAtRest: boolean
 }

@@ -3,7 +3,8 @@ import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import { findServersWithEntry } from './model/entry-loss.ts'
 import type { LeaderHistoryReplay } from './model/replay.ts'
 import { describeMissedCommitIndex } from './model/text/reachability.ts'
@@ -32,7 +33,7 @@ export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoard
   return onMajority.find(canBeLost) ?? onMajority[0] ?? null
 }
 
-const START = { at: 0 as Micros, skip: 0 }
+const START = beforeEventsAt(0 as Micros)
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /**
@@ -44,7 +45,7 @@ export function buildWatchHowScenario(
   enteredCount = board.length,
 ): Scenario {
   const scenario = buildScenarioProducingLogs(board, replay)
-  const first: Step = {
+  const first: ScenarioStep = {
     ...START,
     ...STEP_DEFAULTS,
     text: joinSentences(
@@ -55,7 +56,7 @@ export function buildWatchHowScenario(
       describeSimulatorDifferences(board),
     ),
   }
-  const last: Step = {
+  const last: ScenarioStep = {
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,

@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
-import { findStoryEnd } from '#services/sharing/link-introduction.ts'
+import { findWalkthroughEnd } from '#services/sharing/link-introduction.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
@@ -11,17 +11,17 @@ const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) =
 
 const SHARING_KEYWORDS = [t('send to a friend, give to students, copy the URL')]
 
-/** Registers the dialog that shares the scenario as a link, a file, embed code or an image, and the commands that share a lesson and play a link's story. */
+/** Registers the dialog that shares the scenario as a link, a file, embed code or an image, and the commands that share a lesson and play a link's walkthrough. */
 export const shareFeatureModule: FeatureModule = {
   commands: [
     { ...createDialogCommand('share', t('Share a link')), keywords: SHARING_KEYWORDS },
     {
-      id: 'time.story',
+      id: 'time.walkthrough',
       label: t('Play from the start to the shared moment'),
-      enabled: (run) => findStoryEnd(run) !== null,
+      enabled: (run) => findWalkthroughEnd(run) !== null,
       run: (run) =>
-        void trackWork(import('#services/sharing/link-story.ts')).then(
-          ({ playStory }) => playStory(run),
+        void trackWork(import('#services/sharing/link-walkthrough.ts')).then(
+          ({ playWalkthrough }) => playWalkthrough(run),
           notifyChunkLoadError,
         ),
     },

@@ -2,8 +2,13 @@ import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
-import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import {
+  afterEventsAt,
+  type RunPosition,
+  type StoredPosition,
+  toRunPosition,
+} from '#core/simulation/history/position.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -71,7 +76,10 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
  * Removes the steps that come after a newly inserted intervention. A step at the same position is kept,
  * and shows the state just before the intervention.
  */
-function truncateSteps(steps: readonly Step[], { at, skip }: { at: Micros; skip: number }): readonly Step[] {
+function truncateSteps(
+  steps: readonly ScenarioStep[],
+  { at, skip }: { at: Micros; skip: number },
+): readonly ScenarioStep[] {
   return steps
     .filter((step) => step.at < at || (step.at === at && (step.skip ?? skip) <= skip))
     .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
@@ -101,7 +109,7 @@ export function renameScenario(run: Run, name: string): void {
     const { frame, scenario, positionAfterEdit, seekProgress } = run.state.getState()
     if (frame === null || name === scenario.name) return
     // Undo must not return to the target of a seek that may never finish.
-    const loading = seekProgress === null ? positionAfterEdit : { at: seekProgress.time, skip: null }
+    const loading = seekProgress === null ? positionAfterEdit : afterEventsAt(seekProgress.time)
     const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : loading
     const recipe = (draft: Draft<Scenario>) => {
       draft.name = name

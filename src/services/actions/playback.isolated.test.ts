@@ -17,6 +17,7 @@ import { uiStore } from '../ui-state/ui-store.ts'
 import { addIntervention, renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
+  changePlaybackSpeed,
   type JumpTarget,
   pauseAtTime,
   pausePlayback,
@@ -28,7 +29,6 @@ import {
   seekToTime,
   stepPlaybackByEvent,
   stepPlaybackByTime,
-  stepPlaybackSpeed,
 } from './playback.ts'
 
 let run: Run
@@ -94,7 +94,7 @@ test.for([
   [{ autoRate: 4 }, -1, { autoRate: 4 }],
 ] as const)('from %j, a speed step of %i gives %j', ([before, by, after]) => {
   run.state.setState(before)
-  stepPlaybackSpeed(run, by)
+  changePlaybackSpeed(run, by)
   expect(run.state.getState()).toMatchObject(after)
 })
 

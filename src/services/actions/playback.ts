@@ -78,7 +78,7 @@ export function setPlaybackSpeed(run: Run, autoRate: number): void {
 }
 
 /** Switches to the next slower (+1) or faster (−1) speed, if there is one. */
-export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
+export function changePlaybackSpeed(run: Run, by: 1 | -1): void {
   const { autoRate } = run.state.getState()
   const next =
     by === 1 ? AUTO_RATES.findLast((rate) => rate < autoRate) : AUTO_RATES.find((rate) => rate > autoRate)
@@ -94,13 +94,13 @@ export function cancelSeekAndPause(run: Run): void {
 
 /** Seeks to the simulated time `at` (µs) without pausing. */
 export function seekToTime(run: Run, at: number): void {
-  cancelQueuedSteps(run)
+  cancelQueuedMoves(run)
   showTime(run, at)
 }
 
 /** Seeks to a viewing time (ms) of the playback schedule without pausing. Resolves when it is displayed. */
 export function seekToViewingTime(run: Run, viewingMs: number): Promise<void> {
-  cancelQueuedSteps(run)
+  cancelQueuedMoves(run)
   return run.player.seekToViewingTime(viewingMs)
 }
 
@@ -109,7 +109,7 @@ const showTime = (run: Run, at: number): void =>
 
 /** Pauses and seeks to the point at which the given number of events have happened. */
 export function seekToEvent(run: Run, eventCount: number): void {
-  cancelQueuedSteps(run)
+  cancelQueuedMoves(run)
   pausePlayback(run)
   void run.player.seek({ kind: 'events', eventCount: Math.max(0, eventCount) })
 }
@@ -123,7 +123,7 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
   const { player, state } = run
   if (isPlayingOn(run)) pausePlayback(run)
   getAutoResumeState(run).isHeld = false
-  return enqueueStep(run, async (_, isCancelled) => {
+  return enqueueMove(run, async (_, isCancelled) => {
     // A step that is still playing is finished on the way forward, and abandoned on the way back.
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
     pausePlayback(run)
@@ -132,7 +132,7 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
     const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
     if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
     const { kind, ...end } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
-    if (direction === 1 && !prefersReducedMotion()) player.playStep(kind, end)
+    if (direction === 1 && !prefersReducedMotion()) player.playToRest(kind, end)
     else await player.jumpToRest(kind, end)
   })
 }
@@ -158,7 +158,7 @@ async function findAdjacentRest(
 /** Pauses and moves one event forward (1) or backward (−1). */
 export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
-  void enqueueStep(run, (eventCount) => {
+  void enqueueMove(run, (eventCount) => {
     // From inside an event, the way forward leads to its end.
     const isInside = run.player.seekTarget === null && run.player.getMoment()?.position.stage !== undefined
     const target = isInside && by === 1 ? eventCount : eventCount + by
@@ -168,7 +168,7 @@ export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
 
 /** Moves the playhead by the given simulated time (µs). A negative value moves it backward. */
 export function stepPlaybackByTime(run: Run, by: number): void {
-  void enqueueStep(run, async (_, isCancelled) => {
+  void enqueueMove(run, async (_, isCancelled) => {
     await run.player.settled()
     if (!isCancelled()) showTime(run, run.player.now + by)
   })
@@ -196,7 +196,7 @@ const NO_LATER_LANDMARK: Readonly<Record<JumpTarget, (time: string) => string>> 
  */
 export function seekToAdjacentEventOfKind(run: Run, landmark: JumpTarget, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
-  return enqueueStep(run, async (from, isCancelled) => {
+  return enqueueMove(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
     if (response === null) return
     const { eventCount, searchedTo } = response
@@ -212,7 +212,7 @@ export function seekToAdjacentEventOfKind(run: Run, landmark: JumpTarget, direct
  */
 export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
-  return enqueueStep(run, async (from, isCancelled) => {
+  return enqueueMove(run, async (from, isCancelled) => {
     const response = await findEvent(run, { what: rule, from, direction }, isCancelled)
     if (response === null) return
     const { eventCount, searchedTo } = response
@@ -252,7 +252,7 @@ export function seekToLogEntryAppend(
   entryLabel: string,
 ): Promise<void> {
   pausePlayback(run)
-  return enqueueStep(run, async (eventCount, isCancelled) => {
+  return enqueueMove(run, async (eventCount, isCancelled) => {
     const response = await run.request({ kind: 'origin', eventCount, server, index })
     const { frame } = run.state.getState()
     if (response === null || frame === null || isCancelled()) return
@@ -290,22 +290,22 @@ export function pauseAtTime(run: Run, at: number): void {
 type IsCancelled = () => boolean
 
 /** Returns a run's queue of pending playback steps, such as "next event". */
-const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
+const getMoveQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
 /** Drops the playback steps that have been requested but have not begun. Call it before seeking elsewhere. */
-export function cancelQueuedSteps(run: Run): void {
-  getStepQueue(run).seekCount++
+export function cancelQueuedMoves(run: Run): void {
+  getMoveQueue(run).seekCount++
 }
 
 /**
  * Queues a playback step, such as "next event", so that rapid key presses all take effect.
  * @param step Performs the seek. It receives the position to start from, as a number of events.
  */
-function enqueueStep(
+function enqueueMove(
   run: Run,
   step: (eventCount: number, isCancelled: IsCancelled) => unknown,
 ): Promise<void> {
-  const queue = getStepQueue(run)
+  const queue = getMoveQueue(run)
   const initialSeekCount = queue.seekCount
   const enqueue = () => {
     const { scenario } = run.state.getState()

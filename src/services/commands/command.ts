@@ -9,7 +9,7 @@ import type { Shortcut } from './keys.ts'
 /** The ID of a UI command. Feature modules register the `dialog.*` and `presentation.*` commands. */
 export type UiCommandId =
   | `time.${'play' | 'stepForward' | 'stepBack' | 'nextEvent' | 'previousEvent'}`
-  | `time.${'slower' | 'faster' | 'autoSpeed' | 'start' | 'story' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
+  | `time.${'slower' | 'faster' | 'autoSpeed' | 'start' | 'walkthrough' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner'}`

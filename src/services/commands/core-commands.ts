@@ -12,6 +12,7 @@ import {
 } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
+  changePlaybackSpeed,
   clearBreakpoints,
   type JumpTarget,
   pauseAtTime,
@@ -20,7 +21,6 @@ import {
   setPlaybackSpeed,
   stepPlayback,
   stepPlaybackByEvent,
-  stepPlaybackSpeed,
   togglePlayback,
 } from '../actions/playback.ts'
 import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
@@ -77,14 +77,14 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: t('Slower'),
       keywords: [t('slow down the animation, speed')],
       keys: ['['],
-      run: (run) => stepPlaybackSpeed(run, 1),
+      run: (run) => changePlaybackSpeed(run, 1),
     },
     {
       id: 'time.faster',
       label: t('Faster'),
       keywords: [t('speed up the animation')],
       keys: [']'],
-      run: (run) => stepPlaybackSpeed(run, -1),
+      run: (run) => changePlaybackSpeed(run, -1),
     },
     { id: 'time.start', label: t('Go to the start'), keys: ['Home'], run: seekToStart },
     {

@@ -9,7 +9,7 @@ import { serverId } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { MAX_STEP_NOTES_LENGTH, pickScenarioStep, type Step } from '#core/scenario/step.ts'
+import { MAX_STEP_NOTES_LENGTH, pickScenarioStep, type ScenarioStep } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import {
@@ -37,13 +37,13 @@ const pickRun = ({ seed, servers, settings, initial, script }: Scenario) => ({
   initial,
   script,
 })
-const withoutNotes = (step: Step) => ({ ...pickScenarioStep(step), notes: '' })
+const withoutNotes = (step: ScenarioStep) => ({ ...pickScenarioStep(step), notes: '' })
 
 const savedTour = parseScenarioFile(SAVED_WORK.scenarioFile)
 assert(savedTour.ok)
 const TOUR = savedTour.scenario
 /** The steps as they are in the file, read by no code of ours. */
-const STOPS: [Step, Step, Step] = JSON.parse(SAVED_WORK.scenarioFile).stops
+const STOPS: [ScenarioStep, ScenarioStep, ScenarioStep] = JSON.parse(SAVED_WORK.scenarioFile).stops
 const MARKDOWN: string = JSON.parse(LECTURE.file).parts[1].text
 
 describe('what version 0.1 saved', () => {
@@ -111,7 +111,7 @@ test.for(SCENARIO_LIBRARY.filter(({ scenario }) => scenario.steps.length > 0))(
   'a tour that was edited from $id keeps its run and steps',
   ({ scenario }) => {
     const lesson = read(convertTour(scenario))
-    const withoutPictures = (step: Step) => ({ ...pickScenarioStep(step), shows: [] })
+    const withoutPictures = (step: ScenarioStep) => ({ ...pickScenarioStep(step), shows: [] })
     expect(lesson.steps.map(withoutPictures)).toEqual(scenario.steps.map(withoutPictures))
     expect(listScenes(lesson).map(pickRun)).toEqual([pickRun(scenario)])
   },
@@ -119,7 +119,7 @@ test.for(SCENARIO_LIBRARY.filter(({ scenario }) => scenario.steps.length > 0))(
 
 const [text, reply] = ['Which?', 'Because.']
 
-test.for<Partial<Step>>([
+test.for<Partial<ScenarioStep>>([
   { text: '', question: null },
   { text: '- [ ] one\n- [x] two', question: null },
   { text: '```\n## x\n```', question: null },

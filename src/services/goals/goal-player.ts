@@ -10,9 +10,9 @@ import { isMoveAllowed } from '#analysis/goals/controls.ts'
 import { micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
@@ -36,7 +36,7 @@ export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
   readonly scene: Scenario
-  readonly step: Step
+  readonly step: ScenarioStep
   readonly question: GoalQuestion
 }
 
@@ -171,7 +171,7 @@ class GoalPlayer {
     const script = this.scenario === null ? this.loadScript(scene) : []
     const last = script.at(-1)
     if (last === undefined) return void this.open(current, 'ready', [])
-    const scenario = this.openAt({ ...scene, script }, { at: last.at, skip: null }, 'trying')
+    const scenario = this.openAt({ ...scene, script }, afterEventsAt(last.at), 'trying')
     this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
   }
 

@@ -7,7 +7,7 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
@@ -35,7 +35,7 @@ import { revealAnswerOrAdvance } from './questions.ts'
 
 stubAnimationFrames()
 
-const stepAt = (ms: number, more: Partial<Step> = {}): Step => ({
+const stepAt = (ms: number, more: Partial<ScenarioStep> = {}): ScenarioStep => ({
   at: millis(ms),
   skip: null,
   text: `At ${ms}.`,

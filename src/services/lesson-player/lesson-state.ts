@@ -11,8 +11,8 @@ import {
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
-import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
@@ -188,7 +188,7 @@ function createScenarioState(
   const { steps } = scenario
   if (steps.length === 0) return NO_LESSON
   const lesson = toLesson(scenario)
-  const isAtPosition = ({ at, skip }: Step) =>
+  const isAtPosition = ({ at, skip }: ScenarioStep) =>
     at === position.at && (skip ?? position.skip) === (position.skip ?? skip)
   const found = steps.findIndex((step, i) => i >= minIndex && isAtPosition(step))
   const first = found === -1 ? steps.findIndex(isAtPosition) : found
@@ -382,7 +382,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   // Having reached a goal, the user need not watch the scene's solution get there too.
   const resumeAt = isSameScene(lesson.steps[index - 1]?.scene, step.scene) ? attempt?.resumeAt : null
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
-  if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? { at: resumeAt, skip: null } : step)
+  if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? afterEventsAt(resumeAt) : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
   await run.player.playTo(toRunPosition(step), getTransitionLimits(step, isSlide))
@@ -408,7 +408,7 @@ function openScene(run: Run, { scene }: LessonStep, { at, skip }: StoredPosition
 /** Opens a step's scene at the time from which playback leads to the step. */
 function transitionToScene(run: Run, step: LessonStep): Promise<void> {
   const at = findTransitionStart(run.state.getState().scenario, run.player.now, step)
-  return openScene(run, step, { at, skip: null })
+  return openScene(run, step, afterEventsAt(at))
 }
 
 /** Marks the lesson as completed, when the user advances past its last step. */

@@ -1,6 +1,7 @@
 import { MAX_SERVERS, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '../actions/playback.ts'
@@ -19,8 +20,7 @@ export function startClusterOfSize(run: Run, servers: number): void {
   const { frame, scenario } = run.state.getState()
   const settings = frame?.settings ?? scenario.settings
   const script = listInterventionsToCopySites(frame?.topology ?? FLAT_TOPOLOGY).map((act) => ({
-    at: micros(0),
-    skip: 0,
+    ...beforeEventsAt(micros(0)),
     act,
   }))
   void openScenario(run, { ...createBlankScenario(servers, scenario.seed), settings, script })

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla'
 import { type Micros, millis } from '#core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
+import { beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
@@ -22,18 +22,18 @@ export function getLinkIntroduction(link: { readonly scenario: Scenario } & Link
   const { scenario, title = '', note = '', leadIn = 0 } = link
   const to = scenario.view
   const at = Math.max(0, to.at - leadIn) as Micros
-  return { title, note, leadIn: at < to.at ? { from: { ...to, at, skip: 0 }, to } : null }
+  return { title, note, leadIn: at < to.at ? { from: { ...to, ...beforeEventsAt(at) }, to } : null }
 }
 
 interface IntroductionState {
   readonly introduction: LinkIntroduction | null
-  /** The shared moment, if something happened before it. The link's story is the run from its start up to there. */
-  readonly storyEnd: ScenarioViewState | null
+  /** The shared moment, if something happened before it. The link's walkthrough is the run from its start up to there. */
+  readonly walkthroughEnd: ScenarioViewState | null
 }
 
 /** Returns the store with the introduction to show beside a run. Opening another scenario empties it. */
 export const getLinkIntroductionStore = memoizePerRun((run) => {
-  const store = createStore<IntroductionState>(() => ({ introduction: null, storyEnd: null }))
+  const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
   run.state.subscribe(({ scenario }, before) => {
     if (scenario.view !== before.scenario.view) store.setState(store.getInitialState())
   })
@@ -47,13 +47,13 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
 }
 
 /**
- * How far `offerStory` simulates to find a first key event. The link's moment may be days away, and the recipient may
+ * How far `offerWalkthrough` simulates to find a first key event. The link's moment may be days away, and the recipient may
  * just have stopped the simulation from going there.
  */
 const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
 
-/** Offers the story up to a link's moment once the run is displayed, unless no key event comes before that moment. */
-export async function offerStory(run: Run, moment: ScenarioViewState): Promise<void> {
+/** Offers the walkthrough up to a link's moment once the run is displayed, unless no key event comes before that moment. */
+export async function offerWalkthrough(run: Run, moment: ScenarioViewState): Promise<void> {
   const { player, records, state } = run
   const { view } = state.getState().scenario
   const isReplaced = () => state.getState().scenario.view !== view
@@ -66,12 +66,12 @@ export async function offerStory(run: Run, moment: ScenarioViewState): Promise<v
   // After a reload, or with a lead-in, the displayed position can lie before the first key event.
   const searchEnd = Math.min(moment.at, KEY_EVENT_SEARCH_LIMIT) as Micros
   if (!hasKeyEvent()) await run.simulateTo(searchEnd, () => isReplaced() || hasKeyEvent())
-  if (!isReplaced() && hasKeyEvent()) getLinkIntroductionStore(run).setState({ storyEnd: moment })
+  if (!isReplaced() && hasKeyEvent()) getLinkIntroductionStore(run).setState({ walkthroughEnd: moment })
 }
 
-/** Returns the moment up to which the open link's story can be played, or `null`. An edit may have changed the story. */
-export const findStoryEnd = (run: Run): ScenarioViewState | null =>
-  run.state.getState().undoable.length > 0 ? null : getLinkIntroductionStore(run).getState().storyEnd
+/** Returns the moment up to which the open link's walkthrough can be played, or `null`. An edit may have changed the walkthrough. */
+export const findWalkthroughEnd = (run: Run): ScenarioViewState | null =>
+  run.state.getState().undoable.length > 0 ? null : getLinkIntroductionStore(run).getState().walkthroughEnd
 
 /** Switches to the sender's multiple of Auto speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {

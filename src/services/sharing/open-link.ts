@@ -17,7 +17,7 @@ import { loadLinkedScenario } from './library-links.ts'
 import {
   adoptLinkSpeed,
   getLinkIntroduction,
-  offerStory,
+  offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from './link-introduction.ts'
@@ -48,14 +48,14 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   const shown = openScenario(run, scenario, link.fragment)
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
   showLinkIntroduction(run, introduction)
-  if (link.source.kind === 'encoded' && link.comparison === null) void offerStory(run, moment)
+  if (link.source.kind === 'encoded' && link.comparison === null) void offerWalkthrough(run, moment)
   if (leadIn !== null) void shown.then(() => isAtOpening(run, scenario) && playUpToSharedMoment(run, moment))
   if (stateHash !== null) void shown.then(() => checkReplay(run, scenario, { moment, stateHash }))
   await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
 }
 
-/** Shows the title and note of the link in the URL, and offers its story, after a reload or Back. */
+/** Shows the title and note of the link in the URL, and offers its walkthrough, after a reload or Back. */
 export async function restoreLinkIntroduction(
   run: Run,
   link: ScenarioLink | null,
@@ -65,15 +65,15 @@ export async function restoreLinkIntroduction(
   const decoded = await loadLinkedScenario(link.source)
   if (!decoded.ok || signal.aborted) return
   showLinkIntroduction(run, getLinkIntroduction(decoded))
-  if (link.comparison === null) void restoreStory(run, decoded.scenario.view)
+  if (link.comparison === null) void restoreWalkthrough(run, decoded.scenario.view)
 }
 
-/** A recipient who reloads in the middle of the story still stops at its end. */
-async function restoreStory(run: Run, moment: ScenarioViewState): Promise<void> {
-  await offerStory(run, moment)
+/** A recipient who reloads in the middle of the walkthrough still stops at its end. */
+async function restoreWalkthrough(run: Run, moment: ScenarioViewState): Promise<void> {
+  await offerWalkthrough(run, moment)
   if (run.player.now < moment.at)
-    await trackWork(import('./link-story.ts')).then(
-      ({ followStory }) => followStory(run),
+    await trackWork(import('./link-walkthrough.ts')).then(
+      ({ followWalkthrough }) => followWalkthrough(run),
       notifyChunkLoadError,
     )
 }

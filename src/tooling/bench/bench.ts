@@ -11,6 +11,7 @@ import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
@@ -356,7 +357,7 @@ async function encodeLinkFor({ folder }: Checkout, scenario: Scenario, at: Micro
     folder,
     'scenario/scenario.ts',
   )
-  const view = { ...scenario.view, at, skip: null }
+  const view = { ...scenario.view, ...afterEventsAt(at) }
   return encodeScenarioLink({ ...scenario, engine, view }, null)
 }
 

@@ -1,7 +1,7 @@
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
-import type { CloseUpId, FigureId, Step } from '#core/scenario/step.ts'
+import type { CloseUpId, FigureId, ScenarioStep } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { replayToStep, type StepReplay } from './replay.ts'
 import { buildHistoryScene } from './scene/history-scene.ts'
@@ -46,12 +46,12 @@ export function buildCloseUp(
 
 /** What a close-up needs to know about its step. */
 interface CloseUpSubject {
-  readonly step: Step
+  readonly step: ScenarioStep
   readonly replay: StepReplay | null
   readonly earlierStages: readonly Stage[]
 }
 
-const findStageName = ({ targets }: Step) => targets.find((target) => target.kind === 'stage')?.name
+const findStageName = ({ targets }: ScenarioStep) => targets.find((target) => target.kind === 'stage')?.name
 
 /** Replays the step at `index` and the stages before it. Returns `null` if there is no such step. */
 export function loadCloseUpSubject(steps: readonly LessonStep[], index: number): CloseUpSubject | null {

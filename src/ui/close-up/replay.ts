@@ -3,7 +3,7 @@
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hasRunAllEventsBefore, toRunPosition } from '#core/simulation/history/position.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
@@ -24,7 +24,7 @@ const MAX_EVENTS = 20_000
 export const CLOSE_UP_LOG_LENGTH = 64
 
 /** Runs a scenario up to one of its steps. Returns `null` if that takes too many events. */
-export function replayToStep(scenario: Scenario, step: Step): StepReplay | null {
+export function replayToStep(scenario: Scenario, step: ScenarioStep): StepReplay | null {
   const world = new World(scenario)
   const isSubject = matchSubject(step)
   let flight: InFlightMessage | null = null
@@ -43,7 +43,7 @@ export function replayToStep(scenario: Scenario, step: Step): StepReplay | null 
   }
 }
 
-function matchSubject({ targets }: Step): ((flight: InFlightMessage) => boolean) | null {
+function matchSubject({ targets }: ScenarioStep): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message
   if (id !== undefined) return ({ name }) => isSameMessageId(name, id)
   const link = targets.find((target) => target.kind === 'link')

@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
-import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type Step } from '#core/scenario/step.ts'
+import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type ScenarioStep } from '#core/scenario/step.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
@@ -12,7 +12,7 @@ import { lazyPane } from '../lazy/lazy-component.tsx'
 export const LazyCloseUp = lazyPane(() => import('./CloseUp.tsx').then((module) => module.CloseUp))
 
 /** Returns the close-up that a step shows, if any. */
-export const findCloseUp = ({ shows }: Pick<Step, 'shows'>): CloseUpId | undefined =>
+export const findCloseUp = ({ shows }: Pick<ScenarioStep, 'shows'>): CloseUpId | undefined =>
   CLOSE_UP_IDS.find((id) => shows.includes(id))
 
 /** Where the current step's close-up goes. */

@@ -7,7 +7,7 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { crash, ELECT_S1, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { isRepairStage } from '#engine/client/schedule/stages.ts'
-import { listToldFacts } from './caption/caption-subject.ts'
+import { listDescribedFacts } from './caption/caption-subject.ts'
 import { createRandomRun } from './caption/testing/fault-runs.ts'
 import type { LogsScene } from './logs/scene/logs-scene.ts'
 import { ALL_LIBRARY_IDS, buildRunScene, libraryRun, type NamedRun } from './logs/testing/logs-runs.ts'
@@ -52,7 +52,7 @@ test.for(RUNS)('the rests of $name show what their captions tell', { tags: 'size
     const { record } = caption
     if (!('fact' in record)) continue
     const where = `${record.fact.kind} in event ${record.event}`
-    const told = listToldFacts(caption)
+    const told = listDescribedFacts(caption)
     const logs = buildRunScene(run, moment, { subject, isAtRest: true })
     checkCards(buildRingScene(moment, { ...RING, subject, isAtRest: true }), record, told, where)
     checkTally(logs, record, told, where)

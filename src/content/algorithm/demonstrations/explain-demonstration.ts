@@ -5,7 +5,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/demonstration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
@@ -23,9 +24,8 @@ export function explainDemonstration(bug: Bug): Scenario {
   }
 }
 
-const buildStep = (ms: number, text: string): Step => ({
-  at: millis(ms),
-  skip: null,
+const buildStep = (ms: number, text: string): ScenarioStep => ({
+  ...afterEventsAt(millis(ms)),
   text,
   targets: [],
   shows: [],

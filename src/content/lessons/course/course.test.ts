@@ -3,7 +3,7 @@ import { VOTE_ANSWERS } from '#analysis/decisions/answers.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
-import type { HighlightTarget, Step } from '#core/scenario/step.ts'
+import type { HighlightTarget, ScenarioStep } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
@@ -14,7 +14,7 @@ const hasEntry = (world: World, id: number, index: number): boolean =>
   index <= (world.hosts[id - 1]?.server.log.length ?? -1)
 
 /** A close-up can also show a message that has arrived. The close-ups' own tests check that it was sent. */
-const isOpenedUp = ({ kind }: HighlightTarget, { shows }: Step): boolean =>
+const isOpenedUp = ({ kind }: HighlightTarget, { shows }: ScenarioStep): boolean =>
   kind === 'message' && shows.includes('message')
 
 function targetExists(target: HighlightTarget, world: World): boolean {
@@ -49,7 +49,7 @@ test('every FAQ entry refers to an existing step', () => {
   expect(RAFT_FAQ.length).toBeGreaterThanOrEqual(25)
 })
 
-const isPlayed = ({ question }: Step) => question?.kind === 'goal' || question?.kind === 'decide'
+const isPlayed = ({ question }: ScenarioStep) => question?.kind === 'goal' || question?.kind === 'decide'
 
 test('every lesson has a goal to reach or a server to be', () => {
   expect(COURSE_LESSONS.filter((lesson) => !lesson.steps.some(isPlayed)).map(({ id }) => id)).toEqual([])
@@ -62,7 +62,7 @@ test('at least a third of all steps, recaps included, ask the learner to act or 
 })
 
 test('outside the introduction, no goal offers only the button that solves it', () => {
-  const offersOneButton = ({ question }: Step) =>
+  const offersOneButton = ({ question }: ScenarioStep) =>
     question?.kind === 'goal' &&
     // `heal` is a button too. The other controls leave a choice of server, link or message.
     question.allow.every((control) => control === 'heal') &&

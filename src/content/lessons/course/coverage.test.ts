@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
@@ -47,7 +47,7 @@ const STEPS = COURSE_LESSONS.flatMap(({ id, steps }) =>
 )
 
 /** Runs a scenario up to a step, and returns the rules that its servers have evaluated by then. */
-function collectReportedRules(scenario: Scenario, { at, skip }: Step): Set<RuleId> {
+function collectReportedRules(scenario: Scenario, { at, skip }: ScenarioStep): Set<RuleId> {
   const reported = new Set<RuleId>()
   const world = new World(scenario)
   world.observer = {

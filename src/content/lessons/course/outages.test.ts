@@ -4,7 +4,7 @@ import { WatchedRun } from '#analysis/goals/watched-run.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
@@ -31,7 +31,7 @@ const SYMPTOMS: Readonly<Record<string, (world: World) => boolean>> = {
   'data-center-lost': failsToReadItsWrite,
 }
 
-function runToLastStep(scenario: Scenario, steps: readonly Step[], seed: number): World {
+function runToLastStep(scenario: Scenario, steps: readonly ScenarioStep[], seed: number): World {
   const world = new World({ ...scenario, seed })
   for (const { at } of steps) advanceWorldTo(world, at)
   return world

@@ -4,8 +4,8 @@ import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.t
 import { runAndCheckConditions, type UnmetConditions } from '#analysis/goals/conditions.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt, beforeEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { describeDuration } from '../../narration/sentence.ts'
 import type { LessonStep, LessonStepAssertions } from '../lesson.ts'
@@ -45,7 +45,7 @@ export function findStepProblems(step: LessonStep, randomAttempts?: number): Les
 }
 
 /** A decision is found when its step is read, but the solution of a later step's goal can still change the run. */
-function findDecisionProblems(scenario: Scenario, step: Step): string[] {
+function findDecisionProblems(scenario: Scenario, step: ScenarioStep): string[] {
   if (step.question?.kind !== 'decide') return []
   const found = buildDecisionQuestion(scenario, step, step.question)
   if (typeof found === 'string') return [found]
@@ -66,18 +66,18 @@ function findFalseClaims(
   return actual.join() === winners.join() ? unmet : { ...unmet, winners: { claimed: winners, actual } }
 }
 
-function findFalseWhatIfClaims(scenario: Scenario, { at, question }: Step, claims: LessonStepAssertions) {
+function findFalseWhatIfClaims(
+  scenario: Scenario,
+  { at, question }: ScenarioStep,
+  claims: LessonStepAssertions,
+) {
   if (question?.kind !== 'what if') return {}
   const script = [
     ...scenario.script.filter((item) => item.at <= at),
-    { at, skip: 0, act: question.act },
+    { ...beforeEventsAt(at), act: question.act },
     ...scenario.script.filter((item) => item.at > at),
   ]
-  return findFalseClaims(
-    { ...scenario, script },
-    { at: question.until, skip: null },
-    claims.afterWhatIf ?? {},
-  )
+  return findFalseClaims({ ...scenario, script }, afterEventsAt(question.until), claims.afterWhatIf ?? {})
 }
 
 /** Describes claims as they are written in a lesson. `parent` is the claim that they are nested in. */

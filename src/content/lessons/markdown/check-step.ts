@@ -5,7 +5,7 @@ import { revealInvisibleChars } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
 import { countScenarioServers, type Scenario } from '#core/scenario/scenario.ts'
-import { MAX_STEP_NOTES_LENGTH, MAX_STEP_TEXT_LENGTH, type Step } from '#core/scenario/step.ts'
+import { MAX_STEP_NOTES_LENGTH, MAX_STEP_TEXT_LENGTH, type ScenarioStep } from '#core/scenario/step.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
 import { MarkdownError } from './error.ts'
 import { DEFAULT_SCENE } from './scene.ts'
@@ -13,7 +13,7 @@ import type { Section } from './section.ts'
 import { describeIssue, readMap } from './syntax.ts'
 import { timeSyntax } from './values.ts'
 
-/** The fields that are written under another name than a `Step` has for them. */
+/** The fields that are written under another name than a `ScenarioStep` has for them. */
 const FIELD_NAMES = new Map([
   ['targets', 'highlight'],
   ['shows', 'focus'],
@@ -31,7 +31,11 @@ const EXCERPT_LENGTH = 30
  * @param section Where the step is written.
  * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
  */
-export function checkStep(base: Scenario, step: Step, section: Pick<Section, 'line' | 'fields'>): void {
+export function checkStep(
+  base: Scenario,
+  step: ScenarioStep,
+  section: Pick<Section, 'line' | 'fields'>,
+): void {
   // Without a solution, only the number of servers matters, and a long script need not be checked at every step.
   const cluster =
     step.question?.kind === 'goal' ? base : { ...DEFAULT_SCENE, servers: countScenarioServers(base) }
@@ -51,7 +55,11 @@ export function checkStep(base: Scenario, step: Step, section: Pick<Section, 'li
   )
 }
 
-function listSuspectFields(scene: Scenario, step: Step, { path }: ValidationIssue): readonly string[] {
+function listSuspectFields(
+  scene: Scenario,
+  step: ScenarioStep,
+  { path }: ValidationIssue,
+): readonly string[] {
   if (path[0] === 'script') return ['solution']
   if (path.length > 1) return path.map((part) => FIELD_NAMES.get(`${part}`) ?? `${part}`)
   return findScenarioIssue({ ...scene, steps: [{ ...step, targets: [] }] }) === null

@@ -13,7 +13,7 @@ import {
   scheduleGoalMoves,
 } from '#core/scenario/goal.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { conditionsSyntax } from './claims.ts'
 import { interventionSyntax } from './interventions.ts'
@@ -118,11 +118,11 @@ export const writeGoalFields = (question: GoalQuestion): GoalFields => ({
 })
 
 /** Lists the script items that a step adds to its scene, which continues from the solution to its goal. */
-export const listSolutionItems = ({ at, question }: Step) =>
+export const listSolutionItems = ({ at, question }: ScenarioStep) =>
   question?.kind === 'goal' ? scheduleGoalMoves(at, question.solution) : []
 
 /** Returns a scene without the items that `step` adds to it, or `null` if the scene lacks any of them. */
-export function omitSolution(scene: Scenario, step: Step): Scenario | null {
+export function omitSolution(scene: Scenario, step: ScenarioStep): Scenario | null {
   let { script } = scene
   for (const item of listSolutionItems(step)) {
     const index = script.findLastIndex((other) => dequal(other, item))

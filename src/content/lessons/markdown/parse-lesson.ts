@@ -2,8 +2,8 @@ import { findSolutionEnd } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import { MAX_LESSON_IMAGES } from '../image-text.ts'
 import { makeUniqueStepId } from '../include.ts'
@@ -128,7 +128,7 @@ export const listRecapItems = (sections: readonly Section[]): string[] =>
 /** A scene while its steps are read. Each goal adds its solution to `scenario`. */
 interface OpenScene {
   scenario: Scenario
-  last?: Step
+  last?: ScenarioStep
 }
 
 function readSteps(sections: readonly Section[]): { line: number; step: LessonStep }[] {
@@ -185,16 +185,16 @@ function rejectClusterFields({ fields: node, image }: Section, { answer, focus }
 }
 
 /** Returns where a step leaves its scene: after its decision or its goal's solution, or else at its own position. */
-function findStepEnd(scenario: Scenario, step: Step): StoredPosition {
+function findStepEnd(scenario: Scenario, step: ScenarioStep): StoredPosition {
   const { question } = step
   if (question?.kind === 'decide') return question.until
   return question?.kind === 'goal' ? findSolutionEnd(scenario, step, question) : step
 }
 
 /** Reads the next step of a scene, and adds it to the scene. */
-function readStep(section: Section, fields: StepFields, scene: OpenScene): Step {
+function readStep(section: Section, fields: StepFields, scene: OpenScene): ScenarioStep {
   const { scenario, last } = scene
-  const { at, skip } = fields.at ?? (last ? findStepEnd(scenario, last) : { at: micros(0), skip: null })
+  const { at, skip } = fields.at ?? (last ? findStepEnd(scenario, last) : afterEventsAt(micros(0)))
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
   const step = moveStepToDecision(scenario, {

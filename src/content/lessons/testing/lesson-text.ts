@@ -1,6 +1,6 @@
 // Tests take a lesson's text and answers from its data, so that editing a lesson does not break them.
 
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { SCENARIO_LIBRARY } from '../../library/library.ts'
 import { COURSE_LESSONS } from '../course/course.ts'
 import { type FaqEntry, RAFT_FAQ } from '../faq.ts'
@@ -52,5 +52,5 @@ export function getFaqEntry(words: string): FaqEntry {
 }
 
 /** Returns the 1-based number of a lesson's first step with a question of this kind, or 0. */
-export const findQuestionStep = (id: string, kind: NonNullable<Step['question']>['kind']): number =>
+export const findQuestionStep = (id: string, kind: NonNullable<ScenarioStep['question']>['kind']): number =>
   listLessonSteps(id).findIndex(({ question }) => question?.kind === kind) + 1

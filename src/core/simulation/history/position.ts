@@ -1,3 +1,7 @@
+// The two ways to name a position, which is a point between two events of a run. Code seeks to a `RunPosition`, while
+// links, files and saved work contain a `StoredPosition`. Playback can also stop inside an event, which the engine
+// names with a `PlaybackPosition`.
+
 import type { Micros } from '../../base/ids.ts'
 import type { WorldState } from '../cluster/world-state.ts'
 import type { World } from '../world.ts'
@@ -12,11 +16,36 @@ export type RunPosition =
       readonly eventCountAtTime?: number | undefined
     }
 
-/** A position as links, files and saved work store it. Unlike an event count, a time survives an edit of the script. */
+/**
+ * A position as links, files and saved work store it. Unlike an event count, a time survives an edit of the script.
+ * Create one with `beforeEventsAt`, `afterEventsAt` or `getWorldPosition`.
+ */
 export interface StoredPosition {
   readonly at: Micros
-  /** How many of the events at exactly `at` have run, or `null` for all of them. */
+  /** How many of the events at exactly `at` have run, or `null` for all of them. The file format fixes this name. */
   readonly skip: number | null
+}
+
+/** A stored position whose events have been counted. An intervention needs one, to take its place among them. */
+export interface ExactPosition extends StoredPosition {
+  readonly skip: number
+}
+
+/** Returns the position at a time, before any of the events at that time has run. */
+export const beforeEventsAt = (at: Micros): ExactPosition => ({ at, skip: 0 })
+
+/** Returns the position at a time, after all of the events at that time have run. */
+export const afterEventsAt = (at: Micros): StoredPosition => ({ at, skip: null })
+
+/**
+ * Returns the position that a simulation has reached.
+ * @param at A later time that it has waited until, without running another event. By default, that of its last event.
+ */
+export function getWorldPosition(
+  world: Pick<WorldState, 'now' | 'eventCountNow'>,
+  at: Micros = world.now,
+): ExactPosition {
+  return at === world.now ? { at, skip: world.eventCountNow } : beforeEventsAt(at)
 }
 
 /** Converts a stored position, such as a scenario's view or a lesson's step, into one to seek to. */

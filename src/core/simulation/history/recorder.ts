@@ -5,7 +5,7 @@ import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
-import { recordMessage } from './message-news.ts'
+import { recordMessage } from './message-significance.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import {
   buildMessageOutcome,

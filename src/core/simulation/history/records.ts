@@ -105,7 +105,7 @@ export interface MessageRecord extends MessageOutcome {
   /** Whether this is a heartbeat or a successful reply to one. */
   readonly routine: boolean
   /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
-  readonly newsTransitTime?: number
+  readonly significantTransitTime?: number
   /**
    * Set for an AppendEntries whose running recipient needed repair when it was sent: the number of entries that the
    * recipient lacked, plus twice the number that it had to erase.
@@ -186,7 +186,9 @@ export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean
     event,
     ...plannedMessageOutcome(flight),
   }
-  return (isSignificant ?? !routine) ? { ...record, newsTransitTime: flight.arrivesAt - sentAt } : record
+  return (isSignificant ?? !routine)
+    ? { ...record, significantTransitTime: flight.arrivesAt - sentAt }
+    : record
 }
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */

@@ -6,7 +6,7 @@ import { type Frame, SMALLEST_LOG_WINDOW } from '../../protocol/protocol.ts'
 import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
 import { comparePositions, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
 import type { Run } from './run.ts'
-import type { StepKind } from './state.ts'
+import type { RestKind } from './state.ts'
 import { listStuckStates } from './stuck-states.ts'
 
 /**
@@ -19,7 +19,7 @@ const MAX_IDLE_HEARTBEATS = 1000
 
 /** Where a step ends, and what it shows there. */
 export interface Rest extends PlaybackPosition {
-  readonly kind: StepKind
+  readonly kind: RestKind
 }
 
 /** Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or cancellation. */
@@ -43,7 +43,8 @@ export async function findNextRest(
       at = Math.min(idleAt, at + (at - from.at))
     } else {
       // The steps may be known further ahead, but only a frame tells of the violations before it.
-      if (ahead.end !== null || (rest.at <= at && run.player.planSteps().isRestFinal(rest, at))) return rest
+      if (ahead.end !== null || (rest.at <= at && run.player.getSteppingSchedule().isRestFinal(rest, at)))
+        return rest
       at = Math.max(at, rest.at) + electionTimeoutMax
     }
   }
@@ -141,7 +142,7 @@ function listQuietPositions(run: Run): Rest[] {
 
 /** Lists the steps whose records the page still has. */
 const listSteps = ({ player, records }: Run): KeyEventGroup[] =>
-  player.planSteps().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
+  player.getSteppingSchedule().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
 
 /**
  * Lists, in order, the rests of the known steps, the quiet positions between them, and where ordinary playback stops up

@@ -13,7 +13,7 @@ import { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
-import type { RunState, StepKind } from './state.ts'
+import type { RestKind, RunState } from './state.ts'
 import { stepViewingTime, ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /**
@@ -216,7 +216,7 @@ export class Player {
   }
 
   /** Returns the schedule of the step buttons, which from now on follows the server that is selected. Do not keep it. */
-  planSteps(): PlaybackSchedule {
+  getSteppingSchedule(): PlaybackSchedule {
     const { selection } = this.state.getState()
     this.clock.followServer(selection?.kind === 'server' ? selection.server : null)
     return this.clock.getSchedule('stepping')
@@ -310,7 +310,7 @@ export class Player {
    * Plays one step, and pauses at `end`, up to which the run must have been simulated. A pause, a seek or an edit on
    * the way ends the step, and leaves the run paused.
    */
-  playStep(kind: StepKind, end: PlaybackPosition): void {
+  playToRest(kind: RestKind, end: PlaybackPosition): void {
     this.dropPlayTo()
     const schedule = this.clock.getSchedule('stepping')
     const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
@@ -320,11 +320,11 @@ export class Player {
   }
 
   /** Pauses at the rest of a step without playing it. Resolves when that is displayed. */
-  jumpToRest(kind: StepKind, rest: PlaybackPosition): Promise<void> {
+  jumpToRest(kind: RestKind, rest: PlaybackPosition): Promise<void> {
     return new Promise((resolve) => this.run.afterQueuedActions(() => resolve(this.restAt(kind, rest))))
   }
 
-  private restAt(kind: StepKind, rest: PlaybackPosition): Promise<void> {
+  private restAt(kind: RestKind, rest: PlaybackPosition): Promise<void> {
     this.dropPlayTo()
     if (this.mode.kind === 'stepping') this.mode = { kind: 'ordinary' }
     this.companion?.finishTransition()
@@ -350,7 +350,7 @@ export class Player {
       this.skipsStages()
     )
       return
-    const schedule = this.planSteps()
+    const schedule = this.getSteppingSchedule()
     this.clock.displayed = { schedule, ms: schedule.viewingTimeOf({ at, eventCount, stage: 'append' }) }
     this.state.setState({ stepping: 'keyEvents' })
     this.playhead.publishStage()

@@ -42,7 +42,7 @@ export interface RunState extends EditHistory {
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
   /** Set while a step button's step plays, and while playback rests at its end. */
-  readonly stepping: StepKind | null
+  readonly stepping: RestKind | null
   /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
@@ -93,4 +93,4 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
 })
 
 /** What a step shows: the key events of one caption, a state that will not change by itself, or a round of heartbeats. */
-export type StepKind = 'keyEvents' | 'stuck' | 'heartbeats'
+export type RestKind = 'keyEvents' | 'stuck' | 'heartbeats'

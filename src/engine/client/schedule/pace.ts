@@ -55,7 +55,7 @@ export class Pace {
   }
 
   /** Slows down for a message that is sent now and takes `transitTime` µs. */
-  addNews(transitTime: number): void {
+  addSignificantMessage(transitTime: number): void {
     const average = getAverageLatency(this.settings)
     const latencyClass = Math.round(Math.log(transitTime / average) / Math.log(LATENCY_CLASS_RATIO))
     const normalRate = (average * LATENCY_CLASS_RATIO ** latencyClass) / CROSSING_MS

@@ -46,9 +46,9 @@ export class RepairTracker {
     return this.first?.endsAt ?? Infinity
   }
 
-  readMessage({ to, repairSize, newsTransitTime }: MessageRecord): void {
+  readMessage({ to, repairSize, significantTransitTime }: MessageRecord): void {
     if (repairSize !== undefined)
-      this.needs.set(to, { size: repairSize, isReachable: newsTransitTime !== undefined })
+      this.needs.set(to, { size: repairSize, isReachable: significantTransitTime !== undefined })
   }
 
   /** Reads all the facts of one event. Returns `null` if it is no part of a repair. */

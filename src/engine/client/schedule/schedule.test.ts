@@ -109,7 +109,8 @@ describe('the pace', () => {
     const [request, reply] = [next[0], next[3]]
     expect((reply?.viewingMs ?? 0) - (request?.viewingMs ?? 0)).toBeCloseTo(8000, -3.4)
     const heartbeats = playback.records.messages.filter(
-      ({ tone, sentAt, newsTransitTime }) => tone === 'heartbeat' && sentAt > millis(600) && newsTransitTime,
+      ({ tone, sentAt, significantTransitTime }) =>
+        tone === 'heartbeat' && sentAt > millis(600) && significantTransitTime,
     )
     expect(heartbeats).toHaveLength(4)
   })

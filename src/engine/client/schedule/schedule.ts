@@ -86,7 +86,7 @@ export class PlaybackSchedule {
   /** The travel time at which the latest group began, which is the viewing time without holds. */
   private groupTravelMs = 0
   /** The simulated time at which the last of the news in flight arrives, in µs. */
-  private newsArrivesAt = 0
+  private significantMessagesArriveAt = 0
 
   constructor(
     scenario: Pick<Scenario, 'settings' | 'script'>,
@@ -216,25 +216,29 @@ export class PlaybackSchedule {
   }
 
   private readMessage(message: MessageRecord): void {
-    const { sentAt, newsTransitTime = 0 } = message
+    const { sentAt, significantTransitTime = 0 } = message
     this.splitter.repairs.readMessage(message)
     this.restWhileUnderWay(message)
-    if (newsTransitTime <= 0) return
+    if (significantTransitTime <= 0) return
     this.travelTo(sentAt)
-    this.pace.addNews(newsTransitTime)
-    this.newsArrivesAt = Math.max(this.newsArrivesAt, sentAt + newsTransitTime)
+    this.pace.addSignificantMessage(significantTransitTime)
+    this.significantMessagesArriveAt = Math.max(
+      this.significantMessagesArriveAt,
+      sentAt + significantTransitTime,
+    )
 
     const group = this.groups.at(-1)
     if (group?.quietAt == null || sentAt >= group.quietAt) return
-    group.quietAt = Math.max(group.quietAt, this.newsArrivesAt + 1)
-    if (getKeyEventTraits(group.topic).restsWhen === 'delivered') group.rest = { at: this.newsArrivesAt }
+    group.quietAt = Math.max(group.quietAt, this.significantMessagesArriveAt + 1)
+    if (getKeyEventTraits(group.topic).restsWhen === 'delivered')
+      group.rest = { at: this.significantMessagesArriveAt }
   }
 
   /** If the latest group is about sending a message, moves its rest to where its fastest message is well under way. */
-  private restWhileUnderWay({ event, sentAt, endsAt, newsTransitTime }: MessageRecord): void {
+  private restWhileUnderWay({ event, sentAt, endsAt, significantTransitTime }: MessageRecord): void {
     const group = this.groups.at(-1)
     if (group?.event !== event || getKeyEventTraits(group.topic).restsWhen !== 'underWay') return
-    const transitTime = newsTransitTime ?? endsAt - sentAt
+    const transitTime = significantTransitTime ?? endsAt - sentAt
     const at = sentAt + Math.floor(UNDER_WAY * transitTime)
     if (at > sentAt && (group.rest === group.start || at < group.rest.at)) group.rest = { at }
     group.quietAt = Math.max(group.quietAt ?? 0, sentAt + transitTime + 1)
@@ -298,7 +302,7 @@ export class PlaybackSchedule {
     this.endLatestGroup(before)
     this.waitForReader(before)
     const { event, at } = facts[0] as FactRecord
-    const quietAt = Math.max(at, this.newsArrivesAt) + 1
+    const quietAt = Math.max(at, this.significantMessagesArriveAt) + 1
     this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts, start, rest: start, quietAt })
     this.groupTravelMs = this.travelMs
     return true
@@ -321,7 +325,7 @@ export class PlaybackSchedule {
     if (group === undefined || group.facts.at(-1) !== facts.at(-1)) return
     if (this.travelMs - this.groupTravelMs > ROUND_MS || position.at < group.rest.at) return
     group.rest = position
-    group.quietAt = Math.max(position.at, this.newsArrivesAt) + 1
+    group.quietAt = Math.max(position.at, this.significantMessagesArriveAt) + 1
   }
 
   /** The viewing time so far, not counting holds. */

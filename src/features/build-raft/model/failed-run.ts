@@ -3,6 +3,7 @@
 import type { StartRun } from '#analysis/search/search.ts'
 import { shrinkStepwise } from '#analysis/search/shrink.ts'
 import { micros, millis } from '#core/base/ids.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { type ProgramFailure, ProgramRun, type RunProgress } from './program-run.ts'
@@ -125,7 +126,7 @@ const TIMEOUT_STEP = millis(150)
  */
 export function toPlayableSetup({ replay, position, test, failure }: FailedRun): SimulationConfig {
   const sequel = test.sequels?.[nameFailure(failure)] ?? []
-  const later = sequel.map(([ms, act]) => ({ at: micros(position.now + millis(ms)), skip: 0, act }))
+  const later = sequel.map(([ms, act]) => ({ ...beforeEventsAt(micros(position.now + millis(ms))), act }))
   const setup = { ...replay, script: [...replay.script, ...later] }
   const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))
   if (replay.settings.electionTimeoutMin <= timeout) return setup

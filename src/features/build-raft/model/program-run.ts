@@ -1,6 +1,7 @@
 import { mode } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS } from '#core/simulation/cluster/world-state.ts'
+import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../../trace/model/index.ts'
@@ -124,7 +125,7 @@ export class ProgramRun {
   /** Executes interventions now. The script so far must have been played. */
   intervene(...interventions: readonly Intervention[]): void {
     for (const act of interventions) {
-      this.script.push({ at: this.world.now, skip: this.world.eventCountNow, act })
+      this.script.push({ ...getWorldPosition(this.world), act })
       this.advance(1)
     }
   }

@@ -2,7 +2,8 @@ import { type Micros, micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { buildRunScenario, type Experiment, type ExperimentSeries } from './experiment.ts'
 import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
 import type { Measurement } from './metrics.ts'
@@ -28,9 +29,8 @@ export function explainRun(
         metric: name,
         value: formattedValue,
       })
-  const step = (at: Micros, text: string): Step => ({
-    at,
-    skip: null,
+  const step = (at: Micros, text: string): ScenarioStep => ({
+    ...afterEventsAt(at),
     text,
     targets: [],
     shows: experiment.metric === 'repair-time' ? ['logs'] : [],
@@ -44,7 +44,7 @@ export function explainRun(
       number: run + 1,
       value: formattedValue,
     }).slice(0, MAX_SCENARIO_NAME_LENGTH),
-    view: { at: from, skip: null, selection: null },
+    view: { ...afterEventsAt(from), selection: null },
     steps: [
       step(
         from,

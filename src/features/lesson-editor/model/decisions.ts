@@ -3,10 +3,10 @@ import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/de
 import { describeDecision } from '#content/practice/practice-lesson.ts'
 import { serverId } from '#core/base/ids.ts'
 import { countScenarioServers, type Scenario } from '#core/scenario/scenario.ts'
-import type { DecisionQuestion, Step } from '#core/scenario/step.ts'
+import type { DecisionQuestion, ScenarioStep } from '#core/scenario/step.ts'
 
 /** What a step needs in order to ask for a decision: the question, and the moment and picture that go with it. */
-export type DecisionChoice = Pick<Step, 'at' | 'skip' | 'targets' | 'shows'> & {
+export type DecisionChoice = Pick<ScenarioStep, 'at' | 'skip' | 'targets' | 'shows'> & {
   readonly question: DecisionQuestion
 }
 
@@ -14,7 +14,7 @@ export type DecisionChoice = Pick<Step, 'at' | 'skip' | 'targets' | 'shows'> & {
 const KINDS = ['vote', 'append', 'commit'] as const
 
 /** Lists each server's next vote, AppendEntries and commit after a step, by kind and then by time. */
-export function listDecisionChoices(scene: Scenario, step: Step): DecisionChoice[] {
+export function listDecisionChoices(scene: Scenario, step: ScenarioStep): DecisionChoice[] {
   const servers = Array.from({ length: countScenarioServers(scene) }, (_, i) => serverId(i + 1))
   return KINDS.flatMap((decision) =>
     servers

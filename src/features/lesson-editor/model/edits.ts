@@ -16,7 +16,7 @@ import {
 } from '#content/lessons/lesson.ts'
 import { canStayIncluded } from '#content/lessons/overrides.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type Step } from '#core/scenario/step.ts'
+import { type HighlightTarget, MAX_HIGHLIGHT_TARGETS, type ScenarioStep } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 /** Stands for the title slide where the index of a step is expected. */
@@ -112,7 +112,7 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
 }
 
 /** Whether a question is about a cluster, so that a step without one cannot ask it. */
-export const needsRun = (question: Step['question']): boolean =>
+export const needsRun = (question: ScenarioStep['question']): boolean =>
   question !== null && question.kind !== 'choice' && question.kind !== 'number'
 
 /** Puts an image on the selected slide, unless that would replace a step's picture. It then gets a new step. */

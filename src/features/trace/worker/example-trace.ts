@@ -1,6 +1,6 @@
 import { millis, serverId } from '#core/base/ids.ts'
 import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { advanceWorldTo, afterEventsAt } from '#core/simulation/history/position.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -29,7 +29,7 @@ const FAULTY_SCENARIO = buildScenario({
     scriptItemAtMs(330, HEAL_NETWORK),
     scriptItemAtMs(331, expireElectionTimer(3)),
   ],
-  view: { at: millis(0), skip: null, selection: { kind: 'server', server: serverId(1) } },
+  view: { ...afterEventsAt(millis(0)), selection: { kind: 'server', server: serverId(1) } },
 })
 
 /** Returns an NDJSON trace of a three-server cluster that ignores the election restriction (Raft §5.4.1). */

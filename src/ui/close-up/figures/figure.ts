@@ -8,7 +8,7 @@ import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import type { Size } from '../../cluster/scene/geometry.ts'
 import { smoothstep } from '../../cluster/scene/geometry.ts'
-import type { Subject } from '../../cluster/scene/subject.ts'
+import type { PictureSubject } from '../../cluster/scene/subject.ts'
 import type { CloseUpScene } from '../scene/scene.ts'
 import type { FigureShape } from './figure-shapes.ts'
 
@@ -16,7 +16,7 @@ import type { FigureShape } from './figure-shapes.ts'
 export interface FigureOptions extends Size {
   readonly moment: PlaybackMoment
   readonly minFontSize: number
-  readonly subject: Pick<Subject, 'servers' | 'entries'>
+  readonly subject: Pick<PictureSubject, 'servers' | 'entries'>
   readonly omitted: readonly OmittableDetail[]
   /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
   readonly hidesMajority?: boolean

@@ -1,7 +1,7 @@
 import { millis, serverId } from '#core/base/ids.ts'
 import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
-import type { HighlightTarget, PictureId, Step } from '#core/scenario/step.ts'
+import type { HighlightTarget, PictureId, ScenarioStep } from '#core/scenario/step.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -22,7 +22,7 @@ export const link = (from: number, to: number): HighlightTarget => ({
 })
 
 /** Builds a step without text. */
-export const stepAt = (ms: number, shows: PictureId[], ...targets: HighlightTarget[]): Step => ({
+export const stepAt = (ms: number, shows: PictureId[], ...targets: HighlightTarget[]): ScenarioStep => ({
   at: millis(ms),
   skip: null,
   text: '',

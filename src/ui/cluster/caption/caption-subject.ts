@@ -9,7 +9,7 @@ import { factImportance } from '#core/simulation/history/notable-events.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import type { StepKind } from '#engine/client/run/state.ts'
+import type { RestKind } from '#engine/client/run/state.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { ELECTION_TOPICS, isEssentialFact, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import { comparePositions } from '#engine/client/schedule/playback-position.ts'
@@ -67,7 +67,7 @@ interface SubjectOptions {
   /** A step can stop exactly at an event that playback would pass without a caption. That event is then the subject. */
   readonly isPaused: boolean
   /** What the current step shows, if the user is stepping. */
-  readonly stepping?: StepKind | null
+  readonly stepping?: RestKind | null
 }
 
 /**
@@ -98,7 +98,7 @@ export function findCaptionSubject(
 }
 
 /** Lists the facts that a caption tells, in order. It passes over the others of its group. */
-export function listToldFacts({
+export function listDescribedFacts({
   record,
   neighbors,
   stage,

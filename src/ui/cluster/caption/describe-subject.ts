@@ -8,7 +8,7 @@ import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { listToldFacts } from './caption-subject.ts'
+import { listDescribedFacts } from './caption-subject.ts'
 import { listCurrentClaims } from './describe-caption.ts'
 import { groupSimilarFacts } from './group-facts.ts'
 import { canShareSentence } from './similar-facts.ts'
@@ -50,7 +50,7 @@ export function describeSubject(
 
 /** Chooses one fact for each sentence, in the order in which they first happened. */
 function chooseFacts(record: FactRecord, neighbors: readonly FactRecord[]): FactRecord[] {
-  const toTell = listToldFacts({ record, neighbors })
+  const toTell = listDescribedFacts({ record, neighbors })
   return toTell
     .filter((own) => own === toTell.find((other) => canShareSentence(other, own)))
     .map((first) => (canShareSentence(first, record) ? record : first))

@@ -253,7 +253,9 @@ describe('stepping reaches every group for which Auto speed holds, and every vio
     const later = micros(atLast.at + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
-    const told = run.player.planSteps().keyEventGroups.flatMap(({ facts }) => facts.map(({ event }) => event))
+    const told = run.player
+      .getSteppingSchedule()
+      .keyEventGroups.flatMap(({ facts }) => facts.map(({ event }) => event))
     const major = groups.filter(({ topic }) => !getKeyEventTraits(topic).isMinor)
     expect(major.filter(({ event }) => event >= last || !told.includes(event))).toEqual([])
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))

@@ -22,7 +22,7 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
-import { NO_SUBJECT, type Subject } from '../scene/subject.ts'
+import { NO_SUBJECT, type PictureSubject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
@@ -135,7 +135,7 @@ const NO_SERVERS: readonly number[] = []
 
 /** Returns how the servers are marked, and what a click on one does. */
 export function useRingInteraction(
-  subject: Subject,
+  subject: PictureSubject,
   isLesson: boolean,
   canPickSites: boolean,
 ): RingInteraction {

@@ -2,13 +2,13 @@
 
 import { type LogIndex, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RunOccurrence } from '#core/scenario/conditions.ts'
-import type { DecisionQuestion, HighlightTarget, Step } from '#core/scenario/step.ts'
+import type { DecisionQuestion, HighlightTarget, ScenarioStep } from '#core/scenario/step.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 
 /** The servers, entries, messages, links and decisions that a picture is about. */
-export interface Subject {
+export interface PictureSubject {
   readonly servers: readonly ServerId[]
   /** An entry whose `server` is `null` is meant in every log. */
   readonly entries: readonly { readonly server: ServerId | null; readonly index: LogIndex }[]
@@ -19,7 +19,7 @@ export interface Subject {
   /** What a step says has happened. The latest decision of each of these kinds is shown, however long ago it was made. */
   readonly evidence: readonly RunOccurrence[]
   /** Set while the user is stepping. Cards, tallies and repairs then follow the caption. */
-  readonly caption: StepCaption | null
+  readonly caption: RestCaption | null
   /**
    * Whether an author chose it for a step. Marks about anything else are then left out, and its own marks stay for as
    * long as they hold. A subject that follows the caption or the selection only comes first.
@@ -30,7 +30,7 @@ export interface Subject {
 }
 
 /** What the caption of a step button's step is about. */
-export interface StepCaption {
+export interface RestCaption {
   /** The facts that it tells, in order. */
   readonly told: readonly FactRecord[]
   /** The first fact of its step. The marks of earlier events give way from then on. */
@@ -40,7 +40,7 @@ export interface StepCaption {
 }
 
 /** Places the facts that a caption tells among the steps of their run. Returns `null` if there are none. */
-export function toStepCaption(told: readonly FactRecord[], schedule: PlaybackSchedule): StepCaption | null {
+export function toRestCaption(told: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
   const [first] = told
   if (first === undefined) return null
   const start = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })?.facts[0] ?? first
@@ -49,7 +49,7 @@ export function toStepCaption(told: readonly FactRecord[], schedule: PlaybackSch
 }
 
 /** Returns the subject that consists of some highlighted things. */
-export const toSubject = (targets: readonly HighlightTarget[]): Subject => ({
+export const toSubject = (targets: readonly HighlightTarget[]): PictureSubject => ({
   servers: targets.flatMap((target) => (target.kind === 'server' ? [target.server] : [])),
   entries: targets.filter((target) => target.kind === 'entry'),
   messages: targets.flatMap((target) => (target.kind === 'message' ? [target.message] : [])),
@@ -68,9 +68,9 @@ export const NO_SUBJECT = toSubject([])
  * @param evidence What its lesson claims to have happened by then.
  */
 export function getStepSubject(
-  { targets, question }: Pick<Step, 'targets' | 'question'>,
+  { targets, question }: Pick<ScenarioStep, 'targets' | 'question'>,
   evidence: readonly RunOccurrence[] = [],
-): Subject {
+): PictureSubject {
   const subject = toSubject(targets)
   // The server's earlier decisions would suggest an answer.
   return makeExclusive(question?.kind === 'decide' ? { ...subject, servers: [] } : { ...subject, evidence })
@@ -88,7 +88,10 @@ const OBSTACLES: readonly RunOccurrence[] = [
  * goal. That is the servers that the reply names and the entries that the step highlights.
  * Returns `null` for any other step, whose answer does not change the picture.
  */
-export function getOutcomeSubject({ targets, question }: Pick<Step, 'targets' | 'question'>): Subject | null {
+export function getOutcomeSubject({
+  targets,
+  question,
+}: Pick<ScenarioStep, 'targets' | 'question'>): PictureSubject | null {
   const subject = toSubject(targets)
   if (question?.kind === 'decide') {
     const { server, sender } = question
@@ -105,7 +108,7 @@ export function getOutcomeSubject({ targets, question }: Pick<Step, 'targets' | 
   })
 }
 
-function makeExclusive(subject: Subject): Subject {
+function makeExclusive(subject: PictureSubject): PictureSubject {
   const { servers, entries, messages, links } = subject
   return { ...subject, isExclusive: [servers, entries, messages, links].some(({ length }) => length > 0) }
 }

@@ -10,15 +10,15 @@ import { isStageCurrent } from '#engine/client/run/moment.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
-import { findCaptionFact, findCaptionSubject, listToldFacts } from '../caption/caption-subject.ts'
+import { findCaptionFact, findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import {
   getOutcomeSubject,
   getStepSubject,
   NO_SUBJECT,
-  type StepCaption,
-  type Subject,
-  toStepCaption,
+  type PictureSubject,
+  type RestCaption,
+  toRestCaption,
   toSubject,
 } from './subject.ts'
 
@@ -26,7 +26,7 @@ import {
 export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
 
 /** Returns that server as a subject, or `null`. Only the ring follows it, since the rows of the logs would move. */
-export function usePointedSubject(): Subject | null {
+export function usePointedSubject(): PictureSubject | null {
   const { server } = useStore(pointedServerStore)
   return useMemo(() => (server === null ? null : toSubject(highlightServers(server))), [server])
 }
@@ -35,7 +35,7 @@ export function usePointedSubject(): Subject | null {
  * Returns what the picture of the current run is about: the subject of a lesson's step, what the caption of a step
  * button's step tells, or else the event at which playback is paused, with the entries that its deciding rule compares.
  */
-export function useSubject(): Subject {
+export function useSubject(): PictureSubject {
   const run = useRun()
   const step = useCurrentStep()
   const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
@@ -54,7 +54,7 @@ export function useSubject(): Subject {
     const found = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
     return found?.event === frame.eventCount - 1 ? found : null
   })
-  const caption = useStepCaption()
+  const caption = useRestCaption()
   const rule = useDecidingRule()
   // The rule is that of the last event, so its entries would mislead if the caption told any other.
   const isRuleTold = useRunState(
@@ -75,7 +75,7 @@ export function useSubject(): Subject {
 }
 
 /** Returns what the caption tells while the user is stepping, also on the way, so that a rest keeps the picture that played. */
-function useStepCaption(): StepCaption | null {
+function useRestCaption(): RestCaption | null {
   const { player } = useRun()
   const told = useRunState(
     useShallow(({ playing, stepping }) => {
@@ -83,10 +83,10 @@ function useStepCaption(): StepCaption | null {
       const subject =
         moment &&
         findCaptionSubject(moment, { schedule: player.currentSchedule, isPaused: !playing, stepping })
-      return subject === null ? [] : listToldFacts(subject)
+      return subject === null ? [] : listDescribedFacts(subject)
     }),
   )
-  return useMemo(() => toStepCaption(told, player.currentSchedule), [told, player])
+  return useMemo(() => toRestCaption(told, player.currentSchedule), [told, player])
 }
 
 /** Whether playback has come to rest after a step button's step, at a lesson's step, or in an attempt at its goal. */

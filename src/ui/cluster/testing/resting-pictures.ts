@@ -12,13 +12,13 @@ import { type StoredPosition, toRunPosition } from '#core/simulation/history/pos
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { findCaptionSubject, listToldFacts } from '../caption/caption-subject.ts'
+import { findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 import {
   getOutcomeSubject,
   getStepSubject,
   NO_SUBJECT,
-  type Subject,
-  toStepCaption,
+  type PictureSubject,
+  toRestCaption,
 } from '../scene/subject.ts'
 
 /** A step as it is first shown, or after its answer or solution has played. */
@@ -28,7 +28,7 @@ export interface RestingPicture {
   readonly step: LessonStep
   readonly isAnswered: boolean
   readonly moment: PlaybackMoment
-  readonly subject: Subject
+  readonly subject: PictureSubject
 }
 
 /** The built-in lessons, lectures and scenarios. */
@@ -86,7 +86,7 @@ export function* stepToRests(scenario: Scenario, count: number) {
     yield {
       moment,
       caption,
-      subject: { ...NO_SUBJECT, caption: toStepCaption(listToldFacts(caption), schedule) },
+      subject: { ...NO_SUBJECT, caption: toRestCaption(listDescribedFacts(caption), schedule) },
     }
   }
 }

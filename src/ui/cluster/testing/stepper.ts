@@ -4,22 +4,22 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
-import type { StepKind } from '#engine/client/run/state.ts'
+import type { RestKind } from '#engine/client/run/state.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
-import { type CaptionSubject, findCaptionSubject, listToldFacts } from '../caption/caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 import { chooseCaption } from '../caption/caption-text.ts'
-import { NO_SUBJECT, type Subject, toStepCaption } from '../scene/subject.ts'
+import { NO_SUBJECT, type PictureSubject, toRestCaption } from '../scene/subject.ts'
 
 /** What the user sees where a step rests. */
 export interface SeenRest {
-  readonly kind: StepKind
+  readonly kind: RestKind
   readonly moment: PlaybackMoment
   /** `null` before the first key event. */
   readonly caption: CaptionSubject | null
   readonly claims: readonly Claim[]
   /** What the pictures are about. */
-  readonly subject: Subject
+  readonly subject: PictureSubject
 }
 
 /** A user who presses the step buttons of a paused run, without a browser and without the animations. */
@@ -68,7 +68,7 @@ export class Stepper {
       moment,
       caption,
       claims: caption === null ? [] : chooseCaption(caption, moment).claims,
-      subject: { ...NO_SUBJECT, caption: caption && toStepCaption(listToldFacts(caption), schedule) },
+      subject: { ...NO_SUBJECT, caption: caption && toRestCaption(listDescribedFacts(caption), schedule) },
     }
   }
 }

@@ -2,7 +2,7 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { Question, Step } from '#core/scenario/step.ts'
+import type { Question, ScenarioStep } from '#core/scenario/step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { pointedServerStore } from '../../cluster/scene/use-subject.ts'
@@ -13,7 +13,7 @@ afterEach(cleanup)
 
 const PREDICTION: Question = { kind: 'number', text: 'How many?', right: 3, reply: 'Three.' }
 
-const step = (text: string, question: Question | null = null): Step => ({
+const step = (text: string, question: Question | null = null): ScenarioStep => ({
   at: millis(1),
   skip: null,
   text,
@@ -24,7 +24,7 @@ const step = (text: string, question: Question | null = null): Step => ({
 })
 
 /** Renders a lesson that is playing from its first step to its second. Returns a function that makes it arrive. */
-function renderTransition(...steps: Step[]) {
+function renderTransition(...steps: ScenarioStep[]) {
   const run = new Run({ ...DEFAULT_SCENARIO, steps })
   const store = getLessonStore(run)
   store.setState({ index: 1, isAnimating: true })

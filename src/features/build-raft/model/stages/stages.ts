@@ -4,6 +4,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import type { HandlerName } from '../sandbox/handler-call.ts'
 import { createServersWithLogs } from './initial-logs.ts'
@@ -18,7 +19,7 @@ export interface Stage {
   readonly scenario: Scenario
 }
 
-const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
+const at = (ms: number, act: Intervention): ScriptItem => ({ ...beforeEventsAt(millis(ms)), act })
 const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut', id: number) =>
   at(ms, { kind, server: serverId(id) })
 const put = (ms: number, id: number, key: string, value: string) =>

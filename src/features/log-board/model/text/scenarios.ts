@@ -11,8 +11,9 @@ import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '../replay.ts'
 import { describeCommitInTerm, describeLeaderActionsInTerm } from './answers.ts'
@@ -25,11 +26,10 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const names = nameSimulatedServers(board)
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
-  const view = { at: end, skip: null, selection: null }
+  const view = { ...afterEventsAt(end), selection: null }
   const steps = termEnds.map(
-    ({ at, leaderTerm, commitPlan }): Step => ({
-      at,
-      skip: null,
+    ({ at, leaderTerm, commitPlan }): ScenarioStep => ({
+      ...afterEventsAt(at),
       text: withSimulatorNames(board, () =>
         joinSentences(
           describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
@@ -87,7 +87,7 @@ export function buildEntryLossScenario(
   // The entry can be lost only if the current leader stops before it replicates anything more.
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
   const { setup } = simulateEntryLoss(board, initial, loss)
-  const view = { at: micros(0), skip: null, selection: null }
+  const view = { ...afterEventsAt(micros(0)), selection: null }
   const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
   const name = t('How entry {index} from term {term} is lost', {
     index: toShownIndex(board, cell.index),

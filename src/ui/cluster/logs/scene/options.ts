@@ -1,9 +1,9 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Step } from '#core/scenario/step.ts'
+import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { Subject } from '../../scene/subject.ts'
+import type { PictureSubject } from '../../scene/subject.ts'
 
 /** Everything that the picture of the logs depends on, apart from the playback moment. */
 export interface LogsSceneOptions {
@@ -18,7 +18,7 @@ export interface LogsSceneOptions {
    * What the picture is about. Its entries are outlined, and the logs scroll to them if necessary. If it is exclusive,
    * it also decides which tally, repair and notes are shown, and its evidence does not time out.
    */
-  readonly subject?: Subject
+  readonly subject?: PictureSubject
   /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
   readonly isAtRest?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
@@ -87,7 +87,7 @@ export const measureInitialLength = ({ initial }: Scenario): number =>
  * Estimates from its script how long a scenario's logs get, by a step if one is given, without simulating it. The picture adapts if they get
  * longer. Returns `undefined` if a steady workload lets them grow without end.
  */
-export function estimateLogLength(scenario: Scenario, step?: Step): number | undefined {
+export function estimateLogLength(scenario: Scenario, step?: ScenarioStep): number | undefined {
   if (scenario.settings.clientRate > 0) return undefined
   const whole = countEntries(scenario)
   // The user can play on from a goal or a decision.

@@ -130,8 +130,8 @@ export function listDroppedRepairs(
 export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
 
 /** Whether a request had a lane. One that brings a single missing entry has none. */
-const wasRepairRequest = ({ tone, repairSize = 0, newsTransitTime }: MessageRecord): boolean =>
-  newsTransitTime !== undefined && repairSize > (tone === 'heartbeat' ? 0 : 1)
+const wasRepairRequest = ({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean =>
+  significantTransitTime !== undefined && repairSize > (tone === 'heartbeat' ? 0 : 1)
 
 /** Whether a repair's last step at its follower came while another had the focus. It is then not shown late. */
 function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, other: FoundRepair): boolean {

@@ -5,7 +5,7 @@ import type { FactRecord, MessageRecord } from '#core/simulation/history/records
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { getTransitionOf } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
-import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
 import type { LogsSceneOptions } from './options.ts'
 import { type RepairStageInView, type StageInView, toRepairStage } from './stages.ts'
@@ -37,7 +37,7 @@ export interface Topic {
 export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
-  readonly subject: Subject
+  readonly subject: PictureSubject
   /** The stage that the caption tells, and the one before while it fades. The latest is first. */
   readonly stages: readonly StageInView[]
   /** Those of them that belong to a repair. */

@@ -1,12 +1,12 @@
 // Checks that any picture of the logs must pass. Each returns a description of every problem that it finds.
 
 import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
-import type { Subject } from '../../scene/subject.ts'
+import type { PictureSubject } from '../../scene/subject.ts'
 import { type LogsScene, listShapeGroups } from '../scene/logs-scene.ts'
 import type { Shape } from '../scene/shapes.ts'
 
 /** Runs every check on the picture of a step that has come to rest. */
-export const findProblemsAtRest = (scene: LogsScene, subject: Subject): string[] => [
+export const findProblemsAtRest = (scene: LogsScene, subject: PictureSubject): string[] => [
   ...findHiddenSubject(scene, subject),
   ...findHalfFaded(scene),
   ...findOverlaps(scene),
@@ -125,7 +125,7 @@ function findHalfFaded(scene: LogsScene): string[] {
   return fractions.filter(([, value]) => value !== 0 && value !== 1).map(([name]) => `${name} is half faded`)
 }
 
-function findHiddenSubject({ rows }: LogsScene, { entries }: Subject): string[] {
+function findHiddenSubject({ rows }: LogsScene, { entries }: PictureSubject): string[] {
   return rows.flatMap(({ server: { id, lastIndex }, cells, snapshot }) =>
     entries
       .filter(({ server, index }) => (server ?? id) === id && index <= lastIndex)

@@ -9,7 +9,7 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../../scene/geometry.ts'
 import { measureLabel } from '../../scene/LabelGlyph.tsx'
-import type { StepCaption, Subject } from '../../scene/subject.ts'
+import type { PictureSubject, RestCaption } from '../../scene/subject.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
 import { isBehind, listCards } from './decision-cards.ts'
@@ -30,7 +30,7 @@ const MIN_OPACITY = 0.3
 const FADE_IN_SPEED = 2
 
 interface Focus {
-  readonly subject: Subject
+  readonly subject: PictureSubject
   readonly isAtRest: boolean
   /** The room that there would be without the statuses. The subject's first card takes it if it fits nowhere else. */
   readonly spaceOverStatuses: LabelSpace
@@ -104,7 +104,7 @@ function chooseDecisions(
 }
 
 /** Lists the decisions that a caption tells: a vote that broke a rule, and then the oldest, so that no card moves. */
-function listToldDecisions(recent: readonly RecentFact[], { told }: StepCaption): ShownDecision[] {
+function listToldDecisions(recent: readonly RecentFact[], { told }: RestCaption): ShownDecision[] {
   // The caption of a wrong vote may tell the bug instead.
   const isTold = ({ event, fact }: RecentFact) =>
     told.some((other) => other.event === event && (other.fact.kind === fact.kind || isWrongGrant(fact)))
@@ -118,7 +118,10 @@ function listToldDecisions(recent: readonly RecentFact[], { told }: StepCaption)
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
 /** Finds the latest decision of each kind that the subject has as evidence. */
-export const findEvidence = ({ facts, factCount }: PlaybackMoment, { evidence }: Subject): ServerFact[] =>
+export const findEvidence = (
+  { facts, factCount }: PlaybackMoment,
+  { evidence }: PictureSubject,
+): ServerFact[] =>
   evidence.flatMap((claim) => {
     const { fact } = facts.findLast(({ fact }, i) => i < factCount && isOccurrence(fact, claim)) ?? {}
     return fact !== undefined && hasCard(fact) ? [fact] : []
@@ -128,7 +131,11 @@ export const findEvidence = ({ facts, factCount }: PlaybackMoment, { evidence }:
  * Lists each server's latest decision, the newest first, back to the last fault, command or election. One that another
  * server has just made is not repeated, unless it is the subject's or remarkable.
  */
-function listLatestDecisions(frame: Frame, recent: readonly RecentFact[], subject: Subject): ShownDecision[] {
+function listLatestDecisions(
+  frame: Frame,
+  recent: readonly RecentFact[],
+  subject: PictureSubject,
+): ShownDecision[] {
   const decided = new Set<ServerId>()
   const decisions: ShownDecision[] = []
   for (const { item, opacity } of listCurrentFacts(recent, subject)) {
@@ -144,7 +151,7 @@ function listLatestDecisions(frame: Frame, recent: readonly RecentFact[], subjec
 }
 
 /** Lists the newest facts with the opacity of their cards, back to one that has faded or starts a new story. */
-function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Subject) {
+function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
   let sinceVictoryMs = 0
   for (const item of recent) {

@@ -5,7 +5,7 @@ import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { isRepairStage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { Subject } from '../../scene/subject.ts'
+import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
 
 /** The order in which messages get room for their labels, the lowest first. */
@@ -36,7 +36,7 @@ const HEAVY_LOAD_MESSAGES = 32
  * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While the user is
  * stepping, the news that the caption's events have sent comes right after the subject.
  */
-export function rankMessages(moment: PlaybackMoment, subject: Subject): RankedMessage[] {
+export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): RankedMessage[] {
   const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
@@ -62,7 +62,7 @@ export function rankMessages(moment: PlaybackMoment, subject: Subject): RankedMe
 function distractsFromCaption(
   { message, cause, sentAt }: InFlightMessage,
   moment: PlaybackMoment,
-  { caption }: Subject,
+  { caption }: PictureSubject,
 ): boolean {
   const stage = moment.stages.find(isStageCurrent)
   // The reply to the client has a caption of its own, after that of the commit.
@@ -83,7 +83,7 @@ export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =
   cause === frame.eventCount - 1
 
 /** Whether the subject is this very message, or the exchange in which it has just been sent as the reply. */
-function isNamedBy({ messages, exchange }: Subject, flight: InFlightMessage, frame: Frame): boolean {
+function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   const { name } = flight
   const isReply = name.from === exchange?.server && name.to === exchange.sender && wasJustSent(flight, frame)
   return isReply || messages.some((id) => isSameMessageId(id, name))
@@ -94,12 +94,12 @@ const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame)
   message.kind === 'AppendEntriesReply' && servers[message.to - 1]?.role !== 'leader'
 
 /** Whether a message comes too late to be part of a goal's outcome, or has nothing to do with an exclusive subject. */
-const distractsFrom = (subject: Subject, flight: InFlightMessage, frame: Frame): boolean =>
+const distractsFrom = (subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean =>
   (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) ||
   (subject.isExclusive && !isPartOf(subject, flight))
 
 /** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
-function isPartOf(subject: Subject, flight: InFlightMessage): boolean {
+function isPartOf(subject: PictureSubject, flight: InFlightMessage): boolean {
   const { servers, entries, links, messages, exchange } = subject
   if (messages.length > 0 || exchange !== null) return false
   const { message } = flight

@@ -21,7 +21,7 @@ import {
   smoothstep,
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
-import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
 import {
   fractionOnTrack,
@@ -62,7 +62,7 @@ interface Options {
   readonly space: LabelSpace
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
-  readonly subject: Subject
+  readonly subject: PictureSubject
   readonly isAtRest: boolean
   /** The selected server. */
   readonly selected: number | null

@@ -9,7 +9,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Size } from '../../scene/geometry.ts'
 import { boxesOverlap, smoothstep } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
-import { NO_SUBJECT, type Subject } from '../../scene/subject.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
@@ -42,7 +42,7 @@ export interface RingOptions extends Size {
   /** Draws the end of each server's log beside it, for views that do not show the logs. */
   readonly showsLogs?: boolean
   /** What the picture is about. */
-  readonly subject?: Subject
+  readonly subject?: PictureSubject
   /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
   readonly isAtRest?: boolean
   /** Picks the forced timeouts to draw as ordinary ones, because a lesson has scripted them. */

@@ -15,8 +15,8 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
-import { findStoryEnd } from './link-introduction.ts'
-import { getStoryStore, playStory, stepThroughStory } from './link-story.ts'
+import { findWalkthroughEnd } from './link-introduction.ts'
+import { advanceWalkthrough, getWalkthroughStore, playWalkthrough } from './link-walkthrough.ts'
 import { openScenarioLink, restoreLinkIntroduction } from './open-link.ts'
 
 vi.stubGlobal('location', { pathname: '/', search: '', hash: '', href: 'https://here/' })
@@ -64,7 +64,7 @@ async function open(ms: number): Promise<void> {
   await advance(10)
 }
 
-const isFollowing = () => getStoryStore(run).getState().isFollowing
+const isFollowing = () => getWalkthroughStore(run).getState().isFollowing
 
 async function playOut(): Promise<void> {
   for (let i = 0; i < 10_000 && run.state.getState().playing; i++) await advance(1)
@@ -77,17 +77,17 @@ function expectPausedAt(ms: number): void {
   expect(isFollowing()).toBe(false)
 }
 
-test('a link opens at its moment, and offers a story only if something has happened', async () => {
+test('a link opens at its moment, and offers a walkthrough only if something has happened', async () => {
   await open(50)
-  expect(findStoryEnd(run)).toBeNull()
+  expect(findWalkthroughEnd(run)).toBeNull()
   await open(400)
-  expect(findStoryEnd(run)?.at).toBe(millis(400))
+  expect(findWalkthroughEnd(run)?.at).toBe(millis(400))
   expectPausedAt(400)
   void run.open(DEFAULT_SCENARIO)
-  expect(findStoryEnd(run)).toBeNull()
+  expect(findWalkthroughEnd(run)).toBeNull()
 })
 
-test('the story hurries through heartbeats, but leaves each caption its time', async () => {
+test('the walkthrough hurries through heartbeats, but leaves each caption its time', async () => {
   await open(18_600)
   const shownMs = new Map<number | undefined, number>()
   run.player.onTick((_now, _frame, elapsedMs) => {
@@ -95,7 +95,7 @@ test('the story hurries through heartbeats, but leaves each caption its time', a
     const event = run.player.schedule.keyEventGroups.findLast((group) => group.viewingMs <= viewingMs)?.event
     if (run.state.getState().playing) shownMs.set(event, (shownMs.get(event) ?? 0) + elapsedMs)
   })
-  playStory(run)
+  playWalkthrough(run)
   await playOut()
   expectPausedAt(18_600)
   const totalMs = [...shownMs.values()].reduce((a, b) => a + b)
@@ -112,11 +112,11 @@ test('the story hurries through heartbeats, but leaves each caption its time', a
 test.for([
   ['pause', (): void => undefined],
   ['seek', (): void => seekToTime(run, millis(100))],
-  ['step', (): void => stepThroughStory(run)],
+  ['step', (): void => advanceWalkthrough(run)],
   ['selection', (): void => run.state.setState({ selection: null })],
 ] as const)('Play still stops at the moment after a %s, and then goes on', async ([, interrupt]) => {
   await open(200)
-  playStory(run)
+  playWalkthrough(run)
   await advance(20)
   expect(run.player.now).toBeLessThan(millis(150))
   pausePlayback(run)
@@ -136,7 +136,7 @@ test.for([false, true])('stepping ends at the moment (reduced motion: %s)', asyn
   await open(400)
   const rests: number[] = []
   do {
-    stepThroughStory(run)
+    advanceWalkthrough(run)
     await advance(10)
     await playOut()
     rests.push(run.player.now)
@@ -146,11 +146,11 @@ test.for([false, true])('stepping ends at the moment (reduced motion: %s)', asyn
 })
 
 test('the arrival is marked until the playhead moves', async () => {
-  const hasArrived = () => getStoryStore(run).getState().hasArrived
+  const hasArrived = () => getWalkthroughStore(run).getState().hasArrived
   await open(200)
   expect(hasArrived()).toBe(false)
-  for (const leave of [() => playStory(run), () => seekToTime(run, millis(100))]) {
-    playStory(run)
+  for (const leave of [() => playWalkthrough(run), () => seekToTime(run, millis(100))]) {
+    playWalkthrough(run)
     await playOut()
     await advance(10)
     expect(hasArrived()).toBe(true)
@@ -162,7 +162,7 @@ test('the arrival is marked until the playhead moves', async () => {
 
 test('steps that are still queued at the moment are dropped', async () => {
   await open(400)
-  for (let i = 0; i < 30; i++) stepThroughStory(run)
+  for (let i = 0; i < 30; i++) advanceWalkthrough(run)
   // An animation frame follows each reply, as it can in a browser.
   for (let i = 0; i < 300; i++) {
     await new Promise((resolve) => setImmediate(resolve))
@@ -173,20 +173,20 @@ test('steps that are still queued at the moment are dropped', async () => {
   expectPausedAt(400)
 })
 
-test('a seek beyond the moment or an edit ends the story, and Undo offers it again', async () => {
+test('a seek beyond the moment or an edit ends the walkthrough, and Undo offers it again', async () => {
   await open(400)
-  playStory(run)
+  playWalkthrough(run)
   await advance()
   seekToTime(run, millis(900))
   await advance(10)
   expect([isFollowing(), run.player.now >= millis(900)]).toEqual([false, true])
-  playStory(run)
+  playWalkthrough(run)
   await advance()
   addIntervention(run, { kind: 'Crash', server: serverId(1) })
   await advance()
-  expect([isFollowing(), findStoryEnd(run)]).toEqual([false, null])
+  expect([isFollowing(), findWalkthroughEnd(run)]).toEqual([false, null])
   undoEdit(run)
-  expect(findStoryEnd(run)).not.toBeNull()
+  expect(findWalkthroughEnd(run)).not.toBeNull()
 })
 
 test('after a reload at the start, Play stops at the moment', async () => {
